@@ -3,6 +3,7 @@ import { createRoot } from 'react-dom/client'
 import { closing } from './editor/hang-mark.ts'
 import { panelDrafts } from './editor/properties/use-property-draft.ts'
 import { keepFocus } from './ui/keep-focus.ts'
+import { isNoteComing, missingReason, wrongKindReason } from './workspace/command-needs.ts'
 import { followTitle } from './workspace/window-title.ts'
 import '@fontsource-variable/inter/wght.css'
 import '@fontsource-variable/source-serif-4/wght.css'
@@ -36,7 +37,6 @@ import { watchPointer } from './ui/pointer.ts'
 import { isTouch } from './ui/touch.ts'
 import { followVisibleArea } from './ui/visible-area.ts'
 import { followAddress } from './workspace/address.ts'
-import { isNoteComing, missingReason } from './workspace/command-needs.ts'
 import type { Feature } from './workspace/feature.tsx'
 import type { Services } from './workspace/services.ts'
 import { activePage } from './workspace/tabs.ts'
@@ -73,6 +73,7 @@ export async function startWindow(
       notices,
       leftOut: bridge.shell === 'phone' ? notOnPhone : undefined,
       missing: (needs) => missingReason(needs, services),
+      wrongKind: (command) => wrongKindReason(command, services.workspace),
       isNoteComing: () => isNoteComing(services),
       commitDrafts: () => drafts.commitAll(),
     },

@@ -180,6 +180,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/files',
       'src-shared/markdown',
       'src-shared/drawings',
+      'src-shared/canvas',
     ],
     packages: ['@noble/hashes'],
   },
@@ -200,6 +201,8 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/merging': {
     modules: [
       ...base,
+      'src-shared/canvas',
+      'src-shared/notes/replicated/sha256.ts',
       'src-shared/drawings',
       'src-shared/markdown',
       'src-shared/notes/replicated/splice.ts',
@@ -226,7 +229,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-shared/daily': {
-    modules: ['src-shared/markdown', 'src-shared/notes', 'src-shared/time'],
+    modules: [...base, 'src-shared/markdown', 'src-shared/notes', 'src-shared/time'],
     packages: [],
   },
   'src-shared/views/editing': {
@@ -247,13 +250,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['yaml'],
   },
   'src-shared/canvas': {
-    modules: [
-      'src-shared/base',
-      'src-shared/files',
-      'src-shared/markdown',
-      'src-shared/merging',
-      'src-shared/notes',
-    ],
+    modules: ['src-shared/base', 'src-shared/files', 'src-shared/markdown', 'src-shared/notes'],
     packages: [],
   },
   'src-shared/members': { modules: base, packages: [] },
@@ -283,6 +280,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [
       ...base,
       ...noteModel,
+      'src-shared/canvas',
       'src-shared/drawings',
       'src-shared/files',
       'src-shared/markdown',

@@ -4,7 +4,8 @@ import { writingTools } from '../editor/writing-tools.ts'
 import { activityFeature } from '../features/activity/feature.ts'
 import { attachmentsFeature } from '../features/attachments/feature.tsx'
 import { backupFeature } from '../features/backup/feature.ts'
-import { canvasViewer } from '../features/canvas/feature.tsx'
+import { canvasFeature, canvasViewer } from '../features/canvas/feature.tsx'
+import type { CardPorts } from '../features/canvas/ports.ts'
 import { openDay } from '../features/daily/daily-actions.ts'
 import { dailyFeature } from '../features/daily/feature.tsx'
 import { devicesFeature } from '../features/devices/feature.ts'
@@ -39,15 +40,16 @@ export function createFeatures(services: Services): readonly Feature[] {
   const links = linksFeature(services)
   const views = viewsFeature(services)
   const drawings = drawingsFeature(services)
+  const cardPorts: CardPorts = {
+    embedders: () => [attachments, views, drawings].map(({ editor = [] }) => editor),
+    renderPorts: links.renderPorts,
+    addFile: (from, file) => attachments.store.add(from, file),
+  }
   /** The kinds of attachment that open in a tab and embed in a note. */
   const viewers: readonly FileViewer[] = [
     baseViewer(services),
     sceneFileViewer(services),
-    canvasViewer(services, {
-      embedders: () => [attachments, views, drawings].map(({ editor = [] }) => editor),
-      renderPorts: links.renderPorts,
-      addFile: (from, file) => attachments.store.add(from, file),
-    }),
+    canvasViewer(services, cardPorts),
     pdfViewer(services, (address) => confirmAddress(services.dialogs, address)),
   ]
   const attachments = attachmentsFeature(services, viewers)
@@ -70,6 +72,7 @@ export function createFeatures(services: Services): readonly Feature[] {
     links,
     views,
     drawings,
+    canvasFeature(cardPorts),
     outlineFeature,
     graphFeature,
     tasksFeature((date, where) => openDay(services, date, where)),

@@ -2,6 +2,7 @@ import { replaceEqualDeep } from '@tanstack/react-query'
 import { isPhoneId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../src-shared/ipc/status.ts'
+import { countNotes } from '../../src-shared/ipc/status-counts.ts'
 import { createService } from '../ui/service.ts'
 import { createMapOf, createStore, type Readable, useSelected, useStore } from '../ui/store.ts'
 import { throttled } from '../ui/throttle.ts'
@@ -35,8 +36,9 @@ export function createStatus(bridge: WindowBridge): StatusStore {
     (events) => status.set(replaceEqualDeep(status.get(), events.at(-1) ?? null)),
     (next) => (withoutProgress(next) === withoutProgress(status.get()) ? progressGapMs : 0),
   )
-  bridge.subscribe('status', updates.push)
-  whenConnected(bridge, () => bridge.call('status/get', null).then(updates.push))
+  const receive = (next: Status): void => updates.push(countNotes(next, { dataNotes: true }))
+  bridge.subscribe('status', receive)
+  whenConnected(bridge, () => bridge.call('status/get', null).then(receive))
   const deviceNames = createMapOf(
     status,
     (now) => new Map(namedIn(now).map(({ id, name }) => [id, name])),

@@ -43,6 +43,8 @@ interface CommandPorts {
   readonly leftOut?: ReadonlySet<CommandId> | undefined
   /** Why what a row needs is not there; null if it is. */
   missing(needs: NonNullable<CommandEntry['needs']>): string | null
+  /** Why the command does not apply to the open note's kind; null if it does. */
+  wrongKind?(command: CommandId): string | null
   /** The open note is about to be there for the commands that need it. */
   isNoteComing(): boolean
   /** Saves what is being typed in a field, so that a command for the open note finds it there. */
@@ -52,7 +54,7 @@ interface CommandPorts {
 /** Throws unless the tables implement every command exactly once. */
 export function createCommands(
   tables: readonly CommandTable[],
-  { notices, leftOut = new Set(), missing, isNoteComing, commitDrafts }: CommandPorts,
+  { notices, leftOut = new Set(), missing, wrongKind, isNoteComing, commitDrafts }: CommandPorts,
 ): Commands {
   const find = (id: CommandId): Command => {
     if (leftOut.has(id)) return { run: () => undefined }
@@ -66,7 +68,7 @@ export function createCommands(
   >
   const disabledReason = (id: CommandId): string | null => {
     const needs = byId[id].needsNothing?.() ? null : neededBy(id)
-    return (needs && missing(needs)) ?? byId[id].disabledReason?.() ?? null
+    return (needs && missing(needs)) ?? wrongKind?.(id) ?? byId[id].disabledReason?.() ?? null
   }
   const isEarly = (id: CommandId): boolean =>
     (neededBy(id) === 'note' || neededBy(id) === 'text') &&

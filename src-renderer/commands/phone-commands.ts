@@ -21,7 +21,6 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'note.history',
   'note.origin',
   // They need a member of the group.
-  'canvas.new',
   'note.purge',
   'trash.empty',
   'notebook.rename',

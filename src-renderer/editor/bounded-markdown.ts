@@ -83,6 +83,17 @@ class WholeLines extends Parser {
   }
 }
 
+class NoParser extends Parser {
+  override createParse(input: Input): PartialParse {
+    return plainText(commonmarkLanguage.parser.parse('').type, input.length)
+  }
+}
+
+/** For a text that is no Markdown. It must take precedence. */
+export function noMarkdown(): Extension {
+  return new Language(commonmarkLanguage.data, new NoParser()).extension
+}
+
 /** Shows the parser a space for the CR of a CR LF. Otherwise it sees an extra cell in a table, and no end of an HTML block. */
 class LineFeedInput extends DocInput {
   override chunk(from: number): string {

@@ -4,7 +4,8 @@
  */
 import { LanguageDescription, ParseContext } from '@codemirror/language'
 import { languages } from '@codemirror/language-data'
-import { type Parser, parseMixed } from '@lezer/common'
+import { type Input, type ParseWrapper, parseMixed, type SyntaxNodeRef } from '@lezer/common'
+import { WrappedParse } from '../../src-shared/markdown/syntax/wrapped-parse.ts'
 
 /** A block with a longer line is not highlighted. UTF-16 units. */
 export const codeLineLengthMax = 1_000
@@ -20,18 +21,50 @@ export const coloredLanguages: readonly string[] = [
   'SQLite, Swift, TOML, TSX, TypeScript, Vue, WebAssembly, XML, YAML',
 ].flatMap((names) => names.split(', '))
 
-/** Wraps a Markdown parse, and parses the code in its fences. */
-export const colorCode = parseMixed((block, input) => {
-  const info = block.name === 'FencedCode' ? block.node.getChild('CodeInfo') : null
-  const parser = info === null ? null : parserFor(input.read(info.from, info.to))
-  if (parser === null) return null
-  const lines = input.read(block.from, block.to).split('\n')
-  if (lines.some((line) => line.length > codeLineLengthMax)) return null
-  return { parser, overlay: ({ name }) => name === 'CodeText', bracketed: true }
-})
+/** A block that stays plain until its language has loaded. */
+interface WaitingBlock {
+  readonly from: number
+  readonly to: number
+  readonly loading: Promise<unknown>
+}
 
-/** Chooses the parser by the fence's info string. It loads on first use; until then the code is plain. */
-function parserFor(info: string): Parser | null {
+/** Wraps a Markdown parse, and parses the code in its fences. A language loads on first use; until then its code is plain. */
+export const colorCode: ParseWrapper = (markdown, input, fragments, ranges) => {
+  const waiting: WaitingBlock[] = []
+  const withCode = parseMixed((block) => {
+    const language = languageOf(block, input)
+    if (language === null) return null
+    if (language.support === undefined) {
+      waiting.push({ from: block.from, to: block.to, loading: language.load() })
+      return null
+    }
+    const { parser } = language.support.language
+    return { parser, overlay: ({ name }) => name === 'CodeText', bracketed: true }
+  })
+  const parse = withCode(markdown, input, fragments, ranges)
+  return new WrappedParse(parse, () => {
+    const tree = parse.advance()
+    // The editor parses skipped blocks again when their promise resolves, but not if it is then between two steps of the parse that
+    // skipped them. So they are reported with the last step.
+    if (tree !== null) {
+      for (const { from, to, loading } of waiting)
+        ParseContext.getSkippingParser(loading).parse(input, [], [{ from, to }])
+    }
+    return tree
+  })
+}
+
+/** Null: the node is no fenced code that gets colors. */
+function languageOf(block: SyntaxNodeRef, input: Input): LanguageDescription | null {
+  const info = block.name === 'FencedCode' ? block.node.getChild('CodeInfo') : null
+  const language = info === null ? null : findLanguage(input.read(info.from, info.to))
+  if (language === null) return null
+  const lines = input.read(block.from, block.to).split('\n')
+  return lines.some((line) => line.length > codeLineLengthMax) ? null : language
+}
+
+/** By the fence's info string. */
+function findLanguage(info: string): LanguageDescription | null {
   const name = /^\S*/.exec(info)?.[0] ?? ''
   if (name === '') return null
   // A language's name, then its file extension (`py`), then a word that contains its name.
@@ -39,6 +72,5 @@ function parserFor(info: string): Parser | null {
     LanguageDescription.matchLanguageName(languages, name, false) ??
     LanguageDescription.matchFilename(languages, `file.${name.toLowerCase()}`) ??
     LanguageDescription.matchLanguageName(languages, name, true)
-  if (found === null || !coloredLanguages.includes(found.name)) return null
-  return found.support?.language.parser ?? ParseContext.getSkippingParser(found.load())
+  return found !== null && coloredLanguages.includes(found.name) ? found : null
 }

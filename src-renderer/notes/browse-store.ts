@@ -114,6 +114,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     if (asked.isRegex && query !== '' && !(await checkRegex(asked))) return
     const found = await bridge.call('notes/search', {
       query,
+      dataNotes: true,
       regex: asked.isRegex,
       sort: asked.searchSort,
       isReversed: asked.searchSort !== 'relevance' && asked.isSearchReversed,

@@ -10,7 +10,7 @@ export async function loadNotes(
   bridge: Pick<WindowBridge, 'call'>,
   only?: readonly NoteId[],
 ): Promise<Map<NoteId, NoteSummary>> {
-  const all = only ?? (await bridge.call('notes/ids', null))
+  const all = only ?? (await bridge.call('notes/ids', { dataNotes: true }))
   const byId = new Map<NoteId, NoteSummary>()
   for (let at = 0; at < all.length; at += summariesPerRequestMax) {
     const ids = all.slice(at, at + summariesPerRequestMax)

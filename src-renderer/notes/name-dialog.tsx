@@ -13,6 +13,8 @@ export interface Naming {
   readonly confirmLabel: 'save' | 'create' | 'rename'
   /** Makes the typed text a name. Absent: it is a path of a notebook or tag. */
   readonly clean?: (typed: string) => string
+  /** The part of `name` that typing replaces at first. */
+  readonly selection?: readonly [from: number, to: number]
   readonly validate: (name: string) => string | null
   /** What to say if the name is in use, so that confirming merges the two. */
   readonly mergeWarning?: (name: string) => string | null
@@ -63,6 +65,11 @@ function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming
   const name = clean(typed)
   const problem = validate(name)
   const warning = problem === null ? (naming.mergeWarning?.(name) ?? null) : null
+  // Select only the last segment, so that typing keeps the parent notebook.
+  const [from, to] = (typed === naming.name && naming.selection) || [
+    naming.clean ? 0 : typed.lastIndexOf('/') + 1,
+    typed.length,
+  ]
   const labels = { save: t('Save'), create: t('Create'), rename: t('Rename') }
   return (
     <Dialog title={title} onClose={cancel}>
@@ -80,13 +87,7 @@ function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming
               {...draft.input}
               spellCheck={false}
               {...first}
-              // Select only the last segment, so that typing keeps the parent notebook.
-              onFocus={(event) =>
-                event.target.setSelectionRange(
-                  naming.clean ? 0 : typed.lastIndexOf('/') + 1,
-                  typed.length,
-                )
-              }
+              onFocus={(event) => event.target.setSelectionRange(from, to)}
             />
           </label>
           {typed === '' || problem === null ? null : <p role="alert">{problem}</p>}

@@ -33,6 +33,8 @@ export function rankNotes(
   for (const note of notes) {
     if (note.trashed) continue
     let rank = rankOf(titleFormOf(note)) ?? Number.POSITIVE_INFINITY
+    if (note.dataKind !== undefined && typed.includes('.'))
+      rank = Math.min(rank, rankOf(`${titleFormOf(note)}.${note.dataKind}`) ?? rank)
     if (rankOfPath !== null && note.notebook !== null) {
       const path = tightPath(`${searchForm(note.notebook)}/${titleFormOf(note)}`)
       rank = Math.min(rank, (rankOfPath(path) ?? Number.POSITIVE_INFINITY) + pathPenalty)

@@ -66,7 +66,7 @@ export function createNotesStore(
       : listGapMs
   const updates = throttled(applyEvents, gapOf)
   const showFirst = async (): Promise<void> => {
-    const first = await bridge.call('notes/first', null).catch(() => []) // `loadNotes` reports errors
+    const first = await bridge.call('notes/first', { dataNotes: true }).catch(() => []) // `loadNotes` reports errors
     if (store.get().phase === 'loading') store.merge({ first })
   }
   /** A reconnection can start a load while another runs. Only the latest counts. */

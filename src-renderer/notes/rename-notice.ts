@@ -5,11 +5,11 @@ import { errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
 import { changedSince } from './undo-edits.ts'
 
-/** Says what was done and in how many notes links were updated, with one Undo for all of it. `about` names the note, if `done` does not. */
+/** Says what was done and in how many notes links were updated, with one Undo for all of it. `about` names the note, if `done` does not. `id` null: a file. */
 export function announceRename(
   bridge: Pick<WindowBridge, 'call'>,
   notices: Notices,
-  id: NoteId,
+  id: NoteId | null,
   done: string,
   { updated, undo }: Renamed,
   about: readonly NoteId[] = [],
@@ -20,7 +20,7 @@ export function announceRename(
       : ` ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count: updated.length })}`
   if (undo === null) return notices.notify(done + links, null, about)
   const titleNow = (): Promise<string | undefined> =>
-    bridge.call('notes/summaries', { ids: [id] }).then(
+    bridge.call('notes/summaries', { ids: id === null ? [] : [id] }).then(
       ([note]) => note?.title,
       () => undefined,
     )

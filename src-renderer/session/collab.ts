@@ -14,14 +14,17 @@ import {
   type Text,
   Transaction,
 } from '@codemirror/state'
+import type { StepConflict } from '../../src-shared/ipc/steps.ts'
 import { wholeLineInsertions } from '../../src-shared/merging/line-order.ts'
 import { mapOnce } from './equal-steps.ts'
+import { dataKindOfState } from './note-of.ts'
 import { mergeOnce } from './scene-steps.ts'
 import { recordUndoGroup } from './undo-groups.ts'
 
 interface Step {
   readonly author: string
   readonly changes: ChangeSet
+  readonly conflict?: StepConflict
 }
 
 interface Synced {
@@ -95,6 +98,7 @@ export function receiveUpdates(
   let { author, version, unconfirmed, confirmed } = current(state.field(synced))
   let changes = state.changes()
   let next = base
+  const kind = dataKindOfState(state)
   for (const step of steps) {
     let text = next
     if (unconfirmed.length > 0) next = step.changes.apply(text)
@@ -103,12 +107,17 @@ export function receiveUpdates(
       continue
     }
     let over = step.changes
+    const start = text
     unconfirmed = unconfirmed.flatMap((waiting) => {
-      const { local, remote } =
-        mergeOnce(text, waiting.changes, over) ?? mapOnce(waiting.changes, over)
+      const merged = mergeOnce(text, waiting.changes, over, kind)
+      const { local, remote } = merged ?? mapOnce(waiting.changes, over)
+      const conflict =
+        kind !== null && merged?.hasConflict && waiting.conflict === undefined
+          ? { base: start.toString(), ours: changes.apply(state.doc).toString() }
+          : waiting.conflict
       text = waiting.changes.apply(text)
       over = remote
-      return local.empty ? [] : [{ author, changes: local }]
+      return local.empty ? [] : [{ author, changes: local, ...(conflict && { conflict }) }]
     })
     changes = changes.compose(over)
   }

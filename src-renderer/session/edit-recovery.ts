@@ -1,3 +1,4 @@
+import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Status } from '../../src-shared/ipc/status.ts'
@@ -89,7 +90,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     rescuing.add(session)
     const id = rescueOf(session.author)
     try {
-      const made = await bridge.call('notes/create', { id, body: session.text })
+      const made = await bridge.call('notes/create', { id, ...copyOfSession(session) })
       if (!made.ok) return
       session.discardUnsent()
       notices.notify(
@@ -123,4 +124,16 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     otherDevice.set(all.find((edits) => edits.install !== install)?.device ?? null)
   })
   return { now: () => save(Number.NEGATIVE_INFINITY), otherDevice }
+}
+
+/** A new note with the session's text. A canvas or a base stays one, and has no first line to name it. */
+export function copyOfSession({ text: body, summary }: NoteSession): {
+  body: string
+  title?: string
+  dataKind?: DataKind
+} {
+  const note = summary.get()
+  return note?.dataKind === undefined
+    ? { body }
+    : { body, title: note.title, dataKind: note.dataKind }
 }

@@ -1,4 +1,5 @@
 import { type EditorState, Facet } from '@codemirror/state'
+import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 
 /** A function, because a draft gets its id while its editor is open. */
@@ -7,4 +8,11 @@ export const sessionNote = Facet.define<() => NoteId | null>()
 /** The note that an editor shows; null for a draft. Two panes share one set of extensions, so they must ask the state. */
 export function noteOf(state: EditorState): NoteId | null {
   return state.facet(sessionNote)[0]?.() ?? null
+}
+
+/** A function, because a session learns it when the note opens. */
+export const sessionDataKind = Facet.define<() => DataKind | null>()
+
+export function dataKindOfState(state: EditorState): DataKind | null {
+  return state.facet(sessionDataKind)[0]?.() ?? null
 }

@@ -1,15 +1,21 @@
 import { ChangeSet, type Text } from '@codemirror/state'
+import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import { drawingStartLengthMax, isDrawing } from '../../src-shared/drawings/layout.ts'
-import { mergeLiveScenes } from '../../src-shared/merging/drawings/live-scenes.ts'
+import { mergeLiveData } from '../../src-shared/merging/live-data.ts'
 
-/** Like `mapOnce`, for two concurrent changes of a drawing's scene, which merge by element. Null for all other changes. */
+/** Like `mapOnce`, for two concurrent changes of a data note or a drawing's scene, which merge as data. Null for all other changes. */
 export function mergeOnce(
   text: Text,
   local: ChangeSet,
   remote: ChangeSet,
-): { local: ChangeSet; remote: ChangeSet } | null {
-  if (!isDrawing(text.sliceString(0, drawingStartLengthMax))) return null
-  const merged = mergeLiveScenes(text.toString(), local.toJSON(), remote.toJSON())
+  kind: DataKind | null,
+): { local: ChangeSet; remote: ChangeSet; hasConflict: boolean } | null {
+  if (!kind && !isDrawing(text.sliceString(0, drawingStartLengthMax))) return null
+  const merged = mergeLiveData(text.toString(), local.toJSON(), remote.toJSON(), kind)
   if (merged === null) return null
-  return { local: ChangeSet.fromJSON(merged.local), remote: ChangeSet.fromJSON(merged.foreign) }
+  return {
+    local: ChangeSet.fromJSON(merged.local),
+    remote: ChangeSet.fromJSON(merged.foreign),
+    hasConflict: merged.hasConflict,
+  }
 }

@@ -13,7 +13,7 @@ import type { Renamed } from '../../src-shared/ipc/links.ts'
 import { unlessLost } from '../bridge/bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { collab, sendableUpdates } from './collab.ts'
-import { sessionNote } from './note-of.ts'
+import { sessionDataKind, sessionNote } from './note-of.ts'
 import {
   isDeleted,
   type SessionPorts,
@@ -55,7 +55,12 @@ export class NoteSession {
   constructor(ports: SessionPorts, id: NoteId | null) {
     this.#ports = ports
     this.#id = id
-    const extensions = [collab(ports.author), sessionNote.of(() => this.#id), ports.extensions]
+    const extensions = [
+      collab(ports.author),
+      sessionNote.of(() => this.#id),
+      sessionDataKind.of(() => this.summary.get()?.dataKind ?? null),
+      ports.extensions,
+    ]
     this.#document = new SyncedDocument(extensions, () => this.#countUnsent())
     this.#sync = new StepSync(ports, this, this.#document)
     this.edits = this.#document.edits

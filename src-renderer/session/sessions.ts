@@ -17,6 +17,8 @@ export interface Sessions {
   open(id: NoteId): NoteSession
   /** Another session of a note that is open already, for the other pane: a session has one editor. */
   second(id: NoteId): NoteSession
+  /** Opens a note that no tab need show, such as an embedded base, until `release` is called. */
+  hold(id: NoteId): { readonly session: NoteSession; release(): void }
   /** A draft becomes a note at its first keystroke. `created` then gets the id. */
   draft(created: (id: NoteId) => void): NoteSession
   /** Names the sessions that panes and tabs use. Other drafts and second sessions end once their edits are sent, and another session has their undo history. */
@@ -40,6 +42,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
   /** Drafts and sessions outside the cache, kept while they have unsent edits. */
   const uncached = new Set<NoteSession>()
   let retained: readonly NoteSession[] = []
+  const held: NoteSession[] = []
   const unsent = createStore(0)
   let windowAuthor: string | null = null
 
@@ -68,7 +71,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
     })
   }
   const isInUse = (session: NoteSession): boolean =>
-    hasUnsent(session) || retained.includes(session)
+    hasUnsent(session) || retained.includes(session) || held.includes(session)
   const cache = (id: NoteId, session: NoteSession): void => {
     const before = cached.get(id)
     if (before !== undefined && before !== session && isInUse(before)) uncached.add(before)
@@ -131,6 +134,11 @@ export function createSessions(bridge: WindowBridge): Sessions {
       const current = open(session.id)
       await whenOpened(current)
       if (current.status.get().phase === 'open') current.change(make)
+    },
+    hold: (id) => {
+      const session = open(id)
+      held.push(session)
+      return { session, release: () => void held.splice(held.indexOf(session), 1) }
     },
     second: (id) => {
       const session = counted(new NoteSession(ports(), id))

@@ -115,7 +115,12 @@ export class StepSync {
     if (this.#status.get().phase !== 'open' || this.#cancelRetry !== null) return
     const steps = this.#document.stepsToPush()
     if (steps.length === 0) return
-    const push: StepBatch = { id, version: this.#document.version, steps }
+    const push: StepBatch = {
+      id,
+      version: this.#document.version,
+      steps,
+      ...this.#document.conflictToPush(),
+    }
     this.#pushing = true
     this.inDoubtCount = steps.length
     this.typedSincePush = null

@@ -75,6 +75,14 @@ export class SyncedDocument {
       })
   }
 
+  /** The first conflict that those steps have met, which the device lists for review. */
+  conflictToPush(): Pick<StepBatch, 'conflict'> {
+    const step = sendableUpdates(this.state)
+      .slice(0, pushStepsMax)
+      .find(({ conflict }) => conflict !== undefined)
+    return step === undefined ? {} : { conflict: step.conflict }
+  }
+
   /** Applies steps that follow our version. False, with nothing changed, if they do not fit our base text. */
   receive(steps: StepBatch['steps'], isUndoable = false): boolean {
     const received = []

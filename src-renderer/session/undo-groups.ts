@@ -11,9 +11,11 @@ import {
   type TransactionSpec,
 } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
+import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import { merge } from '../../src-shared/merging/merge.ts'
 import { withConcurrentEdits } from '../../src-shared/merging/undoing.ts'
 import { difference, textOf } from './difference.ts'
+import { dataKindOfState } from './note-of.ts'
 import { historyOwner, takeOver } from './shared-history.ts'
 
 /**
@@ -133,7 +135,9 @@ function preservingRemoteEdits(transaction: Transaction): readonly Transaction[]
   if (known === undefined) return [transaction]
   const { before, after } = known.value as UndoGroup
   const now = transaction.startState.doc
-  const target = now.eq(before) ? after : merged(before, now, after)
+  const target = now.eq(before)
+    ? after
+    : merged(before, now, after, dataKindOfState(transaction.startState))
   if (transaction.newDoc.eq(target)) return [transaction]
   const rest = transaction.state.update({
     changes: difference(transaction.newDoc, target),
@@ -143,9 +147,9 @@ function preservingRemoteEdits(transaction: Transaction): readonly Transaction[]
 }
 
 /** `now` with the changes from `base` to `target`. */
-export function merged(base: Text, now: Text, target: Text): Text {
+export function merged(base: Text, now: Text, target: Text, kind: DataKind | null): Text {
   const current = now.toString()
   const undone = { before: target.toString(), after: base.toString() }
-  const { before, after } = withConcurrentEdits(undone, current)
-  return textOf(merge(after, current, before).text)
+  const { before, after } = withConcurrentEdits(undone, current, kind)
+  return textOf(merge(after, current, before, kind).text)
 }

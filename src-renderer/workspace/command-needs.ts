@@ -1,5 +1,5 @@
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { CommandEntry, CommandId } from '../../src-shared/ipc/commands.ts'
+import { type CommandEntry, type CommandId, neededBy } from '../../src-shared/ipc/commands.ts'
 import { isLocked } from '../editor/preview/mode.ts'
 import { isDeleted } from '../session/session-ports.ts'
 import { drawingModeOf } from './drawing-mode.ts'
@@ -21,6 +21,39 @@ export function missingReason(
   return needs === 'tag'
     ? t('Select a tag in the sidebar first.')
     : t('Select a notebook in the sidebar first.')
+}
+
+const readingMarkdown: ReadonlySet<CommandId> = new Set<CommandId>([
+  'find.here',
+  'find.replace',
+  'fold.all',
+  'fold.none',
+  'fold.toggle',
+  'link.follow',
+  'note.origin',
+  'note.property',
+  'template.insert',
+  'view.outline',
+  'view.reading',
+  'view.source',
+])
+
+export function isMarkdownOnly(command: CommandId): boolean {
+  return neededBy(command) === 'text' || readingMarkdown.has(command)
+}
+
+/** Why the open note is of the wrong kind for the command; null if it is not. */
+export function wrongKindReason(
+  command: CommandId,
+  workspace: Pick<Services['workspace'], 'editors'>,
+): string | null {
+  return isInDataNote(workspace) && isMarkdownOnly(command)
+    ? t('This isn’t available in a canvas or a base.')
+    : null
+}
+
+export function isInDataNote({ editors }: Pick<Services['workspace'], 'editors'>): boolean {
+  return editors.session.get()?.summary.get()?.dataKind !== undefined
 }
 
 /** Whether a note is open that the list does not have yet: a draft that was typed in, or any note at the start. */

@@ -24,7 +24,12 @@ function holdsDrawing(doc: Text): boolean {
 }
 
 export function drawingModeOf(session: NoteSession | null): DrawingMode {
-  if (session === null || !holdsDrawing(session.state.doc)) return 'text'
+  if (
+    session === null ||
+    session.summary.get()?.dataKind !== undefined ||
+    !holdsDrawing(session.state.doc)
+  )
+    return 'text'
   return asMarkdown.has(session) ? 'markdown' : 'drawing'
 }
 

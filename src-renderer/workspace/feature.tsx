@@ -1,12 +1,14 @@
 import type { Extension } from '@codemirror/state'
 import type { LucideIcon } from 'lucide-react'
 import type { ComponentType, ReactNode } from 'react'
+import type { DataKind } from '../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { CommandTable } from '../commands/commands.ts'
 import type { NoteSession } from '../session/session.ts'
 import { createService, type Provider } from '../ui/service.ts'
-import type { Page } from './tabs.ts'
+import type { NotePage, Page } from './tabs.ts'
 
 /** What a feature adds to the window. Features know each other only through these extension points, and through commands. */
 export interface Feature {
@@ -37,6 +39,20 @@ export interface SettingsPage {
   readonly Content: ComponentType
 }
 
+export interface DataNoteProps {
+  readonly kind: DataKind
+  /** It has its text. */
+  readonly session: NoteSession
+  readonly page: NotePage
+  readonly isWritable: boolean
+}
+
+export interface DataVersionProps {
+  readonly kind: DataKind
+  readonly note: NoteId
+  readonly text: string
+}
+
 /** The places for components, with their props. */
 interface Slots {
   /** Always mounted: dialogs that follow a feature's state, and hidden inputs. */
@@ -45,6 +61,9 @@ interface Slots {
   readonly belowList: object
   /** In place of the text of a note that is a drawing. */
   readonly drawing: { readonly session: NoteSession; readonly isWritable: boolean }
+  /** In place of the text of a canvas or a base, and of a former version of it. */
+  readonly dataNote: DataNoteProps
+  readonly dataVersion: DataVersionProps
   readonly besideText: object
   readonly belowText: { readonly note: NoteSummary }
   readonly footerStart: { readonly note: NoteSummary }

@@ -25,6 +25,14 @@ export function focusNote(editors: PaneEditors, pane: number): void {
     const { phase, isEarly } = session.status.get()
     if (phase === 'missing') return 'failed'
     const view = editors.viewOf(pane)
+    if (session.summary.get()?.dataKind !== undefined) {
+      const selector = `.is-active .data-pane[data-session="${session.author}"] [data-page-focus]`
+      const target = document.querySelector<HTMLElement>(selector)
+      if (target === null) return 'waiting'
+      tries += 1
+      target.focus()
+      return target === document.activeElement || tries >= focusTriesMax ? 'over' : 'waiting'
+    }
     if (drawingModeOf(session) === 'drawing') {
       tries += 1
       // At the first try, the page before is still there.
@@ -41,6 +49,15 @@ export function focusNote(editors: PaneEditors, pane: number): void {
   }
   keysWaitUntil(check, { yields: true })
   editors.whenVisible(pane, () => queueMicrotask(advance))
+}
+
+/** Calls `listener` whenever the user clicks or types in a text field, other than the one for held keys. */
+export function onFieldUsed(listener: () => void): void {
+  const check = ({ target }: Event): void => {
+    if (target instanceof Element && target.matches(':read-write:not(.held-keys)')) listener()
+  }
+  addEventListener('pointerdown', check, true)
+  addEventListener('input', check, true)
 }
 
 /** While the drawing's editor loads, its place takes the focus. */

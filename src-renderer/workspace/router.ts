@@ -17,8 +17,11 @@ export interface Router {
   open(id: NoteId, focus?: 'text' | undefined): void
   /** Opens a note at a heading, block or offset: here, in a new tab or beside. */
   openAt(id: NoteId, options?: OpenOptions): void
-  /** Opens an attachment, such as a PDF, at a page and with words highlighted. */
-  openFile(path: FileInfo['path'], options?: FileLocation & Omit<OpenOptions, 'at'>): void
+  /** Opens an attachment, such as a PDF, at a page and with words highlighted. A file that is a note opens as that; at once, if `note` is given. */
+  openFile(
+    path: FileInfo['path'],
+    options?: FileLocation & Omit<OpenOptions, 'at'> & { readonly note?: NoteId | undefined },
+  ): void
   /** Opens a draft, with the cursor after `text`. */
   newNote(text?: string, where?: Where): void
   focusText(): void
@@ -38,8 +41,13 @@ export function createRouter(workspace: Workspace, store: NotesStore, browse: Br
   return {
     current: () => store.get().byId.get(session.get()?.id ?? ''),
     openAt,
-    openFile: (path, { where, focus, ...place } = {}) =>
-      workspace.open({ kind: 'file', path, ...place }, { where, focus }),
+    openFile: (path, { where, focus, note, ...place } = {}) =>
+      workspace.open(
+        note === undefined
+          ? { kind: 'file', path, ...place }
+          : { kind: 'note', id: note, ...place },
+        { where, focus },
+      ),
     open: (id, focus) => {
       const { current, highlights } = browse.get()
       const view = editor.get()

@@ -16,8 +16,8 @@ import {
 } from './tabs.ts'
 
 const tabsKey = 'quire.tabs'
-/** 2 added the pages of files and of the activity, and 3 the calendar. Earlier ones are read unchanged. */
-const tabsVersion = 3
+/** 2 added the pages of files and of the activity, 3 the calendar, and 4 the view of a note that is a base. Earlier ones are read unchanged. */
+const tabsVersion = 4
 /** Releases without tabs stored the open note here. */
 const lastNoteKey = 'quire.note'
 /** The note for which a window of its own is being opened. */
@@ -167,6 +167,7 @@ function parsePage(value: unknown): Page {
     }
   }
   if (kind !== 'note' || !isId(id)) return emptyPage
+  if (typeof view === 'string') return { kind, id, view }
   const { anchor, head, top } = fieldsOf(place)
   const isPlaced = isOffset(anchor) && isOffset(head) && isOffset(top)
   return isPlaced ? { kind, id, place: { anchor, head, top } } : { kind, id }

@@ -20,9 +20,17 @@ export interface FilePage extends FileLocation {
   readonly path: FileInfo['path']
 }
 
-/** What a tab shows. A note's `place` is where the user was on leaving it. */
+/** `find` and `view` are for a canvas and a base. */
+export interface NotePage extends Pick<FileLocation, 'find' | 'view'> {
+  readonly kind: 'note'
+  readonly id: NoteId
+  /** Where the user was on leaving it. */
+  readonly place?: SavedPosition
+}
+
+/** What a tab shows. */
 export type Page =
-  | { readonly kind: 'note'; readonly id: NoteId; readonly place?: SavedPosition }
+  | NotePage
   | { readonly kind: 'draft'; readonly draft: number }
   | { readonly kind: 'tasks' }
   | { readonly kind: 'calendar' }

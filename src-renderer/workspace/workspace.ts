@@ -15,7 +15,7 @@ import { isTouch } from '../ui/touch.ts'
 import { afterCursorMoves } from './cursor-moves.ts'
 import type { OpenOptions, Target, Where } from './open-options.ts'
 import { createPaneEditors, type PaneEditor, type PaneEditors } from './pane-editors.ts'
-import { focusNote, focusOtherPage, isVisible } from './pane-focus.ts'
+import { focusNote, focusOtherPage, isVisible, onFieldUsed } from './pane-focus.ts'
 import { restorePosition, revealTarget } from './reveal.ts'
 import { loadTabs, saveTabs } from './stored-tabs.ts'
 import {
@@ -27,6 +27,7 @@ import {
   allTabs,
   changeTab,
   emptyPage,
+  type FilePage,
   isSamePage,
   mapTabs,
   moveTab,
@@ -45,7 +46,7 @@ export type Filing = Omit<NoteEdit, 'id'>
 
 export interface Workspace extends Readable<Tabs> {
   readonly editors: PaneEditors
-  readonly sessions: Pick<Sessions, 'change'>
+  readonly sessions: Pick<Sessions, 'change' | 'hold'>
   /** The window hung on this note last time, so it is not opened automatically. */
   readonly avoided: NoteId | null
   /** A command for a control in the active pane, such as its title field. The control resets it. */
@@ -55,6 +56,8 @@ export interface Workspace extends Readable<Tabs> {
   open(page: Page, options?: OpenOptions): void
   /** Records where the user has moved to within a page, without a step in the history. */
   replacePage(page: Page, next: Page): void
+  /** Puts the note that a file has become in the place of its page. */
+  showAsNote(page: FilePage, id: NoteId): void
   /** Opens a draft, which gets `filing` when it becomes a note. */
   openDraft(filing: Filing | null, where?: Where): void
   /** Moves the active page to a new tab or the other pane. Its tab returns to the page before, since choosing a note opens it. */
@@ -168,6 +171,10 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
   const focusIfRequested = (): void => {
     if (isFocusRequested) isFocusRequested = !focusPage()
   }
+  // A page that arrives late must not take the keys of somebody who has moved on.
+  onFieldUsed(() => {
+    isFocusRequested = false
+  })
   const reveal = (target: Target): void =>
     editors.whenVisible(store.get().active, (view) => {
       if (revealTarget(view, target)) return
@@ -216,6 +223,18 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
     save,
     replacePage: (page, next) =>
       commit(mapTabs(store.get(), (tab) => (tab.page === page ? { ...tab, page: next } : tab))),
+    showAsNote: (page, id) => {
+      const isInPage = document.querySelector('.is-active > .workspace-page:focus-within') !== null
+      const keepsFocus = activePage(store.get()) === page && (isFocusRequested || isInPage)
+      const next: Page = { kind: 'note', id, find: page.find, view: page.view }
+      const replace = (tab: Tab): Tab => {
+        // The file may have been opened from its own note.
+        const isRepeated = isSamePage(tab.back.at(-1) ?? emptyPage, next)
+        return { ...tab, page: next, back: isRepeated ? tab.back.slice(0, -1) : tab.back }
+      }
+      commit(mapTabs(store.get(), (tab) => (tab.page === page ? replace(tab) : tab)))
+      if (keepsFocus) focus()
+    },
     openDraft: (filing, where) => {
       drafts += 1
       if (filing !== null) filings.set(drafts, filing)
@@ -284,6 +303,7 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
 }
 
 function hasLocation(page: Page): boolean {
+  if (page.kind === 'note') return (page.find ?? page.view) !== undefined
   if (page.kind !== 'file') return false
   const { kind: _kind, path: _path, ...place } = page
   return Object.values(place).some((part) => part !== undefined)

@@ -32,12 +32,21 @@ export function readCanvas(text: string): Canvas | null {
   return nodes === null || edges === null ? null : { nodes, edges: edges.map(withTextEnds), rest }
 }
 
+/** Each key in a card writes the whole canvas, of which one item is new. */
+const lines = new WeakMap<Item, string>()
+
+function lineOf(item: Item): string {
+  const known = lines.get(item)
+  if (known !== undefined) return known
+  const line = `\t\t${JSON.stringify(item)}`
+  lines.set(item, line)
+  return line
+}
+
 /** In the layout that Obsidian writes: one item on each line. */
 export function writeCanvas({ nodes, edges, rest }: Canvas): string {
   const list = (items: readonly Item[]): string =>
-    items.length === 0
-      ? '[]'
-      : `[\n${items.map((item) => `\t\t${JSON.stringify(item)}`).join(',\n')}\n\t]`
+    items.length === 0 ? '[]' : `[\n${items.map(lineOf).join(',\n')}\n\t]`
   const members = [
     `"nodes":${list(nodes)}`,
     `"edges":${list(edges)}`,

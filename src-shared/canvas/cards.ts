@@ -1,8 +1,8 @@
 /** What a node shows. */
+
 import { linkTo } from '../files/links.ts'
-import { fileNameOf } from '../markdown/paths.ts'
+import { fileNameOf, noteEndings } from '../markdown/paths.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
-import { splitNoteEnding } from '../notes/file-names.ts'
 import { type Item, textOf } from './canvas.ts'
 
 export type CardKind = 'text' | 'file' | 'link' | 'group'
@@ -44,8 +44,12 @@ export function wordsOf(item: Item): string {
 
 /** For a card that shows a note; otherwise null. */
 export function noteNameOf(node: Item): string | null {
-  const { stem, ending } = splitNoteEnding(textOf(node, 'file'))
-  return kindOf(node) === 'file' && ending !== '' ? fileNameOf(stem) : null
+  const path = textOf(node, 'file')
+  return kindOf(node) === 'file' && namesNote(path) ? fileNameOf(path).replace(/\.\w+$/, '') : null
+}
+
+function namesNote(path: string): boolean {
+  return noteEndings.some((ending) => path.toLowerCase().endsWith(ending))
 }
 
 /** A file card's path as the name in a wiki link. */
@@ -55,7 +59,7 @@ export function wikiNameOf(path: string): string {
 
 function embedOf(path: string, subpath: string): string {
   if (path === '') return ''
-  const isWiki = wikiSpelling(path) === path || splitNoteEnding(path).ending !== ''
+  const isWiki = wikiSpelling(path) === path || namesNote(path)
   if (!isWiki) return `![](${linkTo(path)}${subpath.replace(/[\s()]/g, encodeURIComponent)})`
   const part = subpath.replace(/^#?/, '').replace(/[|[\]\n]/g, ' ')
   return `![[${wikiNameOf(path)}${part === '' ? '' : `#${part}`}]]`

@@ -38,7 +38,10 @@ export function setting({ nodes, edges }: Selection, fields: Fields): Change {
 export function placing(boxes: ReadonlyMap<string, Partial<Box>>): Change {
   return (canvas) => ({
     ...canvas,
-    nodes: canvas.nodes.map((node) => ({ ...node, ...rounded(boxes.get(node.id) ?? {}) })),
+    nodes: canvas.nodes.map((node) => {
+      const box = boxes.get(node.id)
+      return box === undefined ? node : { ...node, ...rounded(box) }
+    }),
   })
 }
 

@@ -12,8 +12,7 @@ export function freePlace(nodes: readonly Item[], wanted: Box, gap: number): Box
   const column = taken.filter((box) => sharesColumn(box, wanted))
   const obstacles = [...row, ...column]
   const distance = ({ x, y }: Box): number => Math.hypot(x - wanted.x, y - wanted.y)
-  const isFree = (place: Box): boolean =>
-    !obstacles.some((box) => sharesRow(box, place) && sharesColumn(box, place))
+  const isFree = (place: Box): boolean => !obstacles.some((box) => overlaps(box, place))
   const places = [
     wanted,
     ...row.map((box) => ({ ...wanted, x: box.x + box.width + gap })),
@@ -22,6 +21,10 @@ export function freePlace(nodes: readonly Item[], wanted: Box, gap: number): Box
     ...column.map((box) => ({ ...wanted, y: box.y - wanted.height - gap })),
   ]
   return places.sort((a, b) => distance(a) - distance(b)).find(isFree) ?? wanted
+}
+
+export function overlaps(a: Box, b: Box): boolean {
+  return sharesRow(a, b) && sharesColumn(a, b)
 }
 
 function sharesRow(a: Box, b: Box): boolean {

@@ -1,4 +1,5 @@
 /** Templates are the notes of a notebook called Templates. */
+import type { DataKind } from '../base/data-kind.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import { folded } from '../notes/scope.ts'
@@ -10,21 +11,31 @@ import { commandsIn, type TemplateValues } from './templater.ts'
 interface Filed {
   readonly notebook: string | null
   readonly trashed: boolean
+  readonly dataKind?: DataKind | undefined
 }
 
 /** The notebook may be nested, as in an imported vault, and may have notebooks in it. */
-export function isTemplate({ notebook, trashed }: Filed): boolean {
-  return !trashed && notebook !== null && folded(notebook).split('/').includes('templates')
+export function isTemplate(note: Filed): boolean {
+  return (
+    isLiveMarkdown(note) &&
+    folded(note.notebook ?? '')
+      .split('/')
+      .includes('templates')
+  )
 }
 
 /** Vaults also keep theirs in folders such as `_templates` or `99 Templater`. Those can be used, but count as notes. */
-export function isOfferedAsTemplate({ notebook, trashed }: Filed): boolean {
-  return !trashed && notebook !== null && /templat/i.test(notebook)
+export function isOfferedAsTemplate(note: Filed): boolean {
+  return isLiveMarkdown(note) && /templat/i.test(note.notebook ?? '')
+}
+
+function isLiveMarkdown({ trashed, dataKind }: Filed): boolean {
+  return !trashed && dataKind === undefined
 }
 
 /** A note whose title is a date. */
 export function isDailyNote(note: Filed & { readonly title: string }): boolean {
-  return isDate(note.title) && !note.trashed && !isTemplate(note)
+  return isDate(note.title) && isLiveMarkdown(note) && !isTemplate(note)
 }
 
 export function isDailyTemplate(note: Filed & { readonly title: string }): boolean {

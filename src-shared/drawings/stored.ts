@@ -72,6 +72,8 @@ const emptyScene: Scene = {
   fields: {
     type: 'excalidraw',
     version: 2,
+    // The plug-in reads its version from here. Up to 1.8.16, or without one, it wraps labels in ellipses and diamonds the old way.
+    source: 'https://github.com/zsviczian/obsidian-excalidraw-plugin/releases/tag/2.0.0',
     appState: { gridSize: null, viewBackgroundColor: '#ffffff' },
     files: {},
   },

@@ -1,5 +1,5 @@
 import { folded } from '../base/fold.ts'
-import type { DeviceId } from '../base/ids.ts'
+import type { DeviceId, NoteId } from '../base/ids.ts'
 import { isWellFormed, utf8Length } from '../base/utf8.ts'
 
 /** A file's metadata. The log carries this and never the bytes. */
@@ -27,6 +27,12 @@ export interface FileRecord extends NamedFile {
   readonly at: string
   /** Log index of the last command that changed this record. */
   readonly changedAt: number
+  /** Never in the table: the record shows this canvas or base, which is a note, as a file. */
+  readonly note?: NoteId
+  /** Never in the table: the paths that the file had before it was renamed. Links still find it by them. */
+  readonly formerPaths?: readonly string[]
+  /** It was moved in Quire, or that note was made or renamed there. An export leaves it at its path, wherever it is linked from. */
+  readonly hasOwnPlace?: boolean
 }
 
 /** In UTF-16 units. */

@@ -2,19 +2,20 @@
  * Resolves links in a note to files. A link is relative to the folder that the note was imported from, not to its current
  * notebook, so moving a note never changes which files it shows.
  */
+
 import {
   decodePercents,
   fragmentStart,
   isExternalAddress,
   unescapeMarkdown,
 } from '../markdown/destination.ts'
-import { applyEdits, type Edit } from '../markdown/edits.ts'
+import type { Edit } from '../markdown/edits.ts'
 import { decodeEntities } from '../markdown/entities.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
-import { fileNameOf, type LinkHome, PathIndex } from '../markdown/paths.ts'
+import { fileNameOf, type LinkHome, PathIndex, type VaultPath } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
-import { type FileRecord, sourceOf } from './file.ts'
+import { type FileRecord, fileKey, sourceOf } from './file.ts'
 
 export type { LinkHome } from '../markdown/paths.ts'
 
@@ -36,7 +37,7 @@ export function linksIn(text: string, all = linksOf(text)): readonly string[] {
   return [...new Set(all.map(fileLinkOf))]
 }
 
-/** What `relinked` replaces: the destination, or the name of a wiki link. */
+/** What `relinkingEdits` replaces: the destination, or the name of a wiki link. */
 export function targetOf(link: MarkdownLink): Span & { readonly text: string } {
   return link.kind === 'wiki'
     ? { ...link.pathSpan, text: link.path }
@@ -55,21 +56,25 @@ export function targetEdit(link: MarkdownLink, target: string): Edit {
 }
 
 /** Replaces link targets. `change` gets each target as written, and returns null to keep it. */
-export function relinked(
+export function relinkingEdits(
   text: string,
   change: (target: string, link: MarkdownLink) => string | null,
-): string {
-  const edits = linksByTarget(text).flatMap((link) => {
+): readonly Edit[] {
+  return linksByTarget(text).flatMap((link) => {
     const target = change(targetOf(link).text, link)
     return target === null ? [] : targetEdit(link, target)
   })
-  return applyEdits(text, edits)
 }
 
 /** Gives the file's whole path to each link that would reach another file from `to` than from `from`. All other text stays. */
-export function rehomed(text: string, names: FileNames, from: LinkHome, to: LinkHome): string {
-  if (!names.mayBeLinkedFrom(text)) return text
-  return relinked(text, (_, link) => {
+export function rehomingEdits(
+  text: string,
+  names: FileNames,
+  from: LinkHome,
+  to: LinkHome,
+): readonly Edit[] {
+  if (!names.mayBeLinkedFrom(text)) return []
+  return relinkingEdits(text, (_, link) => {
     const match = names.match(fileLinkOf(link), from)
     if (match === null || match.file === names.resolve(link, to)) return null
     return link.kind === 'wiki' ? match.file.path : linkTo(match.file.path) + match.rest
@@ -125,20 +130,42 @@ export function pathIn(link: string): string | null {
 
 export interface FileMatch extends Reading {
   readonly file: FileRecord
+  /** The link finds the file only by a path that it had before. */
+  readonly isFormer?: boolean
+}
+
+interface FileAtPath {
+  readonly file: FileRecord
+  readonly isFormer: boolean
 }
 
 /** An index of the files, for resolving links. */
 export class FileNames {
   readonly #index = new PathIndex<FileRecord>()
+  /** Also has the former paths. Null: there are none. */
+  readonly #withFormer: PathIndex<FileAtPath> | null = null
   readonly #endings = new Set<string>()
   #mention: RegExp | undefined
 
   constructor(records: Iterable<FileRecord>) {
-    for (const record of records) {
-      if (record.state === 'purged') continue
-      this.#index.add(record, record)
-      this.#endings.add(/\.([a-z\d]+)$/i.exec(record.path)?.[1]?.toLowerCase() ?? '')
+    const files = [...records].filter(({ state }) => state !== 'purged')
+    if (files.some(({ formerPaths }) => formerPaths?.length)) this.#withFormer = new PathIndex()
+    for (const file of files) {
+      this.#index.add(file, file)
+      this.#add(file.path, { file, isFormer: false })
     }
+    for (const file of files) {
+      for (const path of file.formerPaths ?? []) {
+        const isThere = (other: VaultPath): boolean => fileKey(other) === fileKey({ ...file, path })
+        if (!this.#index.named(fileNameOf(path)).some(isThere))
+          this.#add(path, { file, isFormer: true })
+      }
+    }
+  }
+
+  #add(path: string, item: FileAtPath): void {
+    this.#withFormer?.add({ source: item.file.source, path }, item)
+    this.#endings.add(/\.([a-z\d]+)$/i.exec(path)?.[1]?.toLowerCase() ?? '')
   }
 
   /** `link` is a destination as written, or what `fileLinkOf` returns. */
@@ -156,8 +183,10 @@ export class FileNames {
     return name !== undefined && this.#index.named(name.trim()).length === 1
   }
 
-  /** Whether a file in any folder has this name and other content. */
+  /** Whether a file in any folder has this name and other content, or such an attachment had it. */
   isNameOfOther(name: string, hash: string): boolean {
+    const all = this.#withFormer?.named(name) ?? []
+    if (all.some(({ item: { file } }) => file.hash !== hash && file.note === undefined)) return true
     return this.#index.named(name).some(({ item }) => item.hash !== hash)
   }
 
@@ -167,22 +196,16 @@ export class FileNames {
     return new Set(links.flatMap((link) => this.find(link, home) ?? []))
   }
 
-  /** Follows the rule for paths. Failing that, the end of the path and then the bare name count, as in a link that was copied. */
+  /** A former path counts like any other, except that a bare wiki name prefers a file that has it now. */
   match(link: string, home: LinkHome): FileMatch | null {
-    const readings = readingsOf(link).filter(
-      ({ path }) => this.#index.named(fileNameOf(path)).length > 0,
-    )
-    if (readings.length === 0) return null
-    const order = link.startsWith('[[') ? 'root-first' : 'folder-first'
-    const paths = readings.map(({ path }) => path)
-    const file =
-      this.#index.find(paths, home, order) ??
-      this.#index.find(paths.map(withoutStart), home, order) ??
-      this.#index.find(paths.map(fileNameOf), home, order)
-    if (file === null) return null
-    const isItsName = ({ path }: Reading): boolean =>
-      this.#index.named(fileNameOf(path)).some(({ item }) => item === file)
-    return { ...(readings.find(isItsName) as Reading), file }
+    const present = search(this.#index, link, home)
+    const best = this.#withFormer && search(this.#withFormer, link, home)
+    if (best?.item.isFormer && best.item.file !== present?.item) {
+      const isBareName = link.startsWith('[[') && !link.includes('/')
+      if (!isBareName || present?.item.source !== best.item.file.source)
+        return { ...best.reading, ...best.item }
+    }
+    return present && { ...present.reading, file: present.item }
   }
 
   /** False if the text cannot link to any of the files, because it has none of their endings. Much faster than a parse. */
@@ -191,6 +214,26 @@ export class FileNames {
     this.#mention ??= new RegExp(`(?:\\.|%2e)(?:${[...this.#endings].join('|')})`, 'i')
     return this.#endings.size > 0 && this.#mention.test(text)
   }
+}
+
+/** Follows the rule for paths. Failing that, the end of the path and then the bare name count, as in a link that was copied. */
+function search<T>(
+  index: PathIndex<T>,
+  link: string,
+  home: LinkHome,
+): { readonly reading: Reading; readonly item: T } | null {
+  const readings = readingsOf(link).filter(({ path }) => index.named(fileNameOf(path)).length > 0)
+  if (readings.length === 0) return null
+  const order = link.startsWith('[[') ? 'root-first' : 'folder-first'
+  const paths = readings.map(({ path }) => path)
+  const item =
+    index.find(paths, home, order) ??
+    index.find(paths.map(withoutStart), home, order) ??
+    index.find(paths.map(fileNameOf), home, order)
+  if (item === null) return null
+  const isItsName = ({ path }: Reading): boolean =>
+    index.named(fileNameOf(path)).some((each) => each.item === item)
+  return { reading: readings.find(isItsName) as Reading, item }
 }
 
 function withoutStart(path: string): string {

@@ -67,6 +67,12 @@ export function isFormerContent({ state, path }: FileRecord): boolean {
   return state === 'trashed' && / \((?:replaced|imported) /.test(path)
 }
 
+/** For the path of such a copy: that of its file. Otherwise null. */
+export function originalPathOf(copy: string): string | null {
+  const path = copy.replace(/ \((?:replaced|imported) \d{4}-\d\d-\d\d\)(?:-\d+)?(?=\.[^./]+$)/, '')
+  return path === copy ? null : path
+}
+
 /** A free path for another content of this file: in its folder, unless that makes the path too long. */
 export function pathBeside(
   { source, path }: NamedFile,

@@ -82,6 +82,8 @@ export const backedUpNote = object(() => ({
   title: string,
   updatedAt: string,
   trashed: boolean,
+  /** For a canvas or a base, whose title is its file name. */
+  dataKind: z.enum(['canvas', 'base']).optional(),
 }))
 
 /**

@@ -9,7 +9,7 @@ import type { LinksChanged } from './links.ts'
 import type { newNote, noteEdit, summaryFields } from './note-schemas.ts'
 import type { Public } from './public-schema.ts'
 import type { Status } from './status.ts'
-import type { Cursor, TextStep } from './steps.ts'
+import type { Cursor, StepConflict, TextStep } from './steps.ts'
 
 export interface NoteSummary extends Public<z.ZodObject<ReturnType<typeof summaryFields>>> {
   /** The first words after the title line, or else the properties; one line, at most 160 characters. */
@@ -49,6 +49,8 @@ export interface StepBatch {
   readonly id: NoteId
   readonly version: number
   readonly steps: readonly TextStep[]
+  /** Only in a push. */
+  readonly conflict?: StepConflict | undefined
 }
 
 export type NewNote = Public<typeof newNote>

@@ -1,6 +1,8 @@
 /** Daily notes and tasks. */
+
 import { z } from 'zod'
 import { isDate } from '../time/local-time.ts'
+import { dataKindSchema } from './note-schemas.ts'
 import { int, object, type Public, string, stringOrNull } from './public-schema.ts'
 
 export type DailyNote = Public<typeof dailyNote>
@@ -15,6 +17,7 @@ export type ListedTask = Public<typeof task>
 const task = object(() => ({
   noteId: string,
   noteTitle: string,
+  dataKind: dataKindSchema,
   /** Names the task within its note, also after edits elsewhere in the text. */
   key: string,
   /** Plain words, without the due date and time. */
@@ -25,7 +28,7 @@ const task = object(() => ({
   dueTime: stringOrNull,
   /** YYYY-MM-DDTHH:mm, likewise: the due time, unless the task has an alarm for another. */
   remindAt: stringOrNull,
-  /** The end of the task's line in the note's text. */
+  /** The end of the task's line in the note's text; for a canvas, in `asMarkdown` of it. */
   offset: int,
 }))
 
@@ -38,6 +41,7 @@ export const tasksRequest = z.strictObject({
   /** `note`: newest note first. `due`: earliest date and time first, undated tasks last. */
   by: z.enum(['note', 'due']),
   limit: int.min(1).max(tasksLimitMax),
+  dataNotes: z.boolean().nullish(),
   withoutArchived: z.boolean().optional(),
   /** Only the tasks that are due on these days, or between them. */
   days: z.strictObject({ first: calendarDay, last: calendarDay }).optional(),

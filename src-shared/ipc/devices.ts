@@ -1,6 +1,7 @@
 /** Finding, adding, diagnosing and removing devices. */
 
 import { z } from 'zod'
+import { dataKindSchema } from './note-schemas.ts'
 import {
   boolean,
   int,
@@ -82,6 +83,7 @@ export const destructiveAction = named('Consequences', () => ({
 export const unsent = object(() => ({
   id: string,
   title: string,
+  dataKind: dataKindSchema,
   pending: int,
   updatedAt: string,
   /** The names of the other devices that hold these edits. Absent: none. */

@@ -19,6 +19,8 @@ export interface FileInfo {
   readonly on: readonly string[]
   /** Only if no holder is known: the device on which the file was added. */
   readonly addedOn?: string
+  /** Only for a canvas or a base that is a note. */
+  readonly note?: NoteId
 }
 
 /** The picture that stands for a note in the list. */

@@ -1,5 +1,7 @@
 /** A note's versions, and the merges that wait for a review. */
+
 import { z } from 'zod'
+import { dataKindSchema } from './note-schemas.ts'
 import { int, object, type Public, string, stringOrNull, strings } from './public-schema.ts'
 
 export const versionFields = () => ({
@@ -101,6 +103,7 @@ export interface TextOrigin {
 export type DeletedMatch = Public<typeof deletedMatch>
 export const deletedMatch = object(() => ({
   noteId: string,
+  dataKind: dataKindSchema,
   rev: int,
   at: string,
   deviceId: string,
@@ -137,7 +140,7 @@ const conflict = object(() => ({
   /** What replaces `now` if that side is chosen: its version, with undisputed and later edits. Absent if it equals `mine` or `theirs`. */
   keepingMine: string.optional(),
   keepingTheirs: string.optional(),
-  /** The range of `now` in the note's text with this device's pending edits, in UTF-16 units. */
+  /** The range of `now` in the note's text with this device's pending edits, in UTF-16 units. In a canvas, that of its node or edge. */
   from: int,
   to: int,
 }))

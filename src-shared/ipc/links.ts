@@ -1,5 +1,6 @@
 /** The types of the window's calls and events about links. */
 
+import type { DataKind } from '../base/data-kind.ts'
 import type { NoteId } from '../base/ids.ts'
 import { pathLengthMax } from '../notes/replicated/limits.ts'
 
@@ -9,11 +10,12 @@ export const linksPerRequestMax = 1_000
 export interface LinkedNote {
   readonly id: NoteId
   readonly title: string
+  readonly dataKind?: DataKind
 }
 
 /** A sentence that holds a link to a note, or mentions its name. */
 export interface LinkContext {
-  /** Where the link or the mention is in the text of its note. */
+  /** Where the link or the mention is in the text of its note; for a canvas, in `asMarkdown` of it. */
   readonly from: number
   readonly to: number
   /** The sentence as plain words, in three parts; `match` is the link's label or the mention. */

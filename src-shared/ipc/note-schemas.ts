@@ -4,6 +4,9 @@ import { bodyBytesMax } from '../notes/replicated/limits.ts'
 import { boolean, int, string, strings } from './public-schema.ts'
 import { noteIdSchema, someFields, tagsSchema, timeSchema, titleSchema } from './schemas.ts'
 
+/** Present if the note's text is a canvas or a base. */
+export const dataKindSchema = z.enum(['canvas', 'base']).optional()
+
 /** What both a window and the local API get of a listed note. */
 export const summaryFields = () => ({
   id: string,
@@ -14,6 +17,7 @@ export const summaryFields = () => ({
   trashed: boolean,
   /** The note is in Trash, with edits that the device which moved it there had not seen. Absent otherwise. */
   editedInTrash: z.literal(true).optional(),
+  dataKind: dataKindSchema,
   ...z.object(someFields).required().shape,
   createdAt: string,
   updatedAt: string,

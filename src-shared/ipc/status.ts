@@ -45,6 +45,8 @@ export const memberStatus = named('Member', () => ({
 }))
 
 export interface MemberStatus extends Omit<Public<typeof memberStatus>, 'version'> {
+  /** The data notes that it holds completely. They are not among `holds`. Absent: none. */
+  readonly dataNotes?: number
   /** The version of Quire that it runs; absent unless it is this device or connected to it. */
   readonly version?: string
 }
@@ -143,10 +145,14 @@ export const deviceStatus = named('Status', () => ({
 /** The status for a window. */
 export interface Status
   extends Omit<Public<typeof deviceStatus>, 'members' | 'notice' | 'keptNotes'>,
-    Translatable<'trouble' | 'caution' | 'loss' | 'upgrade' | 'sentence'> {
+    Translatable<'trouble' | 'caution' | 'loss' | 'upgrade' | 'sentence' | 'awaitedUpdate'> {
   readonly members: readonly MemberStatus[]
+  /** The number of data notes, which are not among `notes.total`. Absent: none. */
+  readonly dataNotes?: number
   /** The phones that this device serves or has served. Absent: none. */
   readonly phoneNames?: readonly { readonly id: DeviceId; readonly name: string }[]
+  /** The devices that must be updated before the canvases and bases become notes. Absent: nothing waits. */
+  readonly awaitedUpdate?: string
   /** A warning about this machine, shown until the user dismisses it. */
   readonly caution: string | null
   /** Notes that stayed although this device deleted them permanently, until the user dismisses them. Absent: none. */

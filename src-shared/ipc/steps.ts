@@ -18,3 +18,10 @@ export interface Cursor {
   readonly anchor: number
   readonly head: number
 }
+
+/** A window has merged its unconfirmed edit of a data note with another edit, and they conflict. */
+export interface StepConflict {
+  /** The text before and after the window's edit, as it was made. */
+  readonly base: string
+  readonly ours: string
+}

@@ -37,13 +37,14 @@ export function entriesOf(note: NoteNames): readonly Entry[] {
     if (name === '' || entries.some((entry) => entry.path === path)) return
     entries.push({ note, kind, path, nameLength: folded(name + ending).length, since })
   }
+  const usual = note.dataKind === undefined ? '.md' : note.ending
   const addSpellings = (kind: Kind, { folder, name }: NotePath, since?: string) => {
     add(kind, { folder, name }, note.ending, since)
-    add(kind, { folder, name }, '.md', since)
+    add(kind, { folder, name }, usual, since)
     const inWiki = (each: string) => each.split('/').map(wikiSpelling).join('/')
-    add(kind, { folder: inWiki(folder), name: wikiSpelling(name) }, '.md', since)
+    add(kind, { folder: inWiki(folder), name: wikiSpelling(name) }, usual, since)
     const inFile = folder.split('/').map(fileSpelling).join('/')
-    add(kind, { folder: inFile, name: fileSpelling(name) }, '.md', since)
+    add(kind, { folder: inFile, name: fileSpelling(name) }, usual, since)
   }
   add('name', note, note.ending)
   if (note.ending !== '.md' || isAwkward(note)) addSpellings('title', note)

@@ -1,4 +1,5 @@
 /** Finds the note that a link means. The rules are in README.md. */
+import { dataKindOfPath } from '../base/data-kind.ts'
 import type { NoteId } from '../base/ids.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { fileNameOf, pathRanking } from '../markdown/paths.ts'
@@ -104,7 +105,9 @@ export class NameTable {
   /** Whether the note's name is a former name of another note. */
   isReusing(note: NoteNames): boolean {
     return entriesOf(note).some(({ path }) =>
-      this.#named(fileNameOf(path)).some((other) => other.kind === 'former' && other.note !== note),
+      this.#linkable(fileNameOf(path)).some(
+        (other) => other.kind === 'former' && other.note !== note,
+      ),
     )
   }
 
@@ -139,7 +142,7 @@ export class NameTable {
 
   #find(from: LinkBase, form: LinkName['form'], name: string): Entry | null {
     const spellings = [name, `${name}.md`]
-      .map((path) => ({ path, entries: this.#named(fileNameOf(path)) }))
+      .map((path) => ({ path, entries: this.#linkable(fileNameOf(path)) }))
       .filter(({ entries }) => entries.length > 0)
     const [only] = spellings
     if (only === undefined) return null
@@ -167,6 +170,11 @@ export class NameTable {
       .filter((entry) => entry.kind === 'name' && entry.path === path)
       .sort((a, b) => Number(b.note.isOriginal) - Number(a.note.isOriginal) || bySeniority(a, b))
       .map(({ note }) => note)
+  }
+
+  /** A link finds a data note as it finds a file, so that none changes its meaning when a file becomes a note. */
+  #linkable(key: string): readonly Entry[] {
+    return dataKindOfPath(key) === null ? this.#named(key) : []
   }
 
   #named(key: string): readonly Entry[] {

@@ -3,6 +3,7 @@
  * replicates without knowing them.
  */
 
+import { type DataKind, dataKindIn, dataKindOf, splitDataEnding } from '../base/data-kind.ts'
 import type { NoteId } from '../base/ids.ts'
 import { isWallTime } from '../base/json.ts'
 import { sourceOf } from '../files/file.ts'
@@ -31,6 +32,7 @@ export interface NoteNames extends NotePath {
   /** The import that the note came from; "" if it was written in Quire. */
   readonly source: string
   readonly ending: string
+  readonly dataKind?: DataKind
   readonly title: string
   /** The note has the path that it was imported with, which an export leaves to it. */
   readonly isOriginal: boolean
@@ -80,6 +82,7 @@ export function namesOf(note: NamingInfo, aliases: readonly string[] = none): No
     formerNames,
     aliases,
     isDerived: note.explicitTitle === null && !isFileNamed,
+    ...dataKindIn(fields),
   }
 }
 
@@ -90,11 +93,14 @@ export function noteFileName(note: Pick<Note, 'origin' | 'fields'>, title: strin
 }
 
 function nameParts({ origin, fields }: Pick<Note, 'origin' | 'fields'>, title: string) {
-  const file = origin === null ? null : splitNoteEnding(fileNameOf(origin.path))
+  const kind = dataKindOf(fields)
+  const split = kind === null ? splitNoteEnding : splitDataEnding
+  const file = origin === null ? null : split(fileNameOf(origin.path))
   const isFileNamed = file !== null && fields[renamedField] !== true
   // The link index keeps these for every note, so equal strings are shared.
   const name = isFileNamed && file.stem !== title ? file.stem : title
-  const ending = file === null || file.ending === '' || file.ending === '.md' ? '.md' : file.ending
+  const usual = kind === null ? '.md' : `.${kind}`
+  const ending = file === null || file.ending === '' || file.ending === usual ? usual : file.ending
   return { name, ending, isFileNamed }
 }
 

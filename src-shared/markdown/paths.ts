@@ -157,3 +157,6 @@ function choose<T>(
     entry.key === best?.entry.key && fileNameOf(entry.path) === name
   return entries.find(isExact) ?? best?.entry
 }
+
+/** The endings of Markdown notes. Matched case-insensitively. */
+export const noteEndings = ['.md', '.markdown', '.mdown', '.mkd', '.txt'] as const

@@ -1,11 +1,15 @@
-/** Three-way merge of Markdown text. The rules are in README.md. */
+/** Three-way merge of a note's text. The rules are in README.md. */
 
+import type { DataKind } from '../base/data-kind.ts'
+import { canvasLengthMax } from '../canvas/canvas.ts'
 import { isDrawing } from '../drawings/layout.ts'
 import { withBothVersions } from './check/both-versions.ts'
 import { comparedSegments } from './check/compared.ts'
 import { withDoublesListed } from './check/doubles.ts'
 import { faultsIn } from './check/faults.ts'
 import { withDisorderListed } from './check/order.ts'
+import { mergeData } from './data-notes/merge-data.ts'
+import { isReadableData } from './data-notes/readable.ts'
 import { mergeDrawing } from './drawings/merge-drawing.ts'
 import { withHalfTyped } from './half-typed.ts'
 import { mergeLines } from './merge-lines.ts'
@@ -23,12 +27,27 @@ type GetOutline = (text: string) => Outline
  * kept; `ours` is this device's text.
  *
  * Pure and total: it never throws, and every word of the result comes from an input. If one side equals `base`, the result is the
- * other side.
+ * other side, unless that is an unreadable canvas or base.
+ *
+ * @param kind Null: the texts are Markdown.
  */
-export function merge(base: string, committed: string, ours: string): MergedText {
+export function merge(
+  base: string,
+  committed: string,
+  ours: string,
+  kind: DataKind | null,
+): MergedText {
   const texts = [base, committed, ours] as const
+  if (kind) return mergeData(kind, texts, mergeMarkdown)
   const isByElement = areAllDifferent(texts) && (isDrawing(committed) || isDrawing(ours))
   return isByElement ? mergeDrawing(texts, mergeMarkdown) : mergeMarkdown(texts)
+}
+
+/** For a canvas that is an attachment. Null: one of the texts is no canvas, or the result would be too long. */
+export function mergeCanvas(base: string, theirs: string, ours: string): string | null {
+  if (![base, theirs, ours].every((each) => isReadableData('canvas', each))) return null
+  const { text } = merge(base, theirs, ours, 'canvas')
+  return text.length > canvasLengthMax ? null : text
 }
 
 function mergeMarkdown(texts: Three<string>): MergedText {

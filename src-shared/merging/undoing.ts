@@ -1,4 +1,5 @@
 /** Prepares the merge that undoes a change [H15]. */
+import type { DataKind } from '../base/data-kind.ts'
 import { isDrawing } from '../drawings/layout.ts'
 import { applyEdits } from '../markdown/edits.ts'
 import { merge } from './merge.ts'
@@ -16,17 +17,21 @@ export interface TextChange {
  * and undoing the change would add its old wording. This returns the change as if those edits had come first; the same object if
  * `now` shows none.
  */
-export function withConcurrentEdits(change: TextChange, now: string): TextChange {
+export function withConcurrentEdits(
+  change: TextChange,
+  now: string,
+  kind: DataKind | null,
+): TextChange {
   const { before, after } = change
   const texts: Three<string> = [after, before, now]
-  if (!areAllDifferent(texts) || texts.some(isDrawing)) return change
+  if (kind || !areAllDifferent(texts) || texts.some(isDrawing)) return change
   const edits = sharedPlaces(mapThree(texts, segmentsOf))
     .filter(({ pairs }) => !isOtherEntry(pairs))
     .flatMap(({ pairs }) => pairs.filter(isReworded))
     .map(({ returning: { from, to }, present }) => ({ from, to, insert: present.text }))
   if (edits.length === 0) return change
   const edited = applyEdits(before, edits)
-  return { before: edited, after: merge(before, after, edited).text }
+  return { before: edited, after: merge(before, after, edited, null).text }
 }
 
 function isReworded({ returning, present }: Counterparts): boolean {

@@ -2,8 +2,11 @@
  * A text that is unused for long is evicted from memory with its recent changes, while the note's metadata stays. The
  * owner of the state must be able to load both again. Eviction changes neither the replicated state nor its digest.
  */
+
 import { assert } from '../base/assert.ts'
+import { dataKindOf } from '../base/data-kind.ts'
 import { fromUtf8, toUtf8 } from '../base/utf8.ts'
+import { asMarkdown } from '../canvas/projection.ts'
 import { fileLinkOf, pathIn } from '../files/links.ts'
 import { linksOf } from '../markdown/links.ts'
 import { isEditedInTrash } from './edited-in-trash.ts'
@@ -60,9 +63,9 @@ export function asEvicted(note: Note): EvictedNote {
 const known = new WeakMap<Note, EvictedText>()
 
 function evictedText(note: Note): EvictedText {
-  const { body } = note
+  const body = asMarkdown(dataKindOf(note.fields), note.body)
   return {
-    length: body.length,
+    length: note.body.length,
     head: headOfHeld(note),
     propertyTags: shared.list(propertyTagsOf(body).map(copyString)),
     fileLinks: shared.list(namesEnding(body) ? (parsedLinks.get(note) ?? fileLinksIn(body)) : none),

@@ -1,7 +1,5 @@
 /** Decides which files are notes and maps folders to notebooks. Shared by file selection and import. */
-
-/** Matched case-insensitively. */
-export const noteEndings = ['.md', '.markdown', '.mdown', '.mkd', '.txt'] as const
+import { noteEndings } from '../markdown/paths.ts'
 
 export function isNoteFile(path: string): boolean {
   const lower = path.toLowerCase()

@@ -1,4 +1,5 @@
 /** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
+import { dataKindOfPath } from '../base/data-kind.ts'
 import { fieldsUnder, frontMatterOf, valuesUnder } from '../markdown/front-matter.ts'
 import { tasksOf } from '../markdown/structure.ts'
 import { patternOf } from './letter-patterns.ts'
@@ -242,10 +243,16 @@ function holds(note: Searchable, condition: Condition): boolean {
   }
 }
 
-export function isInFields(
-  { title, tags, notebook }: Searchable,
-  { pattern }: SearchTerm,
-): boolean {
+export function isInFields(note: Searchable, { text, pattern }: SearchTerm): boolean {
+  const { title, tags, notebook } = note
+  // People name a data note with its ending, as links do.
+  const ending = dataKindOfPath(text)
+  if (
+    ending !== null &&
+    ending === dataKindOfPath(note.fileName ?? '') &&
+    pattern.test(`${title}.${ending}`)
+  )
+    return true
   return [title, notebook ?? '', ...tags.map((tag) => `#${tag}`)].some((each) => pattern.test(each))
 }
 

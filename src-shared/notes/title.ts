@@ -1,5 +1,7 @@
 /** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
 
+import { dataKindOf, splitDataEnding } from '../base/data-kind.ts'
+import { asMarkdown } from '../canvas/projection.ts'
 import { isDrawing } from '../drawings/layout.ts'
 import { withoutDrawingData } from '../drawings/words.ts'
 import { withoutBaseFences } from '../markdown/base-fences.ts'
@@ -30,8 +32,21 @@ export interface Head {
   readonly preview: string
 }
 
-export function headOf({ title, body, origin }: Pick<Note, 'title' | 'body' | 'origin'>): Head {
-  return readHead(body, title, origin?.path ?? null)
+export function headOf(note: Pick<Note, 'title' | 'body' | 'origin' | 'fields'>): Head {
+  const { title, body, origin, fields } = note
+  const kind = dataKindOf(fields)
+  if (kind === null) return readHead(body, title, origin?.path ?? null)
+  return readHead(asMarkdown(kind, body), displayTitleOf(note, body), null)
+}
+
+/** The explicit title, or else the derived one. A data note takes none from its text. */
+export function displayTitleOf(
+  { title, origin, fields }: Pick<Note, 'title' | 'origin' | 'fields'>,
+  text: string,
+): string {
+  if (title !== null) return title
+  if (dataKindOf(fields) === null) return derivedTitle(text, origin?.path)
+  return cut(onOneLine(splitDataEnding(fileNameOf(origin?.path ?? '')).stem), titleLengthMax)
 }
 
 /**

@@ -175,6 +175,7 @@ test('tasks are grouped, ticked in place by keys and clicks, and open at their l
   await expectAccessibleInBothThemes(page)
   await page.keyboard.press('Space')
   await expect(page.getByText('3 open tasks')).toBeVisible()
+  await expect.poll(() => bodyOf(id)).toContain('- [ ] Paint')
 
   await button(page, 'By due date').click()
   await expect(page.locator('.tasks h3')).toHaveText(['Overdue', 'Later', 'No date'])

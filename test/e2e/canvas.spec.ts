@@ -1,10 +1,12 @@
 /** Canvases: shown, printed, and edited by mouse and keyboard. */
+
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { readText, replaceText } from '../../src-main/core/attachments/text-files.ts'
 import { readCanvas, writeCanvas } from '../../src-shared/canvas/canvas.ts'
 import { adding } from '../../src-shared/canvas/edits.ts'
-import { card, edge, fileCard } from '../support/canvases.ts'
+import { canvasText, card, edge, fileCard, nodeValues } from '../support/canvases.ts'
+import { noteAt } from '../support/data-notes.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { expectAccessible, runCommand } from './support/open-note.ts'
 import type { TestDevice } from './support/test-device.ts'
@@ -14,6 +16,10 @@ const cardWith = (page: Page, text: string) => page.locator('.react-flow__node',
 async function stored(device: TestDevice, path: string) {
   const file = await readText(await device.api.member(), path)
   return file.kind === 'text' ? file : { text: '', hash: '' }
+}
+
+async function cardTexts(device: TestDevice, path = 'Ideas.canvas') {
+  return nodeValues((await stored(device, path)).text, 'text')
 }
 
 async function drag(from: Locator, x: number, y: number): Promise<void> {
@@ -64,7 +70,7 @@ test('a canvas shows in a note, in HTML and in a tab, and is found, without a ch
   expect(html.match(/class="canvas-(?:sheet|line)|Vatican|src="data:image/g)).toHaveLength(4)
 
   await page.getByRole('searchbox').fill('plums')
-  await page.locator('.file-hit', { hasText: 'Trip.canvas' }).first().click()
+  await page.getByRole('option', { name: /^Canvas Trip/ }).click()
   const found = page.locator('.react-flow__node.selected')
   await expect(found.locator('strong')).toHaveText('plums')
   await expect(found.locator('.canvas-card')).toHaveCSS('border-top-color', 'rgb(170, 0, 255)')
@@ -82,11 +88,7 @@ test('a canvas is made and edited by keyboard and mouse, while another device ad
 }) => {
   await device.add({ title: 'Rome', body: 'Forum', notebook: 'Trip' })
   await editor.open('Plans')
-  const saved = async () => {
-    await editor.press('ControlOrMeta+s')
-    await expect(page.locator('.canvas-status')).toBeEmpty()
-    return readCanvas((await stored(device, 'Ideas.canvas')).text)
-  }
+  const saved = async () => readCanvas((await stored(device, 'Ideas.canvas')).text)
   const write = async (name: string, text: string): Promise<void> => {
     await expect(page.getByRole('textbox', { name, exact: true })).toBeFocused()
     await page.keyboard.type(text)
@@ -100,6 +102,7 @@ test('a canvas is made and edited by keyboard and mouse, while another device ad
   await editor.press('Escape')
   const tent = cardWith(page, 'Tent')
   await expect(tent).toBeFocused()
+  await expect.poll(saved).toMatchObject({ nodes: [{ text: '**Tent**' }] })
   const [first] = (await saved()).nodes
   await editor.press('ArrowLeft', 'ArrowLeft', 'Shift+ArrowDown')
 
@@ -108,18 +111,18 @@ test('a canvas is made and edited by keyboard and mouse, while another device ad
   await replaceText(await device.api.member(), { path: 'Ideas.canvas', text: theirs, baseHash })
   await expect(cardWith(page, 'Map')).toBeVisible()
   await editor.press('c')
-  await page.getByRole('option', { name: 'Map' }).click()
+  await page.getByRole('option', { name: 'Map', exact: true }).click()
   await expect(tent).toBeFocused()
   const moved = { ...first, x: Number(first.x) - 40, height: Number(first.height) + 20 }
   const connected = {
     nodes: [moved, { id: 'Map' }],
     edges: [{ fromNode: first.id, toNode: 'Map' }],
   }
-  expect(await saved()).toMatchObject(connected)
+  await expect.poll(saved).toMatchObject(connected)
   await editor.press('Delete')
-  expect(await saved()).toMatchObject({ nodes: [{ id: 'Map' }], edges: [] })
+  await expect.poll(saved).toMatchObject({ nodes: [{ id: 'Map' }], edges: [] })
   await editor.press('ControlOrMeta+z')
-  expect(await saved()).toMatchObject(connected)
+  await expect.poll(saved).toMatchObject(connected)
 
   const surface = page.locator('.canvas-surface')
   await page
@@ -138,6 +141,7 @@ test('a canvas is made and edited by keyboard and mouse, while another device ad
   await page.locator('.react-flow__edge').last().focus()
   await editor.press('Enter')
   await write('Label', 'needs')
+  await expect.poll(saved).toMatchObject({ edges: [{}, { label: 'needs' }] })
   const { nodes, edges } = await saved()
   expect(nodes).toMatchObject([
     { type: 'group', label: 'Gear', x: Number(nodes[4].x) - 20 },
@@ -174,8 +178,9 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
   await expect(cards).toHaveCount(2)
   await editor.press('ControlOrMeta+a', 'ControlOrMeta+x')
   await expect(cards).toHaveCount(0)
-  await editor.press('ControlOrMeta+v', 'ControlOrMeta+s')
-  await expect(page.locator('.canvas-status')).toBeEmpty()
+  await expect.poll(() => cardTexts(device)).toEqual([])
+  await editor.press('ControlOrMeta+v')
+  await expect.poll(() => cardTexts(device)).toHaveLength(2)
   const { nodes } = readCanvas((await stored(device, 'Ideas.canvas')).text)
   expect(nodes.map(({ text }) => text)).toEqual(['a\nb\nc\nd\ne', 'a\nb\nc\nd\ne'])
   expect(nodes[1]).not.toMatchObject({ x: nodes[0].x, y: nodes[0].y })
@@ -202,8 +207,7 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
   })
   await expect(cards).toHaveCount(4)
   await expect(cards.last()).toBeInViewport()
-  await editor.press('ControlOrMeta+s')
-  await expect(page.locator('.canvas-status')).toBeEmpty()
+  await expect.poll(() => cardTexts(device)).toHaveLength(4)
   expect(readCanvas((await stored(device, 'Ideas.canvas')).text).nodes[3]).toMatchObject({
     file: expect.stringMatching(/^picture-[\d-]+\.png$/),
     width: 400,
@@ -218,8 +222,150 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
   await suggestions.click()
   await expect(field).toHaveValue('See [[Inside the pantry shelves]]')
   await field.pressSequentially(' [[')
-  await expect(suggestions).toHaveCount(2)
+  await expect(suggestions).toHaveCount(3)
   await editor.press('Escape')
   await expect(suggestions).toHaveCount(0)
   await expect(field).toBeFocused()
+})
+
+const ideas = {
+  'Ideas.canvas': canvasText([card('a', { text: 'Tent pegs' }), card('Map', { x: 300 })]),
+}
+const title = (page: Page) => page.getByLabel('Title', { exact: true })
+
+test('a canvas has a note’s title, backlinks, print, copy, Trash and history', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Plans\n\nSee [[Ideas.canvas]]', ideas)
+  const id = await noteAt(device.api, 'Ideas.canvas')
+  await editor.content.getByText('Ideas.canvas').click()
+  await expect(page.locator('.saved-button')).toHaveText('Saved here')
+  await expect(page.locator('.canvas-surface')).toBeFocused()
+  await editor.press('ControlOrMeta+Shift+x')
+  await expect(page.locator('.notice')).toContainText('isn’t available in a canvas')
+  await title(page).fill('Camp')
+  await editor.press('Enter')
+  await expect(page).toHaveTitle(/^Camp/)
+  await runCommand(page, 'Show or hide backlinks')
+  await expect(page.locator('.backlinks')).toContainText('Sample')
+
+  const downloading = page.waitForEvent('download')
+  await runCommand(page, 'Save as HTML')
+  const html = readFileSync(await (await downloading).path(), 'utf8')
+  expect(html).toMatch(/<h1>Camp<.*class="canvas-sheet.*Tent pegs/s)
+
+  await device.changeElsewhere(id, 0, 1, '')
+  await expect(page.locator('.data-pane')).toContainText('isn’t valid JSON Canvas')
+  await page.locator('.data-pane').getByRole('button', { name: 'Version history…' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('option').last().click()
+  await expect(dialog.locator('.canvas-card')).toHaveText(['Tent pegs', 'Map'])
+  await dialog.getByRole('button', { name: 'Restore this version' }).click()
+  await expect(cardWith(page, 'Map')).toBeVisible()
+
+  await runCommand(page, 'Duplicate')
+  await expect(title(page)).not.toHaveValue('Camp')
+  await expect(cardWith(page, 'Map')).toBeVisible()
+  expect(await device.text(-1)).toBe(ideas['Ideas.canvas'])
+  await device.trash((await device.note(-1)).id)
+  await expect(page.getByRole('button', { name: 'Add a card' })).toHaveCount(0)
+  await expect(cardWith(page, 'Map')).toBeVisible()
+  await expect.poll(editor.saved).toContain('[[Camp.canvas]]')
+})
+
+test('typing and composing in a card go on while it is changed elsewhere', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Plans\n\nSee [[Ideas.canvas]]', ideas)
+  const id = await noteAt(device.api, 'Ideas.canvas')
+  const insertBefore = async (words: string, inserted: string): Promise<void> => {
+    const at = (await device.text(id)).lastIndexOf(words)
+    await device.changeElsewhere(id, at, at, inserted)
+  }
+  await editor.content.getByText('Ideas.canvas').click()
+  await cardWith(page, 'Tent').dblclick()
+  const field = page.getByLabel('Card text')
+  await field.evaluate((area) => area.setSelectionRange(5, 5))
+  await insertBefore('Tent', 'Big ')
+  await expect(field).toHaveValue('Big Tent pegs')
+  await page.keyboard.type('and ')
+  const input = await page.context().newCDPSession(page)
+  await input.send('Input.imeSetComposition', { text: 'mu', selectionStart: 2, selectionEnd: 2 })
+  await expect.poll(() => cardTexts(device)).toEqual(['Big Tent and mupegs', 'Map'])
+  await insertBefore('Big', '2 ')
+  await insertBefore('Map', 'Road ')
+  await expect(cardWith(page, 'Road Map')).toBeVisible()
+  await input.send('Input.insertText', { text: '木' })
+  await page.keyboard.type(' ')
+  await expect.poll(() => cardTexts(device)).toEqual(['2 Big Tent and 木 pegs', 'Road Map'])
+  await expect(field).toHaveValue('2 Big Tent and 木 pegs')
+})
+
+test('a card is drawn only near the window, and large enough to have letters', async ({
+  editor,
+  page,
+}) => {
+  await editor.open('Plans\n\nSee [[Ideas.canvas]]', {
+    'Ideas.canvas': canvasText([card('Near'), card('Distant', { x: 20_000 })]),
+  })
+  await editor.content.getByText('Ideas.canvas').click()
+  const drawn = page.locator('.react-flow__node .canvas-card:visible')
+  await expect(drawn).toHaveText(['', ''])
+  for (const word of ['Near', 'Distant']) {
+    await page.getByRole('searchbox').fill(word)
+    await expect(drawn).toHaveText([word])
+  }
+})
+
+test('a card’s conflict is reviewed from the canvas', async ({ editor, page, device }) => {
+  const dose = (amount: number) => canvasText([card('a', { text: `Dose ${amount} mg` })])
+  await editor.open('Plans\n\nSee [[Ideas.canvas]]', { 'Ideas.canvas': dose(10) })
+  const { hash: baseHash } = await stored(device, 'Ideas.canvas')
+  for (const text of [dose(50), dose(15)])
+    await device.call('files/replace-text', { path: 'Ideas.canvas', text, baseHash })
+  await editor.content.getByText('Ideas.canvas').click()
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
+  const dialog = page.getByRole('dialog')
+  for (const words of ['Dose 50 mg', 'Dose 15 mg']) await expect(dialog).toContainText(words)
+  await expect(dialog).not.toContainText('"type"')
+  await dialog.getByRole('radio').first().check()
+  await dialog.getByRole('button', { name: 'Apply my choices' }).click()
+  await expect(cardWith(page, 'Dose 15 mg')).not.toContainText('50')
+  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+  await expect(cardWith(page, 'Dose 15 mg')).toContainText('Dose 50 mg')
+})
+
+test('an attachment is saved whole, and its open or stored tab becomes the note’s without losing a key', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await device.setOlderPhone(true)
+  await editor.open('Plans\n\nSee [[Ideas.canvas]]', ideas)
+  await editor.content.getByText('Ideas.canvas').click()
+  await cardWith(page, 'Map').dblclick()
+  await page.keyboard.type(' of')
+  await expect.poll(() => cardTexts(device)).toEqual(['Tent pegs', 'Map of'])
+  await expect(page.locator('.canvas-status')).toBeEmpty()
+  const tabs = await page.evaluate(() => sessionStorage['quire.tabs'])
+
+  await page.keyboard.type(' the')
+  await device.setOlderPhone(false)
+  await page.keyboard.type(' Swiss', { delay: 50 })
+  await expect(page.getByRole('option', { name: /^Canvas Ideas/ })).toBeVisible()
+  await page.keyboard.type(' Alps', { delay: 100 })
+  await editor.press('Escape')
+  await expect(title(page)).toHaveValue('Ideas')
+  await page.keyboard.type('nRope')
+  await expect.poll(() => cardTexts(device)).toEqual(['Tent pegs', 'Map of the Swiss Alps', 'Rope'])
+
+  const next = await page.context().newPage()
+  await next.addInitScript((tabs) => sessionStorage.setItem('quire.tabs', tabs), tabs)
+  await next.goto(device.open)
+  await expect(title(next)).toHaveValue('Ideas')
+  await next.close()
 })

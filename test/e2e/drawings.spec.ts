@@ -260,8 +260,8 @@ test.describe('on a small touch screen', () => {
     await expect(tool('hand').locator('input')).toBeChecked()
     for (const name of ['selection', 'eraser'])
       await expect(tool(name)).toBeInViewport({ ratio: 1 })
-    const types = async () =>
-      value(readDrawing(await device.text())).elements.map(({ type }) => type)
+    const elements = async () => value(readDrawing(await device.text())).elements
+    const types = async () => (await elements()).map(({ type }) => type)
 
     await tool('freedraw').tap()
     const input = await page.context().newCDPSession(page)
@@ -280,6 +280,8 @@ test.describe('on a small touch screen', () => {
     const buffer = Buffer.from(dot, 'base64')
     await (await choosing).setFiles({ name: 'dot.png', mimeType: 'image/png', buffer })
     await expect.poll(types).toEqual(['text', 'freedraw', 'image'])
+    // Until the picture is decoded, a larger placeholder covers the text.
+    await expect.poll(async () => (await elements()).at(-1)?.width).toBe(1)
 
     // The drawing opened with the text in its middle.
     const board = (await page.locator('.excalidraw').boundingBox())!

@@ -74,7 +74,19 @@ test('menus offer what applies: in Trash, on an attachment and during a search',
   await row(page, 'Attachments').click()
   const tile = page.locator('.file-tile', { hasText: 'receipt.pdf' })
   await tile.click({ button: 'right' })
-  await expect(page.getByRole('menuitem')).toHaveText(['Open', 'Save…', 'Delete'])
+  await expect(page.getByRole('menuitem')).toHaveText([
+    'Open',
+    'Save…',
+    'Rename or move…',
+    'Delete',
+  ])
+  await item('Rename or move…').click()
+  await expect(page.getByRole('dialog').getByRole('textbox')).toBeFocused()
+  await page.keyboard.type('Taxes/bill\n')
+  await expect(page.getByText('Renamed to “Taxes/bill.pdf”.').first()).toBeVisible()
+  await expect(tile).toHaveCount(0)
+  await page.getByRole('button', { name: 'Undo' }).last().click()
+  await tile.click({ button: 'right' })
   await item('Delete').click()
   await expect(tile).toHaveCount(0)
 })

@@ -138,8 +138,10 @@ test('the strip of waiting keys grows with its lines', async ({ page, device, no
   await followLink(page)
   const height = () => page.getByLabel('Typed text').evaluate((strip) => strip.clientHeight)
   await page.keyboard.type('Call')
+  await expect(page.getByLabel('Typed text')).toHaveValue('Call')
   const oneLine = await height()
   await page.keyboard.type('\nthe plumber')
+  await expect(page.getByLabel('Typed text')).toHaveValue('Call\nthe plumber')
   expect(await height()).toBeGreaterThan(oneLine)
   release()
   await expect.poll(texts(device)).toEqual([source, 'Call\nthe plumber'])
@@ -204,6 +206,30 @@ test('in the text, Enter waits for a link’s suggestions, and is a line break i
   release()
   await expect.poll(texts(device)).toContain('Trip [[Atlas]] and [[Bread]]\n[[Atlas#gone\nrope]]')
 })
+
+for (const { kind, call, first, rest, option } of [
+  { kind: 'an attachment', call: 'files/names', first: ' [[', rest: 'kett', option: 'kettle.txt' },
+  { kind: 'a tag', call: 'links/tags', first: ' #home', rest: '/', option: 'home/garden' },
+] as const) {
+  test(`${kind} is suggested after a late answer without suggestions`, async ({
+    page,
+    device,
+    note,
+  }) => {
+    await device.attach('kettle.txt', 'Descale monthly')
+    await device.add({ body: '', tags: ['home', 'home/garden'], age: 5 })
+    await note.open('Trip #home and')
+    await press(page, 'ControlOrMeta+End')
+    const release = holdBack(device, call)
+    const requests = () => device.proxy.requests(call).length
+    const before = requests()
+    await page.keyboard.insertText(first)
+    await expect.poll(requests).toBeGreaterThan(before)
+    await page.keyboard.type(rest)
+    release()
+    await expect(page.locator('.cm-tooltip-autocomplete')).toContainText(option)
+  })
+}
 
 test('a wait for a device that hangs ends by a click, by Escape, or in time', async ({
   page,

@@ -32,6 +32,7 @@ test('every PDF that a search finds or misses can be reached', async ({ editor, 
     await search.fill('bicycle')
     await search.press('Enter')
     await shows('receipt.pdf')
+    await expect(page.getByRole('document', { name: 'receipt.pdf' })).toBeFocused()
     await search.fill('ed.pdf')
     await search.press('ArrowDown')
     await shows('damaged.pdf')

@@ -486,6 +486,32 @@ test('a PDF is suggested for a link, gives a link to its page, and has room in a
   await expect.poll(() => clipboard(page)).toBe('[[kettle.pdf#page=3]]')
 })
 
+for (const way of ['clicked', 'typed'] as const) {
+  test(`a PDF that loads late leaves the focus in a field that was ${way} in`, async ({
+    editor,
+    page,
+  }) => {
+    let release = (): void => {}
+    const released = new Promise<void>((resolve) => {
+      release = resolve
+    })
+    await page.context().route('**/pdfjs/*/pdf-worker.js', async (route) => {
+      await released
+      await route.continue()
+    })
+    await openWith(editor, 'See [[kettle.pdf]]\n\nEnd', { 'kettle.pdf': manualPdf() })
+    await editor.content.getByText('kettle.pdf').click()
+    await expect(page.locator('.page-title')).toContainText('kettle.pdf')
+    await expect(page.locator('.held-keys')).toHaveCount(0)
+    const search = page.getByLabel('Search all notes')
+    if (way === 'clicked') await search.click()
+    else await search.fill('End')
+    release()
+    await expect(sheet(page, 1).getByText('The kettle')).toBeVisible()
+    await expect(search).toBeFocused()
+  })
+}
+
 test('a pasted PDF is embedded, and becomes a link and an embed again', async ({
   editor,
   page,

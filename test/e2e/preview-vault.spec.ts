@@ -76,7 +76,8 @@ test('every note of a real vault shows in all three modes without an error, and 
       (message) => /error|warn/.test(message.type()) && complaints.push(message.text()),
     )
     await page.goto(device(0).ready.open)
-    await expect(page.locator('.cm-editor')).toBeVisible()
+    // The newest note may be a base.
+    await expect(page.locator('.saved-button')).toBeVisible()
     await page.evaluate(() => {
       location.hash = 'new'
     })

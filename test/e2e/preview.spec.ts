@@ -55,8 +55,17 @@ test('a swatch recolors a highlight, and a button copies code', async ({ editor,
 
   await editor.expectLine('js', 'js')
   await expect(page.locator('.code-word')).toHaveText('let')
-  await page.getByRole('button', { name: 'Copy code' }).click()
-  await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible()
+  const copy = page.getByRole('button', { name: 'Copy code' })
+  // The button confirms only briefly, so the page records its labels.
+  const labels = await copy.evaluateHandle((button) => {
+    const shown: (string | null)[] = []
+    new MutationObserver(() => {
+      if (button.checkVisibility({ visibilityProperty: true })) shown.push(button.ariaLabel)
+    }).observe(button, { attributeFilter: ['aria-label'] })
+    return shown
+  })
+  await copy.click()
+  await expect.poll(() => labels.jsonValue()).toContain('Copied')
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('let a = 1\n  a += 2')
   await editor.click('let')
   await editor.expectLine('js', `${fence}js`)

@@ -52,7 +52,7 @@ async function photographBase(path: string): Promise<number> {
     .filter({ has: page.getByText(name, { exact: true }) })
     .first()
     .click()
-  await main.getByRole('heading', { name, exact: true }).waitFor()
+  await main.locator(`.drawing-title[value=${JSON.stringify(basename(name, '.base'))}]`).waitFor()
   for (let at = 0; ; at++) {
     await main.locator('.base-button.is-views').click()
     const choices = await main.locator('.base-choice').allInnerTexts()

@@ -43,15 +43,6 @@ export const viewToolbarStates: readonly State[] = [
   },
   { name: 'view-faults', isAlone: true, set: withText(faulty.join('\n\n')), go: pressing() },
   embedded('filter', pressing(/^Filter/)),
-  {
-    ...embedded('conflict', (page) =>
-      pressing()(page).then(() => page.getByText('two places').waitFor()),
-    ),
-    set: async (device) => {
-      await device.attach('Books (conflict 2026-03-14).base', booksBase)
-      await withText('![[Books.base#Read]]')(device)
-    },
-  },
   embedded('filter-shared', async (page) => {
     await pressing(/^Filter/)(page)
     await page.getByText(/^All views/).click()

@@ -1,6 +1,8 @@
 /** Where views appear, and making and changing them by mouse. */
+
 import { expect, type Locator } from '@playwright/test'
 import { baseLengthMax } from '../../src-shared/ipc/views.ts'
+import { fileText, noteAt } from '../support/data-notes.ts'
 import { test } from './support/editor-page.ts'
 import { books, booksBase, fenced } from './support/sample-books.ts'
 import { never } from './support/window-proxy.ts'
@@ -115,11 +117,12 @@ test('a fence in a callout keeps its DOM and its panel while it changes, and Und
   await expect(view.getByRole('searchbox')).toBeFocused()
 })
 
-test('changes to a base file are saved together, keep its other bytes, and can be undone', async ({
+test('changes to a base that is an attachment are saved after a pause, keep its other bytes, and can be undone', async ({
   editor,
   page,
   device,
 }) => {
+  await device.setOlderPhone(true)
   await editor.open('Shelf\n\n![[Books.base#Read]]\n\n![all](Books.base)\n', {
     'Books.base': booksBase,
   })
@@ -138,7 +141,9 @@ test('changes to a base file are saved together, keep its other bytes, and can b
   await expect(count(view)).toHaveText('1 of 2 results')
   const changed = booksBase.replace('DESC', 'ASC')
   expect(await stored()).toMatchObject({ text: `${changed}    limit: 1\n` })
-  expect(await device.call('files/list', null)).toHaveLength(2)
+  expect(await device.call('files/list', null)).toHaveLength(
+    1 + device.proxy.requests('files/replace-text').length,
+  )
   await button(view, 'Undo').click()
 
   await editor.press('ControlOrMeta+p')
@@ -175,13 +180,37 @@ test('changes to a base file are saved together, keep its other bytes, and can b
   await expect
     .poll(() => device.call('files/openable', null))
     .toContainEqual(expect.stringContaining('conflict'))
-  const notice = tab.locator('.base-notice', { hasText: 'Books (conflict' })
-  await button(notice, 'Keep this version').click()
-  await expect(notice).toHaveCount(0)
-  await page.getByRole('button', { name: 'Undo' }).last().click()
-  await button(notice, 'Use that version').click()
-  await expect(notice).toHaveCount(0)
-  expect(await stored()).toMatchObject({ text: '# theirs' })
+  await button(tab.locator('.base-notice', { hasText: 'Books (conflict' }), 'Open').click()
+  await expect(page.getByRole('heading', { name: /^Books \(conflict/ })).toBeVisible()
+})
+
+test('an embedded base edits its note, which shows a former version as a view', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Shelf\n\n![[Books.base#Read]]\n', { 'Books.base': booksBase })
+  const stored = () => fileText(device.api, 'Books.base')
+  const view = page.locator('.base')
+  await button(view, 'Sort 1').click()
+  await view.getByLabel('Direction').selectOption('Ascending')
+  await editor.press('Escape')
+  await expect.poll(stored).toBe(booksBase.replace('DESC', 'ASC'))
+  await button(view, 'Open Books.base').click()
+  await expect(page.getByLabel('Title', { exact: true })).toHaveValue('Books')
+  await expect(count(view)).toHaveText('2 results')
+  await button(view, 'Undo').click()
+  await expect.poll(stored).toBe(booksBase)
+  expect(device.proxy.requests('files/replace-text')).toEqual([])
+
+  await device.changeElsewhere(await noteAt(device.api, 'Books.base'), 0, 0, 'a: b: [\n')
+  await button(
+    page.locator('.note-strip', { hasText: 'isn’t valid YAML' }),
+    'Version history…',
+  ).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('option').last().click()
+  await expect(dialog.locator('.rows')).toContainText('Frank Herbert')
 })
 
 test('the YAML that is being edited outlasts the deletion of its file, and a renamed view keeps its embeds and its tab', async ({
@@ -231,11 +260,12 @@ test('the YAML that is being edited outlasts the deletion of its file, and a ren
   await expect.poll(editor.saved).toBe('Shelf\n\n[[Books.base#Read]]\n')
 })
 
-test('a cell that is being edited outlasts another device’s save of the file', async ({
+test('a cell that is being edited outlasts another device’s save of the file, and its conversion', async ({
   editor,
   page,
   device,
 }) => {
+  await device.setOlderPhone(true)
   await editor.open('Shelf\n\n![[Books.base]]\n', { 'Books.base': booksBase })
   const view = page.locator('.base')
   await view.getByText('Frank Herbert').click()
@@ -253,6 +283,9 @@ test('a cell that is being edited outlasts another device’s save of the file',
   delete responses['files/text']
   await device.attach('other.txt', 'Its event stands for the arrival of the bytes.')
   await expect(view.getByRole('columnheader')).toHaveCount(2)
+  await device.setOlderPhone(false)
+  await device.changeElsewhere(await noteAt(device.api, file.path), 0, text.length, booksBase)
+  await expect(view.getByRole('columnheader')).toHaveCount(3)
   await expect(field).toBeFocused()
   await page.keyboard.type('bert')
   await editor.press('Enter')

@@ -51,8 +51,15 @@ test('adding a device while the leader is stopped is 409, and the same code work
     leader.signal('SIGCONT')
     expect(rejected.status).toBe(409)
     expect(rejected.body.detail).toContain('The code is still valid.')
-    await leaderOf(group.devices)
-    expect((await other.call('POST', '/v1/devices', pairing)).status).toBe(201)
+    // Both may name the woken leader just before it steps down. A commit shows that the group works again.
+    expect((await other.call('POST', '/v1/notes?wait=60000', { body: 'Back' })).status).toBe(201)
+    // On a busy machine the leader's confirmation can still be late, which leaves the code valid once more.
+    let added = rejected
+    await until('an answer that is final', async () => {
+      added = await other.call<{ detail: string }>('POST', '/v1/devices', pairing)
+      return !added.body.detail?.includes('The code is still valid.')
+    })
+    expect(added).toMatchObject({ status: 201 })
   } finally {
     await nas.end('SIGKILL')
   }

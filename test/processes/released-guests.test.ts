@@ -11,6 +11,7 @@ import { create, get } from '../features/upgrade/observe.ts'
 import { here, startGroup } from '../support/headless-device.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { hasFile, shows, textOn } from '../support/meetings.ts'
+import { pairPhone } from '../support/phones.ts'
 import { releaseOrSkip } from '../support/releases.ts'
 
 const nothing = (): void => undefined
@@ -81,4 +82,19 @@ test('a guest’s edits and attachments are committed by members of 7250330', as
     expect(await get(device, `/v1/notes/${id}`)).toMatchObject({ rev: 2 })
     expect((await get(device, '/v1/status')).members).toHaveLength(3)
   }
+})
+
+test('a phone syncs with a host of 85a4073', async (context) => {
+  const group = await startGroup(['Laptop'], here, {
+    Laptop: await releaseOrSkip(context, '85a4073'),
+  })
+  context.onTestFinished(group.close)
+  const [host] = group.devices
+  const id = await create(host, { body: '- tent\n' })
+  const phone = await pairPhone(host)
+  context.onTestFinished(phone.close)
+  const { machine, writes } = phone.guest.current
+  await until('the phone has the note', () => machine.state.notes.has(id))
+  value(await writes().appendText(id, '- stove\n', { ms: 0 }))
+  await shows(host, id, 'stove')
 })

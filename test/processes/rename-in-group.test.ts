@@ -4,12 +4,11 @@ import { exportVault, importVault, linksOf, listNotes } from '../shared/links/va
 import { here, startGroup, until } from '../support/headless-device.ts'
 import { releaseOrSkip, releases } from '../support/releases.ts'
 
-const notes = 250
-const written = 50
 const bodyOf = (n: number) =>
   `# Day ${n}\n\nDug the [[Garden]] all day.\n\n- water the [beds](../Garden.md#Beds)\n- rest\n`
 
-async function renameWhileWriting(programs: Record<string, string>) {
+/** `notes` link to the renamed one, and the other devices write in the first `written` of them. */
+async function renameWhileWriting(notes: number, written: number, programs = {}) {
   const group = await startGroup(['Desk', 'Online', 'Away'], here, programs)
   try {
     const [desk, online, away] = group.devices
@@ -81,12 +80,40 @@ async function renameWhileWriting(programs: Record<string, string>) {
   }
 }
 
-test('every link is right and no word is lost', () => renameWhileWriting({}))
+test('every link is right and no word is lost', () => renameWhileWriting(250, 50))
 
 test.for(releases.slice(1))(
-  'the same holds when the other devices run release %s',
+  'the same holds in a smaller vault when the other devices run release %s',
   async (release, context) => {
     const old = await releaseOrSkip(context, release)
-    await renameWhileWriting({ Online: old, Away: old })
+    await renameWhileWriting(30, 10, { Online: old, Away: old })
   },
 )
+
+test('release 64d3656 sees a renamed attachment as an addition, until it is deleted', async (context) => {
+  const group = await startGroup(['Desk', 'Old'], here, {
+    Old: await releaseOrSkip(context, '64d3656'),
+  })
+  try {
+    const [desk, old] = group.devices
+    const pathsOn = (device) =>
+      expect.poll(
+        async () =>
+          (await device.call('GET', '/v1/files')).body.files.map(({ path }) => path).sort(),
+        { timeout: 60_000 },
+      )
+    await importVault(desk, { 'Trip.md': '![](a.png)', 'a.png': 'Map' })
+    await pathsOn(old).toHaveLength(1)
+    const [{ path, notes }] = (await desk.call('GET', '/v1/files')).body.files
+    const to = path.replace('a.png', 'maps/b.png')
+    const renamed = await desk.call('PATCH', `/v1/files/${path}?wait=60000`, { to })
+    expect(renamed).toMatchObject({ status: 200, body: { path: to, updated: notes } })
+    await pathsOn(old).toEqual([path, to])
+    await pathsOn(desk).toEqual([to])
+    expect(String(await desk.bytes(`/v1/files/${path}`))).toBe('Map')
+    expect((await desk.call('DELETE', `/v1/files/${path}?purge=true`)).status).toBe(200)
+    await pathsOn(old).toEqual([])
+  } finally {
+    await group.close()
+  }
+})

@@ -1,18 +1,26 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import {
+  type DataKind,
+  type DataNotesOption,
+  dataKindField,
+  isIncluded,
+} from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type {
-  FirstRow,
-  NewNote,
-  NoteEdit,
-  NoteSummary,
-  SearchResult,
+import {
+  bulkConfirmMin,
+  type FirstRow,
+  type NewNote,
+  type NoteEdit,
+  type NoteSummary,
+  type SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
-import { bulkConfirmMin } from '../../../src-shared/ipc/contract.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
+import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { needsDataNotes } from '../../core/attachments/errors.ts'
 import type { ListNotes, NoteDetail, NotePage } from '../../core/notes/reading/note-list.ts'
 import { tooLarge } from '../../core/notes/writes/based-edit.ts'
 import { withPropertyTags } from '../../core/notes/writes/tag-edits.ts'
@@ -32,6 +40,7 @@ import type { FileApi } from '../../features/files/file-api.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { movesAmong, withLinksRepaired } from '../../features/links/renaming/moving.ts'
 import { sortedTags } from '../../logic/replicated/apply.ts'
+import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { loadText, type NotesMember } from './notes-member.ts'
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */
@@ -61,8 +70,8 @@ export class NotesApi {
   }
 
   /** The top of the list, pinned notes first. */
-  async first(): Promise<readonly FirstRow[]> {
-    return (await this.#ports.member()).view.first()
+  async first(option: DataNotesOption | null = null): Promise<readonly FirstRow[]> {
+    return (await this.#ports.member()).view.first(option)
   }
 
   /** A note's text with all saved edits, if requested while the device starts. Null afterwards, and for a trashed or missing note. */
@@ -75,15 +84,16 @@ export class NotesApi {
   }
 
   /** Every note there is, in the trash or not, newest first. */
-  async all(): Promise<readonly NoteSummary[]> {
+  async all(option: DataNotesOption | null = null): Promise<readonly NoteSummary[]> {
     const { view } = await this.#ports.member()
     await view.warmCache()
-    return view.all()
+    return view.all().filter(({ dataKind }) => isIncluded(dataKind, option))
   }
 
   /** The ids of `all`, in its order. */
-  async ids(): Promise<readonly NoteId[]> {
-    return (await this.#ports.member()).view.idsByAge()
+  async ids(option: DataNotesOption | null = null): Promise<readonly NoteId[]> {
+    const { view } = await this.#ports.member()
+    return view.included(view.idsByAge(), option)
   }
 
   /** As in `all`, for those of these notes that exist. */
@@ -110,7 +120,7 @@ export class NotesApi {
   /** For a search without results: a near query that has some, or null. */
   async suggest(request: SuggestionRequest): Promise<string | null> {
     const { view } = await this.#ports.member()
-    return suggest(await view.searchIndex.candidates(), request, this.#ports.clock)
+    return suggest(await view.searchIndex.candidates(request), request, this.#ports.clock)
   }
 
   /** `linearizable` confirms the read with a majority, so that it includes every write committed before. */
@@ -132,9 +142,14 @@ export class NotesApi {
     })
   }
 
-  async create(note: NewNote, wait: Wait): Writing {
+  async create(
+    { dataKind, ...note }: NewNote & { readonly dataKind?: DataKind | undefined },
+    wait: Wait,
+  ): Writing {
     const { id, title = null, tags = [], createdAt, updatedAt } = note
-    const body = withPropertyTags(note.body ?? '', tags)
+    if (dataKind && !usesDataNotes((await this.#ports.member()).machine.state))
+      return fail(needsDataNotes)
+    const body = dataKind ? (note.body ?? '') : withPropertyTags(note.body ?? '', tags)
     if (!fitsInBytes(body, bodyBytesMax)) return fail(tooLarge)
     const writes = await this.#writes()
     // The default for `createdAt` must not be later than `updatedAt`.
@@ -144,7 +159,7 @@ export class NotesApi {
       title,
       body,
       tags: sortedTags(tags),
-      fields: toStoredFields(note),
+      fields: inOrder({ ...toStoredFields(note), ...(dataKind && { [dataKindField]: dataKind }) }),
       origin: null,
       ...(begun === undefined ? {} : { createdAt: begun }),
       ...(updatedAt === undefined ? {} : { updatedAt }),

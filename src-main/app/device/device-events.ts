@@ -1,13 +1,14 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
-import type {
-  EventName,
-  Events,
-  NoteSummary,
-  Presence,
-  WindowId,
+import {
+  type EventName,
+  type Events,
+  eventNames,
+  type NoteSummary,
+  type Presence,
+  type WindowId,
 } from '../../../src-shared/ipc/contract.ts'
-import { eventNames } from '../../../src-shared/ipc/contract.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { Coalesced } from '../../logic/scheduling/coalesce.ts'
 
@@ -19,7 +20,10 @@ export type DeviceEvent =
   /** Only for `windows`, which have the note open. */
   | { readonly name: 'note'; readonly event: Events['note']; readonly windows: readonly WindowId[] }
   /** A committed change of a note was applied here. */
-  | { readonly name: 'applied'; readonly event: { readonly id: NoteId; readonly rev: number } }
+  | {
+      readonly name: 'applied'
+      readonly event: { readonly id: NoteId; readonly rev: number; readonly dataKind?: DataKind }
+    }
   /** A member came, went, was promoted, renamed, or came online or went offline. */
   | { readonly name: 'member'; readonly event: MemberStatus }
   /** This device joined a group under a new id. */
@@ -101,6 +105,10 @@ export class DeviceEvents {
     for (const [listener, names] of [...this.#listeners]) {
       if (names === null || names.includes(event.name)) listener(event)
     }
+  }
+
+  applied(id: NoteId, rev: number, dataKind: DataKind | null): void {
+    this.emit({ name: 'applied', event: { id, rev, ...(dataKind && { dataKind }) } })
   }
 
   status(): void {

@@ -391,7 +391,7 @@ export class Device {
         },
         status: () => this.#onStatusChanged(),
         stepped: (event, windows) => this.#events.emit({ name: 'note', event, windows }),
-        applied: (id, rev) => this.#events.emit({ name: 'applied', event: { id, rev } }),
+        applied: (...change) => this.#events.applied(...change),
         entry: (applied, index) => {
           this.activity.applied(applied, index)
           this.phones.logGrew()

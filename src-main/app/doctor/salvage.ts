@@ -1,7 +1,12 @@
+import { dataKindOf, dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { isMarked } from '../../core/attachments/data-notes/merge-marks.ts'
 import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import { shownFiles } from '../../core/attachments/former-paths.ts'
 import { pendingUnder } from '../../core/data-dir/pending-edits.ts'
 import { type ExportedNote, exportedNote } from '../../core/note-files/export-paths.ts'
 import { salvageOldDirectory } from '../../features/upgrade/old-directory.ts'
+import { draftOf } from '../../logic/edits/draft.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { loadedNote, type NotesState } from '../../logic/replicated/state.ts'
 import { isFirstRelease } from '../../network/identity/identity.ts'
@@ -22,10 +27,19 @@ export interface Salvaged {
 export async function salvaged(disk: Disk): Promise<Salvaged> {
   const isOld = await isFirstRelease(disk).catch(() => false)
   const { state, pending } = await (isOld ? readOld(disk) : readableNotes(disk))
+  const drafts = pending.flatMap(
+    (each) => draftOf(loadedNote(state, each.noteId) ?? null, each) ?? [],
+  )
+  const dataNotes = [...state.notes.values(), ...drafts].filter(
+    ({ fields }) => dataKindOf(fields) !== null,
+  )
+  // The table keeps a converted file until its note is committed.
+  const isConverted = (file: FileRecord): boolean =>
+    dataKindOfPath(file.path) !== null && dataNotes.some(({ fields }) => isMarked(fields, file))
   return {
     notes: exportedFrom(state, pending),
     files: {
-      records: state.files.values(),
+      records: shownFiles(state.files).filter((file) => !isConverted(file)),
       isHere: ({ hash }) => isSoundIn(disk, hash),
       stream: (file) => contentIn(disk, file),
     },

@@ -120,7 +120,7 @@ function openIn(ports: GuestPorts, stored: StoredGuest, wiring: GuestWiring): Op
       notes: (ids) => isCurrent() && events.notes(ids),
       status: () => isCurrent() && events.status(),
       stepped: (steps, windows) => isCurrent() && events.stepped(steps, windows),
-      applied: (id, rev) => isCurrent() && events.applied(id, rev),
+      applied: (...change) => isCurrent() && events.applied(...change),
       files: () => isCurrent() && events.files(),
       presence: () => undefined,
       removed: () => undefined,

@@ -20,6 +20,7 @@ import {
   RequestChannel,
   type SocketListener,
 } from '../../features/guests/request-channel.ts'
+import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import type { PeerReply } from '../../network/transport/peer-requests.ts'
 import { isTransient } from '../../storage/disk/durable.ts'
 import {
@@ -204,7 +205,8 @@ export class Guest {
 
   async #greet(link: Link): Promise<void> {
     const follows = this.#stored.hostId
-    const response = await link.channel.request(helloRequest, { follows }, greetingMs)
+    const hello = { follows, reads: commandVersion }
+    const response = await link.channel.request(helloRequest, hello, greetingMs)
     const greeting = response.ok ? greetingSchema.safeParse(response.value).data : undefined
     if (greeting === undefined || link !== this.#link) return
     const { hostId, clusterId, move } = greeting

@@ -218,7 +218,7 @@ export class Phone {
         notes,
         status,
         stepped: (event, windows) => events.emit({ name: 'note', event, windows }),
-        applied: (id, rev) => events.emit({ name: 'applied', event: { id, rev } }),
+        applied: (...change) => events.applied(...change),
         files: () => events.files(),
         caughtUp: () => {
           void this.#save({ hasSynced: true })

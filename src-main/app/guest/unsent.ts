@@ -1,8 +1,10 @@
 /** A guest's unsent notes and attachments as an export, which any device imports [V17]. */
+
 import { type Zippable, zipSync } from 'fflate'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import { shownFiles } from '../../core/attachments/former-paths.ts'
 import { storedAdditions } from '../../core/attachments/stored-names.ts'
 import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
 import { chosenNote, type ExportedNote } from '../../core/note-files/export-paths.ts'
@@ -51,7 +53,7 @@ export async function salvageUnsent({
       const note = chosenNote(each.noteId, loadedNote(state, each.noteId) ?? null, each)
       if (note !== null) notes.push(withBase(note, each))
     }
-    records.push(...state.files.values(), ...(await storedAdditions(diskUnder(disk, dir))))
+    records.push(...shownFiles(state.files), ...(await storedAdditions(diskUnder(disk, dir))))
   }
   const files: FilesOut = {
     records,

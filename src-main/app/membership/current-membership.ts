@@ -256,6 +256,7 @@ export class CurrentMembership {
       readsPdfs: true,
       isBeside: disk !== this.ports.disk,
       guests: disk === this.ports.disk ? this.ports.guests : undefined,
+      outdatedGuests: () => this.ports.guests?.outdated() ?? [],
       network: (wiring) =>
         new PeerNetwork({ ...wiring, self, listener: memberListener, channel, clock, random, log }),
       versionFloor,
@@ -263,7 +264,7 @@ export class CurrentMembership {
         notes: (ids) => isCurrent() && events.notes(ids),
         status: () => isCurrent() && events.status(),
         stepped: (steps, windows) => isCurrent() && events.stepped(steps, windows),
-        applied: (id, rev) => isCurrent() && events.applied(id, rev),
+        applied: (...change) => isCurrent() && events.applied(...change),
         entry: (applied, index) => isCurrent() && events.entry(applied, index),
         snapshot: () => isCurrent() && events.snapshot(),
         arrivedDirectly: (from, notes) => isCurrent() && events.arrivedDirectly(from, notes),

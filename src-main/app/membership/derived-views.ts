@@ -12,9 +12,10 @@ export function derivedViews(member: FeatureParts): NoteObserver {
   const { events } = member.options
   const ofApplied = (view: AppliedView) => appliedObserver(machine, view)
   return allOf([
+    attachments.dataFiles,
     ofApplied({
       changed: (note) =>
-        note.index > byIndex.indexOf(note.id) && byIndex.touch(note.id, note.index),
+        note.index > byIndex.indexOf(note.id) && byIndex.touch(note.id, note.index, note.fields),
       purged: (id) => byIndex.remove(id),
       reset: () => byIndex.reset(machine.state.notes.values()),
     }),

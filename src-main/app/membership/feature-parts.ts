@@ -1,4 +1,9 @@
+import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { Attachments } from '../../core/attachments/attachments.ts'
+import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { ConfirmedMemory } from '../../core/cluster/replication/confirmed-memory.ts'
 import { notesDir } from '../../core/data-dir/recover.ts'
 import { DerivedCache } from '../../core/derived/derived-cache.ts'
@@ -14,6 +19,7 @@ import { createLinks, type Links } from '../../features/links/links.ts'
 import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
 import { BaseRenames } from '../../features/views/base-renames.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
+import { textsBefore } from '../../storage/history-files/note-history.ts'
 import { carriedOf } from '../api/status/sharing.ts'
 import { catchUpTicks, type NoteParts } from './note-parts.ts'
 
@@ -62,7 +68,7 @@ export function createFeatureParts(parts: NoteParts) {
     status: () => events.status(),
   })
   const failed = (error: unknown) => log.warn(`app: the search cache: ${String(error)}`)
-  const derived = new DerivedCache({
+  const derived: DerivedCache = new DerivedCache({
     disk,
     clock,
     offload,
@@ -71,6 +77,7 @@ export function createFeatureParts(parts: NoteParts) {
     dir: `${notesDir}/derived`,
     notes: () => machine.state.notes,
     pending: (id) => documents.pending(id),
+    dataKind: (id) => view.dataKind(id),
   })
   const view: NotesView = new NotesView({
     documents,
@@ -81,8 +88,13 @@ export function createFeatureParts(parts: NoteParts) {
     failed,
     state: () => machine.state,
     group: () => ({ members: roster.memberIds(), applied: machine.index }),
-    hasFiles: (id) => attachments.hasFiles(id),
-    withFilesOf: ({ text, origin }, ids) => attachments.withFilesOf(text, homeOfNote(origin), ids),
+    hasFiles: (id) => attachments.whereabouts.hasFiles(id),
+    withFilesOf: ({ text, origin, fields }, ids) =>
+      attachments.whereabouts.withFilesOf(
+        asMarkdown(dataKindOf(fields), text),
+        homeOfNote(origin),
+        ids,
+      ),
     inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
   })
   const links: Links = createLinks({
@@ -133,6 +145,8 @@ export function createFeatureParts(parts: NoteParts) {
   }
 }
 
+/** Other work gets a turn this often while a history is searched. */
+const sliceMs = 8
 /** How long edits that are on their way to a leader are waited for, in ms. */
 const settleMs = 3_000
 
@@ -158,6 +172,20 @@ function createConfirmedMemory(parts: NoteParts, { holders }: Attachments): Conf
   })
 }
 
+async function* versionsOf(
+  { texts, history, options }: NoteParts,
+  id: NoteId,
+): AsyncIterable<string> {
+  const note = await texts.note(id)
+  if (note === undefined) return
+  yield note.body
+  const slice = timeSlices(options.clock, sliceMs, () => sleep(options.clock))
+  for (const text of textsBefore(await history.read(note))) {
+    yield text
+    await slice()
+  }
+}
+
 function createAttachments(parts: NoteParts, changed: () => void): Attachments {
   const { options, machine, self, selfId, conditions, peers, replica } = parts
   const { disk, contents, clock, log, events } = options
@@ -181,6 +209,12 @@ function createAttachments(parts: NoteParts, changed: () => void): Attachments {
     applied: () => machine.index,
     wholeEach: (notes) => parts.texts.wholeEach(notes),
     pending: () => parts.documents.withPending(),
+    documents: parts.documents,
+    writes: () => parts.writes(),
+    versions: (id) => versionsOf(parts, id),
+    holdsLog: (member, index) => parts.replication.holds(member, index, machine.index),
+    reads: () => announcedFormat(parts.outdatedGuests()),
+    isLeader: () => self.leaderId === selfId,
     savedCommit: () => replica.savedCommit,
     logged: () => parts.files.storage.lastIndex(),
     memberIds: () => parts.roster.memberIds(),

@@ -1,3 +1,4 @@
+import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'
@@ -73,6 +74,7 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
   const { command, note, change } = applied
   const { noteId } = command
+  const dataKind = note === null ? member.byIndex.dataKindOf(noteId) : dataKindOf(note.fields)
   member.renames.lateArrivals.applied(command, at.index)
   if (note === null || command.kind === 'note.forget') member.saver.erase()
   if (note === null) {
@@ -84,5 +86,5 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
     if (member.self.isStoreBased) store.reflect(note)
     views.changed(noteId, 'applied')
   }
-  events.applied(noteId, note?.rev ?? applied.result.rev)
+  events.applied(noteId, note?.rev ?? applied.result.rev, dataKind)
 }

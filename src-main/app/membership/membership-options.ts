@@ -1,4 +1,5 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
@@ -7,6 +8,7 @@ import type { Log } from '../../consensus/replica/ports.ts'
 import type { SnapshotLimits } from '../../consensus/replica/snapshots.ts'
 import type { FetcherPorts } from '../../core/attachments/fetcher.ts'
 import type { Removal } from '../../core/cluster/conf-state.ts'
+import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
 import type { TextLimits } from '../../core/state/text-eviction.ts'
@@ -41,6 +43,8 @@ export interface MemberOptions {
   readonly isBeside?: boolean
   /** The guests that this device is the host of. Absent: it has none. */
   readonly guests?: GuestPeers | undefined
+  /** Those that hold back the newest format, also for a membership that does not serve them yet. */
+  readonly outdatedGuests?: () => readonly OutdatedGuest[]
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
   readonly offload: Offload
@@ -81,7 +85,7 @@ export interface MemberEvents {
   /** Anything in the status may have changed. */
   status(): void
   stepped(steps: StepBatch, windows: readonly WindowId[]): void
-  applied(id: NoteId, rev: number): void
+  applied(id: NoteId, rev: number, dataKind: DataKind | null): void
   /** Any entry was applied. The pending edits are not merged with it yet. */
   entry?(applied: Applied, index: number): void
   /** The same for a snapshot. */

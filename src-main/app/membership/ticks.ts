@@ -1,6 +1,6 @@
 /** What a member does at each tick, and when it counts as idle. */
 
-import { FormatNotice } from '../../core/cluster/format-notice.ts'
+import { announcedFormat, FormatNotice } from '../../core/cluster/format-notice.ts'
 import { ElectionPace } from '../../core/cluster/timing/election-pace.ts'
 import { electionTicks } from '../../core/cluster/timing/raft-settings.ts'
 import type { FeatureParts } from './feature-parts.ts'
@@ -19,6 +19,7 @@ export function createTicks(member: Parts): Ticks {
     selfId: member.selfId,
     clock,
     selfEntry: () => member.machine.state.members.get(member.selfId),
+    reads: () => announcedFormat(member.outdatedGuests()),
     isLed: () => member.self.leaderId !== null && !member.self.isRemoved,
     // A refused or lost proposal is retried.
     propose: (entry) => void member.replica.propose(entry),

@@ -2,6 +2,7 @@ import { Worker } from 'node:worker_threads'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { sleep } from '../../../src-shared/base/time-slices.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
+import { remergedData } from '../../features/history/data-notes/remerge-data.ts'
 import { remerged } from '../../features/history/remerge.ts'
 import { advance } from '../../logic/edits/advance.ts'
 import { receive } from '../../logic/edits/parcels/carrying.ts'
@@ -15,7 +16,7 @@ export const offloadLengthMin = 512 * 1024
 /** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
 const lingerMs = 2_000
 
-const merging: readonly unknown[] = [advance, receive, rebased, rebasedFile, remerged]
+const merging: readonly unknown[] = [advance, receive, rebased, rebasedFile, remerged, remergedData]
 
 type ThreadLog = Pick<Log, 'debug' | 'warn'>
 

@@ -6,7 +6,9 @@ import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
 import { decodedMarkdown } from '../../core/note-files/markdown-file.ts'
+import { remergedData } from '../../features/history/data-notes/remerge-data.ts'
 import { reinsertion } from '../../features/history/deleted/reinsertion.ts'
+import { cardReinsertion } from '../../features/history/deleted/returning-cards.ts'
 import { remerged } from '../../features/history/remerge.ts'
 import { reverted, revertedByMerge } from '../../features/history/reverted.ts'
 import { advance } from '../../logic/edits/advance.ts'
@@ -42,6 +44,8 @@ export const works: readonly ((...args: never) => unknown)[] = [
   rebasedFile,
   reinsertion,
   remerged,
+  remergedData,
+  cardReinsertion,
   replayAll,
   returnedPassages,
   reverted,

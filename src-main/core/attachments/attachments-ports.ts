@@ -1,8 +1,10 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { EvictedNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
+import type { Documents } from '../notes/documents/documents.ts'
+import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { ExchangePorts } from './carried/exchange.ts'
 import type { FetcherPorts } from './fetcher.ts'
@@ -10,11 +12,26 @@ import type { NamingPorts } from './naming-ports.ts'
 import type { PurgesPorts } from './purges.ts'
 
 export interface AttachmentsPorts
-  extends Omit<NamingPorts, 'state' | 'contents' | 'fetchNow'>,
+  extends Omit<
+      NamingPorts,
+      'state' | 'contents' | 'fetchNow' | 'dataFileAt' | 'becomesNote' | 'formerlyAt'
+    >,
     Omit<PurgesPorts, 'state'>,
     Pick<FetcherPorts, 'prefetched'>,
     Pick<ExchangePorts, 'isCutOff' | 'guests'> {
-  state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged'>
+  state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged' | 'format'>
+  readonly documents: Pick<
+    Documents,
+    'pending' | 'uncreated' | 'isGiven' | 'migrate' | 'whenDurable'
+  >
+  writes(): Writes
+  /** The committed texts of a note that this device holds, the newest first. */
+  versions(note: NoteId): AsyncIterable<string>
+  /** Whether the member is known to hold the log up to this index. */
+  holdsLog(member: DeviceId, index: number): boolean
+  isLeader(): boolean
+  /** The format that this device announces, whether or not the group knows it yet. */
+  reads(): number
   /** Why writes are rejected now; null: they are allowed. */
   writeBlocker(): ApiError | null
   /** Why replacing, trashing and purging are refused; null or absent: they are allowed. */

@@ -1,7 +1,9 @@
 /** The attachments of one membership: their names in the log, which devices hold their bytes, and which links refer to them. */
+
 import { folded } from '../../../src-shared/base/fold.ts'
-import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import type { FileResult } from '../../../src-shared/files/command.ts'
 import {
   addressOf,
@@ -13,29 +15,39 @@ import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { aliasOf } from '../../logic/edits/parcels/slots.ts'
 import { notNow, type Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import { Canvases } from './canvases.ts'
 import { Exchange } from './carried/exchange.ts'
+import { Conversion } from './data-notes/conversion.ts'
+import { DataFiles, isDataFile } from './data-notes/data-files.ts'
+import { DataWriter } from './data-notes/data-writer.ts'
+import { isMarked } from './data-notes/merge-marks.ts'
 import { notCommitted } from './errors.ts'
 import type { FilesOut } from './exported-files.ts'
 import { Fetcher } from './fetcher.ts'
+import { FileRenames } from './file-renames.ts'
 import { FileWriter } from './file-writer.ts'
+import { isRenameMarker } from './former-paths.ts'
 import { Holders } from './holders.ts'
 import { LinkScanner } from './link-scanner.ts'
 import { Naming } from './naming.ts'
 import { NoteLinks } from './note-links.ts'
 import { Purges } from './purges.ts'
 import { type Reimported, reimport } from './reimport.ts'
+import { Whereabouts } from './whereabouts.ts'
 
 export class Attachments {
   readonly #ports: AttachmentsPorts
   readonly naming: Naming
   readonly links: NoteLinks
   readonly canvases: Canvases
+  readonly dataFiles: DataFiles
+  readonly dataWriter: DataWriter
+  readonly renames: FileRenames
+  readonly whereabouts: Whereabouts
+  readonly conversion: Conversion
   readonly #fetcher: Fetcher
   readonly #holders: Holders
   readonly #purges: Purges
@@ -44,6 +56,7 @@ export class Attachments {
   readonly #writer: FileWriter
   #here: ReadonlySet<string> | null = null
   #names: FileNames | null = null
+  #haveDataFilesChanged = false
   #ticks = 0
 
   constructor(ports: AttachmentsPorts) {
@@ -51,18 +64,34 @@ export class Attachments {
     const { state } = ports
     const records = () => state().files.values()
     const here = () => this.#here
+    this.renames = new FileRenames(ports, this)
     this.naming = new Naming({
       ...ports,
+      formerlyAt: (key) => this.renames.formerlyAt(key),
       fetchNow: (hash) => this.fetchNow(hash),
+      becomesNote: (file) => this.conversion.isExpectedOf(file),
+      dataFileAt: (key) => this.dataFiles.at(key),
       changed: () => this.#namesChanged(),
     })
+    this.dataFiles = new DataFiles({
+      ...ports,
+      pathsBefore: (key) => this.renames.paths.pathsOf(key),
+      isAttachment: (key, note) => this.#isAttachment(key, note),
+      removing: (id, addresses) => this.conversion.removing(id, addresses),
+      changed: () => {
+        this.#names = null
+        this.#haveDataFilesChanged = true
+      },
+    })
+    this.dataWriter = new DataWriter(ports, this)
+    this.conversion = new Conversion(ports, this)
     this.canvases = new Canvases({
-      contents: ports.contents,
+      contents: this,
       records: () => this.records(),
       names: () => this.names,
     })
     this.links = new NoteLinks(
-      () => state().files.size > 0 || this.naming.hasPending,
+      () => state().files.size + this.dataFiles.size > 0 || this.naming.hasPending,
       () => this.names,
       () => state().notes.values(),
     )
@@ -77,16 +106,26 @@ export class Attachments {
       taken: () => this.#fetcher.scheduleScan(),
     })
     this.#holders = new Holders({ ...ports, records, here })
+    this.whereabouts = new Whereabouts(ports, this, {
+      here,
+      holders: this.#holders,
+      exchange: this.#exchange,
+      attached: () => this.#attached(),
+    })
     this.#purges = new Purges(ports, {
       naming: this.naming,
       here,
       records: () => [...this.#named(), ...this.naming.replacements.records],
+      hasMoved: (file) =>
+        isRenameMarker(file) ||
+        (this.dataFiles.at(fileKey(file)) ?? this.renames.formerlyAt(fileKey(file))) !== null,
       removed: () => this.#fetcher.scheduleScan(), // it may have got a name meanwhile
     })
   }
 
   /** Call after the state has been restored from disk. */
   async start(): Promise<void> {
+    await this.dataFiles.open()
     await this.naming.open()
     this.#here = await this.#ports.contents.hashes()
     this.#ports.contents.onDamage.add(this.#damaged)
@@ -118,6 +157,10 @@ export class Attachments {
     this.naming.tick()
     this.#holders.tick()
     this.#exchange.tick()
+    this.renames.tick()
+    this.conversion.tick()
+    if (this.#haveDataFilesChanged) this.#ports.changed()
+    this.#haveDataFilesChanged = false
     this.#ticks++
     if (this.#ticks % linksTicks === 0) this.#scanner.scan()
     if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
@@ -132,49 +175,9 @@ export class Attachments {
     return this.#holders.isAnyLacking(away) || this.naming.replacements.hasPending
   }
 
-  /**
-   * The number of files with changes that only this device has: new contents, and new canvases and bases. Other new files come
-   * with an edit of the note that links to them.
-   */
-  get unsentCount(): number {
-    const { hasPending, unshared, carried, replacements } = this.naming
-    if (!hasPending) return 0
-    const { selfId, memberIds } = this.#ports
-    const shared = carried.records.filter((file) => file.client === selfId && isEditedInQuire(file))
-    const added = [
-      ...unshared.filter(
-        (file) => isEditedInQuire(file) && this.committedAt(addressOf(file)) === null,
-      ),
-      ...shared.filter((file) => !memberIds().some((id) => this.#exchange.has(id, file))),
-    ]
-    return new Set([...added, ...replacements.latest].map(fileKey)).size
-  }
-
   /** It is not known of some device which files it has. */
   get isInDoubt(): boolean {
     return this.#holders.isAnyUnreported
-  }
-
-  /** Returns a test for whether a member holds every file that the note links to; null if no member can lack one. */
-  hasFiles(note: NoteId): ((member: DeviceId) => boolean) | null {
-    // The usual case needs no parse of the note.
-    if (!this.naming.hasPending && this.#holders.isAllHeld) return null
-    return (member) => this.links.filesOf(note).every((file) => this.#holders.has(member, file))
-  }
-
-  /** Those of the members that are known to hold every file that the text links to, pending ones included. */
-  withFilesOf(text: string, home: LinkHome, members: readonly DeviceId[]): DeviceId[] {
-    const files = members.length === 0 ? [] : [...this.names.usedBy(text, home)]
-    return members.filter((id) => files.every((file) => this.#holds(id, file)))
-  }
-
-  /** This device has the file's bytes, and the member has not confirmed that it has them too. */
-  isUnconfirmedBy(member: DeviceId, record: FileRecord): boolean {
-    return this.#here?.has(record.hash) !== false && !this.#holds(member, record)
-  }
-
-  #holds(member: DeviceId, record: FileRecord): boolean {
-    return this.#holders.has(member, record) || this.#exchange.has(member, record)
   }
 
   /** Call after a command has been applied to a note. */
@@ -186,11 +189,13 @@ export class Attachments {
   /** Call after a file command has been applied. */
   applied(result: FileResult): void {
     if (result.kind !== 'applied' || result.changed.length === 0) return
+    this.renames.tableChanged()
     this.naming.carried.applied(result.changed)
     for (const { state, hash } of result.changed) if (state === 'purged') this.#purges.add(hash)
     this.#purges.rescue(result.changed)
     for (const file of result.changed)
       if (file.state === 'trashed') this.naming.broughtTrash.trashed(file)
+    if (result.changed.some(({ state }) => state === 'active')) this.naming.broughtTrash.hurry()
     this.naming.replacements.tick()
     this.#renamed(result.index)
   }
@@ -207,6 +212,7 @@ export class Attachments {
 
   /** Call after the whole state was replaced, before the documents catch up with it. */
   rescueAll(): void {
+    this.renames.tableChanged()
     this.naming.carried.restored()
     this.#purges.rescue([...this.#ports.state().files.values()])
   }
@@ -220,16 +226,37 @@ export class Attachments {
 
   #namesChanged(): void {
     this.#names = null
+    this.dataFiles.rearrange()
+    this.conversion.filesChanged()
     this.#ports.changed()
   }
 
-  /** All files that this device shows: the group's, and those whose names or new contents are still pending. */
+  /** All files that this device shows: the group's, those whose names or new contents are still pending, and the data notes. */
   *records(): Iterable<FileRecord> {
-    const { replacements } = this.naming
-    for (const record of this.#named()) {
-      if (!replacements.hasPending || replacements.latestAt(fileKey(record)) === null) yield record
+    for (const record of this.#attached()) {
+      if (!isEditedInQuire(record)) yield record
+      else if (this.dataFiles.at(fileKey(record)) !== null)
+        continue // It is on its way into that note.
+      else yield this.naming.broughtTrash.has(record) ? { ...record, state: 'trashed' } : record
     }
-    yield* replacements.latest
+    yield* this.dataFiles.records()
+  }
+
+  /** Whether the name belongs to a file other than the one that this note was made from. */
+  #isAttachment(key: string, { fields }: Pick<Note, 'fields'>): boolean {
+    const record = this.#ports.state().files.get(key)
+    if (record !== undefined && record.state !== 'purged') return !isMarked(fields, record)
+    return this.naming.records.some((each) => fileKey(each) === key)
+  }
+
+  *#attached(): Iterable<FileRecord> {
+    const { replacements } = this.naming
+    const { paths } = this.renames
+    for (const record of this.#named()) {
+      const isReplaced = replacements.hasPending && replacements.latestAt(fileKey(record)) !== null
+      if (!isReplaced && !paths.isHidden(record)) yield paths.describe(record)
+    }
+    for (const record of replacements.latest) yield paths.describe(record)
   }
 
   *#named(): Iterable<FileRecord> {
@@ -246,12 +273,22 @@ export class Attachments {
 
   at(address: string): FileRecord | null {
     const isIt = (record: FileRecord) => fileKey(record) === folded(address)
-    const replaced = this.naming.replacements.latestAt(folded(address))
-    return replaced ?? this.committedAt(address) ?? this.naming.records.find(isIt) ?? null
+    const latest =
+      this.naming.replacements.latestAt(folded(address)) ?? this.dataFiles.at(folded(address))
+    const record = latest ?? this.#committed(address) ?? this.naming.records.find(isIt) ?? null
+    return this.renames.shown(record) ?? this.renames.formerlyAt(folded(address))
   }
 
   committedAt(address: string): FileRecord | null {
-    const record = this.#ports.state().files.get(folded(address))
+    const own = this.renames.shown(this.#committed(address))
+    const shown = own === null ? this.at(address) : null
+    return shown === null ? own : this.renames.shown(this.#committed(addressOf(shown)))
+  }
+
+  #committed(address: string): FileRecord | null {
+    const { files, notes } = this.#ports.state()
+    const file = this.dataFiles.at(folded(address))
+    const record = file !== null && notes.has(file.note) ? file : files.get(folded(address))
     return record === undefined || record.state === 'purged' ? null : record
   }
 
@@ -264,69 +301,54 @@ export class Attachments {
 
   /** Whether the group has the file as this device shows it. */
   isCommitted(address: string): boolean {
-    return this.at(address) === this.committedAt(address)
-  }
-
-  info(record: FileRecord): FileInfo {
-    const members = this.#ports.memberIds()
-    const holders = members.filter((id) => this.#holds(id, record))
-    const { hash, size, type, state } = record
-    const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
-    return {
-      path: addressOf(record),
-      hash,
-      size,
-      type,
-      isTrashed: state === 'trashed',
-      isHere: this.#here?.has(hash) ?? false,
-      holders: holders.length,
-      members: members.length,
-      on: holders.map(deviceName),
-      // Only its host knows a phone's name.
-      ...(holders.length === 0 && !isPhoneId(record.client)
-        ? { addedOn: deviceName(this.#authorOf(record)) }
-        : {}),
-    }
-  }
-
-  #authorOf({ client }: FileRecord): DeviceId {
-    const { members } = this.#ports.state()
-    if (members.has(client)) return client
-    return [...members.keys()].find((id) => aliasOf(id) === client) ?? client
+    const shown = this.at(address)
+    if (isDataFile(shown)) return this.#ports.documents.pending(shown.note) === null
+    return shown === this.committedAt(address)
   }
 
   /** Resolves a note's links, in order. Missing contents move to the front of the fetch queue. */
   resolveLinks(home: LinkHome, links: readonly string[]): readonly (FileInfo | null)[] {
     const found = links.map((link) => this.names.find(link, home))
     const missing = found.flatMap((each) =>
-      each === null || this.#here?.has(each.hash) !== false ? [] : [each.hash],
+      each === null || each.note !== undefined || this.#here?.has(each.hash) !== false
+        ? []
+        : [each.hash],
     )
     if (missing.length > 0) this.#fetcher.prioritize(missing)
     return found.map((each) => each && this.info(each))
   }
 
-  /** Names of the files that this member may hold and no other member is known to hold. */
-  onlyOn(member: DeviceId): readonly string[] {
-    const others = this.#ports.memberIds().filter((id) => id !== member)
-    return [...this.records()]
-      .filter((record) => this.#holders.mayHave(member, record))
-      .filter((record) => !others.some((id) => this.#holders.has(id, record)))
-      .map(({ path }) => nameOf(path))
-  }
-
   /** Resolves when the bytes are here, or cannot be had now. */
   async fetchNow(hash: string): Promise<void> {
-    if (this.#here?.has(hash) === false) await this.#fetcher.fetchNow(hash)
+    if (this.#here?.has(hash) === false && this.dataFiles.textWithHash(hash) === null)
+      await this.#fetcher.fetchNow(hash)
   }
 
-  read(hash: string, from: number, to: number): Promise<Uint8Array | null> {
-    return this.#ports.contents.read(hash, from, to)
+  async read(hash: string, from: number, to: number): Promise<Uint8Array | null> {
+    const text = this.dataFiles.textWithHash(hash)
+    return text === null
+      ? this.#ports.contents.read(hash, from, to)
+      : toUtf8(text).subarray(from, to)
   }
 
-  stream(hash: string, from: number, to: number): AsyncIterable<Uint8Array> {
-    return this.#ports.contents.stream(hash, from, to)
+  async *stream(
+    hash: string,
+    from: number,
+    to: number,
+    text = this.dataFiles.textWithHash(hash),
+  ): AsyncIterable<Uint8Array> {
+    if (text === null) yield* this.#ports.contents.stream(hash, from, to)
+    else yield toUtf8(text).subarray(from, to)
   }
 
+  /** Removes the content, unless it has a name. */
+  discard(hash: string): void {
+    this.#purges.add(hash)
+  }
+
+  readonly info: Whereabouts['info'] = (record) => this.whereabouts.info(record)
+  readonly isUnconfirmedBy: Whereabouts['isUnconfirmedBy'] = (...args) =>
+    this.whereabouts.isUnconfirmedBy(...args)
   readonly put: FileWriter['put'] = (...args) => this.#writer.put(...args)
   readonly replace: FileWriter['replace'] = (...args) => this.#writer.replace(...args)
   readonly store: FileWriter['store'] = (name, bytes) => this.#writer.store(name, bytes)
@@ -340,22 +362,26 @@ export class Attachments {
 
   /** For an export. */
   get out(): FilesOut {
-    const { contents } = this.#ports
     return {
       records: [...this.records()],
-      isHere: async ({ hash }) => (await contents.read(hash, 0, 0)) !== null,
-      stream: ({ hash, size }) => contents.stream(hash, 0, size),
+      isHere: async ({ note, hash }) =>
+        note !== undefined || (await this.read(hash, 0, 0)) !== null,
+      stream: (file) =>
+        this.stream(file.hash, 0, file.size, this.dataFiles.textOf(file) ?? undefined),
     }
   }
 
   async mark(record: FileRecord, as: FileRecord['state']): Result<null> {
     const error = this.#ports.proposalBlocker?.()
     if (error) return fail(error)
+    const note = isDataFile(record) ? record : await this.conversion.awaitNoteOf(record)
+    if (note !== null) return this.dataWriter.mark(note, as)
     const waiting = this.pendingReplacement(addressOf(record))
     if (waiting !== null) return fail(notNow(waiting.reason))
+    if (as === 'purged' && !(await this.renames.purgeLeftovers(record))) return fail(notCommitted)
     const mark = () => this.naming.mark(record, as)
-    const isMarked = await (as === 'purged' ? this.#purges.byUser(record, mark) : mark())
-    return isMarked ? ok(null) : fail(notCommitted)
+    const isDone = await (as === 'purged' ? this.#purges.byUser(record, mark) : mark())
+    return isDone ? ok(null) : fail(notCommitted)
   }
 }
 

@@ -33,6 +33,17 @@ export class BroughtTrash {
     if (added.length > 0) await this.#list.update((items) => [...items, ...added])
   }
 
+  has(file: NamedFile): boolean {
+    return this.#list.items.some(
+      (item) => item.hash === file.hash && fileKey(item) === fileKey(file),
+    )
+  }
+
+  /** Call after files have been added, so that they need not wait for the next round. */
+  hurry(): void {
+    this.#roundAt = Number.NEGATIVE_INFINITY
+  }
+
   /** Call once per tick. */
   tick(): void {
     const { clock, selfId, state, applied, savedCommit, isLed, isUnnamed, propose } = this.#ports

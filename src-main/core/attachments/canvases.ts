@@ -1,4 +1,7 @@
 /** What the canvases among the attachments hold: their words, and the files that they show. */
+
+import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
 import { canvasLengthMax, readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { markdownOf, wordsOf } from '../../../src-shared/canvas/cards.ts'
@@ -6,6 +9,7 @@ import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { type FileNames, homeOf, linksIn } from '../../../src-shared/files/links.ts'
 import { isCanvas } from '../../../src-shared/files/media.ts'
 import { isFormerContent } from '../../../src-shared/files/replacing.ts'
+import type { LinkHome } from '../../../src-shared/markdown/paths.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 
 interface Ports {
@@ -66,11 +70,16 @@ export class Canvases {
     return canvases
   }
 
-  /** For the path of each file that is on a canvas: the paths of those canvases. */
-  async uses(): Promise<ReadonlyMap<string, readonly string[]>> {
+  /** For the path of each file that is on a canvas: the paths of those canvases. With `dataNotes`, only of those that are no notes. */
+  async uses(
+    noteHome: (id: NoteId) => LinkHome,
+    { dataNotes }: DataNotesOption,
+  ): Promise<ReadonlyMap<string, readonly string[]>> {
     const uses = new Map<string, string[]>()
     for (const { record, links } of await this.all()) {
-      const home = homeOf(record.source, record.path)
+      const { source, path: own, note } = record
+      if (dataNotes && note !== undefined) continue
+      const home = note === undefined ? homeOf(source, own) : noteHome(note)
       const files = links().flatMap((link) => this.#ports.names().find(link, home) ?? [])
       for (const path of new Set(files.map(addressOf))) {
         if (path !== addressOf(record))

@@ -1,5 +1,5 @@
 /** Error messages about attachments. */
-import { fileBytesMax } from '../../../src-shared/files/file.ts'
+import { addressOf, type FileRecord, fileBytesMax } from '../../../src-shared/files/file.ts'
 import { listOf, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
@@ -8,6 +8,10 @@ import { type ApiError, notNow } from '../requests/errors.ts'
 
 export const tooManyUploads: ApiError = notNow(
   message('attachment.too-many', 'Too many files were added at once. Add this one again.'),
+)
+
+export const needsDataNotes: ApiError = notNow(
+  message('attachment.needs-update', 'Update Quire on all your devices first.'),
 )
 
 export const noSuchFile: ApiError = userError(
@@ -94,5 +98,37 @@ export function waitsForUpdate(path: string, devices: readonly string[]): Messag
     'attachment.replacement-needs-update',
     'The new content of “{path}” is saved on this device. To sync it, update Quire on {devices}.',
     { path, devices: listOf(devices) },
+  )
+}
+
+export function fileNameTaken(other: FileRecord): ApiError {
+  const path = addressOf(other)
+  return userError(
+    'name-taken',
+    other.state === 'trashed'
+      ? message(
+          'attachment.name-deleted',
+          'A deleted file is named “{path}”. Delete it permanently, or choose another name.',
+          { path },
+        )
+      : message('attachment.name-taken', 'There is already a file named “{path}”.', { path }),
+  )
+}
+
+export function unusablePath(path: string): ApiError {
+  return userError(
+    'malformed',
+    message(
+      'attachment.bad-path',
+      '“{path}” can’t be a file name on every system. Choose another name.',
+      { path },
+    ),
+  )
+}
+
+export function endingChanged(name: string): ApiError {
+  return userError(
+    'malformed',
+    message('attachment.keep-extension', 'Keep the extension of “{name}”.', { name }),
   )
 }

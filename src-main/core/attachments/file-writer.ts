@@ -1,4 +1,5 @@
 /** Stores the bytes of new and replaced files, and hands them over to be named. */
+
 import { folded } from '../../../src-shared/base/fold.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { type FileRecord, type NamedFile, validatePath } from '../../../src-shared/files/file.ts'
@@ -6,6 +7,9 @@ import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
 import type { ByteSource, Content } from '../../storage/contents/contents.ts'
 import { failWith, type Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
+import { type DataFile, isDataFile } from './data-notes/data-files.ts'
+import type { DataWriter } from './data-notes/data-writer.ts'
+import { isReadableFile } from './data-notes/file-identity.ts'
 import { addError } from './errors.ts'
 import { type BasedFile, mayMerge, withMerged } from './merged-contents.ts'
 import type { Naming } from './naming.ts'
@@ -18,6 +22,9 @@ type Ports = Pick<
 /** The files as this device shows them. */
 interface ShownFiles {
   readonly naming: Naming
+  readonly dataWriter: DataWriter
+  /** Removes the content, unless it has a name. */
+  discard(hash: string): void
   at(address: string): FileRecord | null
   isCommitted(address: string): boolean
 }
@@ -49,7 +56,7 @@ export class FileWriter {
   /**
    * Gives the file at this address new content, or adds it. Resolves when that is durable here. `baseHash` is the content that the
    * writer started from, by default the one shown now; any other content that the name has by then is kept beside it, unless both are
-   * canvases, which are merged. `hash` is that of `bytes` even then, so that the writer can go on from what it has written.
+   * canvases or the file is a note: those are merged. `hash` is that of `bytes` even then, so that the writer can go on from what it has written.
    */
   async replace(
     address: string,
@@ -60,34 +67,55 @@ export class FileWriter {
     readonly state: 'committed' | 'saved'
     readonly isMerged: boolean
   }> {
-    const error = this.#ports.proposalBlocker?.()
-    if (error) return fail(error)
     const known = this.#files.at(address) ?? this.#ports.state().files.get(folded(address))
+    const error = known?.note === undefined ? this.#ports.proposalBlocker?.() : null
+    if (error) return fail(error)
     const { source, path } = known ?? { source: '', path: address }
     const problem = validatePath(path)
     if (problem !== null) return failWith('malformed', `This file name can’t be used: ${problem}.`)
-    return this.#storeAnd(path, bytes, async (content) => {
+    const stored = await this.#storeAnd(path, bytes, async (content) => {
       const { hash } = content
       const file = { source, path, ...content }
       // One at a time, so that each sees the one before it.
-      const saved = this.#replacing.then(async () => {
+      const saved = this.#replacing.then(async (): Result<boolean> => {
         const shown = this.#files.at(address)
+        if (isDataFile(shown)) return this.#writeNote(shown, file, baseHash ?? shown.hash)
         // After a crash the writer may know a name that this device has yet to apply again.
         const isAhead = known === undefined && baseHash !== undefined
         if (shown === null && !isAhead) {
           await this.#files.naming.assignAll([file])
-          return false
+          return ok(false)
         }
-        return this.#addReplacement({ file, baseHash: baseHash ?? hash }, shown)
+        return ok(await this.#addReplacement({ file, baseHash: baseHash ?? hash }, shown))
       })
       this.#replacing = saved.catch(() => undefined)
-      const isMerged = await saved
-      return {
-        hash,
-        isMerged,
-        state: this.#files.isCommitted(address) ? 'committed' : 'saved',
-      } as const
+      return { hash, merged: await saved }
     })
+    if (!stored.ok) return stored
+    const { hash, merged } = stored.value
+    if (isDataFile(this.#files.at(address))) this.#files.discard(hash)
+    if (!merged.ok) return merged
+    const state = this.#files.isCommitted(address) ? 'committed' : 'saved'
+    return ok({ hash, state, isMerged: merged.value })
+  }
+
+  /** True: it was merged with a text that its writer had not seen. An unreadable content never replaces such a text. */
+  async #writeNote(shown: DataFile, file: NamedFile, baseHash: string): Result<boolean> {
+    const { dataWriter } = this.#files
+    const isStale = baseHash !== shown.hash
+    if (isStale && dataWriter.awaitsMerge(shown)) {
+      await this.#files.naming.replacements.add(file, baseHash)
+      return ok(true)
+    }
+    const text = await dataWriter.readText(file)
+    if (text !== null && isReadableFile(file.path, text)) {
+      const merged = await dataWriter.merge(shown, await dataWriter.findBase(shown, baseHash), text)
+      return merged.ok ? ok(isStale) : merged
+    }
+    const written = isStale
+      ? ok(await dataWriter.addCopy(file, 'conflict'))
+      : await dataWriter.overwrite(shown, file, text)
+    return written.ok ? ok(false) : written
   }
 
   /** True: it was merged with the content that is shown. */

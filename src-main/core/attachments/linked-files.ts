@@ -4,6 +4,7 @@ import type { FileNames } from '../../../src-shared/files/links.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Documents } from '../notes/documents/documents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
+import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import type { Attachments } from './attachments.ts'
 
 export interface LinkPorts {
@@ -25,7 +26,7 @@ export function filesOf(
   const { names } = attachments
   const known = pendingLinks.get(document)
   if (known?.names === names) return known.files
-  const files = [...names.usedBy(document.text, homeOfNote(origin()))]
+  const files = [...names.usedBy(markdownOfDocument(document), homeOfNote(origin()))]
   pendingLinks.set(document, { names, files })
   return files
 }

@@ -1,8 +1,9 @@
 /** Merges two changes of one attachment. Only canvases can be merged. */
+
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
-import { mergeCanvas } from '../../../src-shared/canvas/merge-canvas.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
-import { isCanvas } from '../../../src-shared/files/media.ts'
+import { isCanvas, isEditedInQuire } from '../../../src-shared/files/media.ts'
+import { mergeCanvas } from '../../../src-shared/merging/merge.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import { canvasText } from './canvases.ts'
 
@@ -14,7 +15,7 @@ export interface BasedFile {
 
 /** Whether the name has got another content since the writer read it, and a merge is worth trying. */
 export function mayMerge({ file, baseHash }: BasedFile, present: NamedFile | null): boolean {
-  return present !== null && isCanvas(file) && ![baseHash, file.hash].includes(present.hash)
+  return present !== null && isEditedInQuire(file) && ![baseHash, file.hash].includes(present.hash)
 }
 
 /**
@@ -27,6 +28,7 @@ export async function withMerged(
   presentHash: string,
   use: (merged: BasedFile) => Promise<void>,
 ): Promise<boolean> {
+  if (!isCanvas(file)) return false
   const [base, theirs, ours] = await Promise.all([
     canvasText(contents, baseHash),
     canvasText(contents, presentHash),

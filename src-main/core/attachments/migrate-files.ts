@@ -1,27 +1,49 @@
+import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { ClusterId } from '../../../src-shared/base/ids.ts'
+import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import {
   addressOf,
   type FileRecord,
   fileKey,
   type NamedFile,
+  validatePath,
 } from '../../../src-shared/files/file.ts'
-import { FileNames, linkTo, relinked } from '../../../src-shared/files/links.ts'
+import {
+  FileNames,
+  linksByTarget,
+  linkTo,
+  targetEdit,
+  targetOf,
+} from '../../../src-shared/files/links.ts'
 import type { Replacement } from '../../../src-shared/files/replacing.ts'
-import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { nameOf } from '../../../src-shared/notes/file-path.ts'
+import type { NoteDraft } from '../../logic/edits/draft.ts'
 import { MirrorTwins } from '../../logic/matching/mirror-twins.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import { filesLinkedFrom } from '../note-files/export-files.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import type { Attachments } from './attachments.ts'
 import type { Addition } from './carried/addition.ts'
+import { FormerPaths, shownFiles } from './former-paths.ts'
 
 /** Rewrites a note's links to files that got a different name in the new group. */
-export type Relink = (text: string, origin: Origin | null) => string
+export type Relink = (note: Pick<NoteDraft, 'text' | 'origin' | 'fields'>) => string
+
+/** The canvases and bases, which are migrated first. */
+export interface MigratedData {
+  /** The data notes of the old side, for its links. */
+  readonly records: readonly FileRecord[]
+  /** By the old address: the group's file for each that has been taken in. */
+  readonly arrived: ReadonlyMap<string, NamedFile>
+  /** Whether nothing is left to do for this attachment. */
+  isDone(file: NamedFile): boolean
+}
 
 interface FilesTo {
   readonly identity: { readonly clusterId: ClusterId }
   readonly machine: { readonly state: NotesState }
-  readonly attachments: Pick<Attachments, 'naming' | 'records'>
+  readonly attachments: Pick<Attachments, 'naming' | 'records' | 'at'>
 }
 
 interface FilesFrom {
@@ -47,16 +69,30 @@ interface Since {
  * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
  * next free name, and the returned function updates the links.
  */
-export async function migrateFiles(last: FilesFrom, to: FilesTo, since: Since): Promise<Relink> {
+export async function migrateFiles(
+  last: FilesFrom,
+  to: FilesTo,
+  since: Since,
+  migrateData: (files: readonly NamedFile[]) => Promise<MigratedData>,
+): Promise<Relink> {
   const { naming } = to.attachments
   const from = await migrateCarried(last, to, since)
-  const renamed = new Map<string, NamedFile>()
+  const all = filesOf(from, to, since)
+  // Before their former contents, which would otherwise pass for versions that the group has had.
+  const data = await migrateData(all)
+  const isFound = (address: string, file: NamedFile): boolean => {
+    const found = to.attachments.at(address)
+    return found !== null && fileKey(found) === fileKey(file)
+  }
+  const renamed = new Map([...data.arrived].filter(([address, file]) => !isFound(address, file)))
   const free: NamedFile[] = []
   const replaced = new Set(from.replacements?.map(({ file }) => fileKey(file)))
   const isTwin = twinTest(from, to, since)
-  const files = filesOf(from, to, since).filter(
-    (file) => replaced.has(fileKey(file)) || naming.statusOf(file) !== 'free' || !isTwin(file),
-  )
+  const files = all
+    .filter((file) => !data.isDone(file))
+    .filter(
+      (file) => replaced.has(fileKey(file)) || naming.statusOf(file) !== 'free' || !isTwin(file),
+    )
   for (const file of files) {
     const status = naming.statusOf(file)
     if (status === 'free') free.push(file)
@@ -65,6 +101,7 @@ export async function migrateFiles(last: FilesFrom, to: FilesTo, since: Since): 
     }
   }
   await naming.assignAll(free)
+  await naming.assignAll(markersFor(free, from, to))
   // Such as the former contents of replaced files. A name that is about to be replaced comes back anyway.
   const wasTrashed = (file: NamedFile) =>
     from.state.files.get(fileKey(file))?.state === 'trashed' && !replaced.has(fileKey(file))
@@ -74,18 +111,22 @@ export async function migrateFiles(last: FilesFrom, to: FilesTo, since: Since): 
   await naming.broughtTrash.add(brought.map((file) => renamed.get(addressOf(file)) ?? file))
   await naming.replacements.adopt(
     (from.replacements ?? []).map((each) => {
-      const { path } = renamed.get(addressOf(each.file)) ?? each.file
-      return { ...each, file: { ...each.file, path } }
+      const { source, path } = renamed.get(addressOf(each.file)) ?? each.file
+      return { ...each, file: { ...each.file, source, path } }
     }),
   )
-  if (renamed.size === 0) return (text) => text
-  const names = new FileNames(from.state.files.values())
-  return (text, origin) =>
-    relinked(text, (target, link) => {
+  if (renamed.size === 0) return ({ text }) => text
+  const names = new FileNames([...data.records, ...shownFiles(from.state.files)])
+  return ({ text, origin, fields }) => {
+    const kind = dataKindOf(fields)
+    const edits = linksByTarget(asMarkdown(kind, text)).flatMap((link) => {
       const file = names.resolve(link, homeOfNote(origin))
       const now = file === null ? undefined : renamed.get(addressOf(file))
-      return now === undefined ? null : withName(target, link.kind === 'wiki', now)
+      if (now === undefined || nameOf(now.path) === nameOf(file?.path ?? '')) return []
+      return targetEdit(link, withName(targetOf(link).text, link.kind === 'wiki', now))
     })
+    return applyEdits(text, sourceEdits(kind, text, edits))
+  }
 }
 
 /**
@@ -114,13 +155,32 @@ function twinTest(from: FilesFrom, to: FilesTo, { newNotes }: Since): (file: Nam
     if (newNotes === undefined || !twins.hasApartFromTop(file)) return false
     const pending = from.pendingFiles.map((each) => ({ ...each, ...unnamed }))
     linked ??= new Set(
-      filesLinkedFrom(newNotes, [...from.state.files.values(), ...pending]).map(fileKey),
+      filesLinkedFrom(newNotes, [...shownFiles(from.state.files), ...pending]).map(fileKey),
     )
     return !linked.has(fileKey(file))
   }
 }
 
-const unnamed = { state: 'active', client: '', at: '', changedAt: 0 } as const
+/** Brings the files' former paths along, except those that other files have in the new group. */
+function markersFor(
+  files: readonly NamedFile[],
+  from: FilesFrom,
+  to: FilesTo,
+): readonly NamedFile[] {
+  const before = new FormerPaths(from.state.files)
+  const after = new FormerPaths(to.machine.state.files)
+  return files.flatMap((file) =>
+    before
+      .pathsOf(fileKey(file))
+      .filter((path) => before.targetOf(fileKey({ ...file, path })) !== null)
+      .filter((path) => to.attachments.naming.statusOf({ ...file, path }) !== 'taken')
+      .map((path) => after.markerFor(path, file))
+      .filter(({ path }) => validatePath(path) === null),
+  )
+}
+
+/** Makes a record of a file that is in no table. */
+export const unnamed = { state: 'active', client: '', at: '', changedAt: 0 } as const
 
 /** Replaces the file name in a link and keeps its folder as written. */
 function withName(target: string, isWiki: boolean, { path }: NamedFile): string {
@@ -136,18 +196,17 @@ function filesOf(
   since: Since,
 ): readonly NamedFile[] {
   if (clusterId === to.identity.clusterId) return pendingFiles
-  const linked = new Set(filesLinkedFrom(since.notes, state.files.values()))
+  const shown = shownFiles(state.files)
+  const linked = new Set(filesLinkedFrom(since.notes, shown))
   const isKnown = (file: FileRecord): boolean => {
     const theirs = to.machine.state.files.get(fileKey(file))
     if (theirs?.hash !== file.hash || (theirs.state === 'purged' && linked.has(file))) return false
     return file.changedAt <= since.index || file.state === theirs.state
   }
-  const committed = [...state.files.values()].filter(
-    (file) => file.state !== 'purged' && !isKnown(file),
-  )
+  const committed = shown.filter((file) => !isKnown(file))
   return [...committed.map(nameIn), ...pendingFiles]
 }
 
-function nameIn({ source, path, hash, size, type }: FileRecord): NamedFile {
+export function nameIn({ source, path, hash, size, type }: NamedFile): NamedFile {
   return { source, path, hash, size, type }
 }

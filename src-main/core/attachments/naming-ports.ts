@@ -1,6 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
@@ -32,6 +33,12 @@ export interface NamingPorts {
   catchUp(): Promise<boolean>
   /** Resolves when the bytes are here, or cannot be had now. */
   fetchNow(hash: string): Promise<void>
+  /** The data note that has this `fileKey`, as a file. */
+  dataFileAt?(key: string): FileRecord | null
+  /** Whether this committed file is about to be converted. */
+  becomesNote?(file: FileRecord): Promise<boolean>
+  /** The file that had this `fileKey` before it was renamed. */
+  formerlyAt?(key: string): FileRecord | null
   /** The directory may belong to another membership by now. */
   isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>

@@ -1,4 +1,5 @@
 /** Chooses, stores, shares and commits the names of attachments. All of that works on one list of pending commands. */
+
 import { marked, numbered } from '../../../src-shared/files/choosing.ts'
 import type { AddFiles } from '../../../src-shared/files/command.ts'
 import {
@@ -6,8 +7,9 @@ import {
   type FileRecord,
   fileKey,
   type NamedFile,
+  validatePath,
 } from '../../../src-shared/files/file.ts'
-import { isCanvas } from '../../../src-shared/files/media.ts'
+import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { hasRecordOf } from '../../../src-shared/files/replacing.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import {
@@ -20,6 +22,7 @@ import { namesDir } from '../notes/stored-list.ts'
 import { BroughtTrash } from './brought-trash.ts'
 import { type Addition, idOf } from './carried/addition.ts'
 import { CarriedNames } from './carried/carried-names.ts'
+import { FormerPaths } from './former-paths.ts'
 import { markFile } from './marking.ts'
 import { type NamingPorts, namesPerCommand, proposeAgainMs } from './naming-ports.ts'
 import { Replacements } from './replacements.ts'
@@ -42,7 +45,7 @@ interface Pending {
 /**
  * Assigns names to contents through the log. An uncommitted name is stored durably and proposed until it is applied.
  *
- * [E16] A name used in a text never changes: it is either committed first, or contains part of the content's hash.
+ * [E16] A name used in a text keeps finding its file: it is either committed first, or contains part of the content's hash.
  */
 export class Naming {
   readonly replacements: Replacements
@@ -104,7 +107,9 @@ export class Naming {
 
   /** Whether a name for this content is still to come, or a merge may need it. */
   needs(hash: string): boolean {
-    if (this.replacements.pending.some((each) => isCanvas(each.file) && each.baseHash === hash))
+    if (
+      this.replacements.pending.some((each) => isEditedInQuire(each.file) && each.baseHash === hash)
+    )
       return true
     const open = [...this.#pending.values(), ...this.#settling, this.carried]
     return open.some(({ records }) => records.some((record) => record.hash === hash))
@@ -123,7 +128,7 @@ export class Naming {
   /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
   statusOf(file: NamedFile): 'has' | 'free' | 'trashed' | 'taken' {
     const key = fileKey(file)
-    const record = this.#recordOf(file)
+    const record = this.#shownOf(file)
     // An applied name stays pending until the next tick, and its content may be replaced by then.
     const unnamed = () => this.pending.find((each) => fileKey(each) === key)
     const waiting = this.replacements.latestAt(key) ?? (record ? undefined : unnamed())
@@ -136,21 +141,41 @@ export class Naming {
   /** Assigns the requested name or a similar one. The returned name is safe to write into a text. `isAvoided` rules free names out. */
   async name(requested: NamedFile, isAvoided?: (name: string) => boolean): Promise<NamedFile> {
     if (this.replacements.latestAt(fileKey(requested))?.hash === requested.hash) return requested
-    for (let tries = 0; this.#ports.isLed() && tries < namesTried; tries++) {
+    let undecided: NamedFile | null = null
+    const isKnown = this.#shownOf(requested)?.hash === requested.hash
+    const isReached = this.#ports.isLed() && (isKnown || (await this.#hasMajority()))
+    for (let tries = 0; isReached && this.#ports.isLed() && tries < namesTried; tries++) {
       const file = this.#free(requested, (name) => name, isAvoided)
-      if (this.#recordOf(file)?.hash === file.hash) return file
+      if (this.#shownOf(file)?.hash === file.hash) return file
       const given = await this.#assign([file])
       const isCommitted = await this.#ports.conditions.until(
         () => this.#isOver(given.command),
         commitWaitMs,
       )
       await this.#forget(given)
-      if (!isCommitted) break // The name may still commit later; the file then has two names.
-      if (this.#recordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
+      if (!isCommitted) {
+        undecided = file
+        break
+      }
+      if (this.#shownOf(file)?.hash === file.hash) return file // otherwise another device took the name first
     }
     const unique = this.#free(requested, (name) => marked(name, requested.hash))
     await this.#assign([unique])
+    if (undecided !== null) {
+      // That name may still commit. It is then a former path, and no second file.
+      const marker = new FormerPaths(this.#ports.state().files).markerFor(undecided.path, unique)
+      if (validatePath(marker.path) === null) await this.#assign([marker])
+    }
     return unique
+  }
+
+  /** A leader takes a while to notice that its majority is gone, and what it is sent meanwhile may commit days later. */
+  #hasMajority(): Promise<boolean> {
+    const { clock, catchUp } = this.#ports
+    return new Promise((resolve, reject) => {
+      const cancel = clock.after(commitWaitMs, () => resolve(false))
+      void catchUp().then(resolve, reject).finally(cancel)
+    })
   }
 
   /** Assigns exactly these names, which the caller found free. Resolves when they are durable on this device. */
@@ -218,6 +243,12 @@ export class Naming {
       return status === 'free' ? isAvoided(name) : status !== 'has'
     }
     return named(numbered(like(requested.path.slice(at)), isTaken))
+  }
+
+  #shownOf(file: NamedFile): FileRecord | undefined {
+    const renamed = this.#ports.formerlyAt?.(fileKey(file))
+    if (renamed?.hash === file.hash) return renamed
+    return this.#ports.dataFileAt?.(fileKey(file)) ?? this.#recordOf(file)
   }
 
   #recordOf(file: NamedFile): FileRecord | undefined {

@@ -1,4 +1,6 @@
+import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { FileNames, LinkHome } from '../../../src-shared/files/links.ts'
 import {
@@ -120,10 +122,10 @@ export class NoteLinks {
     return found.resolved.files
   }
 
-  scan({ id, body, origin }: Note): void {
+  scan({ id, body, origin, fields }: Note): void {
     this.#changed.delete(id)
     this.#unseen.delete(id)
-    const links = fileLinksIn(body)
+    const links = fileLinksIn(asMarkdown(dataKindOf(fields), body))
     if (links.length === 0) this.#links.delete(id)
     else this.#links.set(id, { home: homeOfNote(origin), links })
   }

@@ -35,6 +35,8 @@ interface Files {
   here(): ReadonlySet<string> | null
   /** The files that are not purged. */
   records(): Iterable<FileRecord>
+  /** Whether the file has left the table because it was renamed or became a note. */
+  hasMoved(file: FileRecord): boolean
   /** Called after a content was removed. */
   removed(): void
 }
@@ -79,7 +81,10 @@ export class Purges {
     const here = this.#files.here()
     const purged = records.filter(
       (file) =>
-        file.state === 'purged' && here?.has(file.hash) && !this.#purging.has(fileKey(file)),
+        file.state === 'purged' &&
+        here?.has(file.hash) &&
+        !this.#purging.has(fileKey(file)) &&
+        !this.#files.hasMoved(file),
     )
     for (const { source, path, hash, size, type } of this.#newlyLinked(purged)) {
       this.#rescued.set(fileKey({ source, path }), { source, path, hash, size, type })

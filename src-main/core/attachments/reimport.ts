@@ -1,7 +1,8 @@
 /** Takes in a canvas or a base that is imported again, without taking back what was changed in Quire. */
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+
+import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
-import { mergeCanvas } from '../../../src-shared/canvas/merge-canvas.ts'
 import {
   addressOf,
   type FileRecord,
@@ -9,17 +10,22 @@ import {
   type NamedFile,
 } from '../../../src-shared/files/file.ts'
 import { isCanvas } from '../../../src-shared/files/media.ts'
-import { type CopyKind, copyKindOf, pathBeside } from '../../../src-shared/files/replacing.ts'
+import { copyKindOf } from '../../../src-shared/files/replacing.ts'
+import { merge, mergeCanvas } from '../../../src-shared/merging/merge.ts'
 import type { Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import { canvasText } from './canvases.ts'
+import { type DataFile, isDataFile } from './data-notes/data-files.ts'
+import type { DataWriter } from './data-notes/data-writer.ts'
+import { isReadableFile } from './data-notes/file-identity.ts'
 import type { FileWriter } from './file-writer.ts'
 import type { Naming } from './naming.ts'
 
-type Ports = Pick<AttachmentsPorts, 'clock' | 'contents' | 'state'>
+type Ports = Pick<AttachmentsPorts, 'contents' | 'state'>
 
-interface Files extends Pick<FileWriter, 'replace' | 'nameAll'> {
+interface Files extends Pick<FileWriter, 'replace'> {
   readonly naming: Naming
+  readonly dataWriter: DataWriter
   fetchNow(hash: string): Promise<void>
   stream(hash: string, from: number, to: number): AsyncIterable<Uint8Array>
 }
@@ -36,36 +42,83 @@ export async function reimport(
 ): Result<Reimported> {
   const { naming } = files
   const all = [...ports.state().files.values(), ...naming.records, ...naming.replacements.records]
-  const key = fileKey(present)
-  const kindOf = (record: FileRecord) => copyKindOf(addressOf(record), addressOf(present))
+  // A note may have been renamed since.
+  const { source, path } = isDataFile(present) ? file : present
+  const named = { ...file, source, path }
+  const kindOf = (record: FileRecord) => copyKindOf(addressOf(record), addressOf(named))
   const versions = all
-    .filter((record) => fileKey(record) === key || kindOf(record) !== null)
+    .filter((record) => fileKey(record) === fileKey(named) || kindOf(record) !== null)
     .sort((a, b) => Date.parse(a.at) - Date.parse(b.at))
   if (versions.some(({ hash }) => hash === file.hash)) return ok('outdated')
 
-  const taken = new Set(all.map(fileKey))
-  const copyAs = (kind: CopyKind): NamedFile => {
-    const label = `${kind} ${ports.clock.wall().slice(0, 10)}`
-    const path = pathBeside(present, label, (each) => taken.has(each))
-    return { ...file, source: present.source, path }
+  const last = versions.findLast((record) => kindOf(record) === 'imported')
+  const taken = isDataFile(present)
+    ? await intoNote(
+        files,
+        named,
+        present,
+        last?.hash ?? (await firstHashOf(files, named, present, versions)),
+      )
+    : await intoAttachment(ports, files, named, present, last ?? firstOf(versions))
+  if (!taken.ok || taken.value === 'outdated') return taken
+  if (taken.value === 'conflict') await files.dataWriter.addCopy(named, 'conflict')
+  // The base of the next import.
+  await naming.broughtTrash.add([await files.dataWriter.addCopy(named, 'imported')])
+  return taken
+}
+
+async function intoNote(
+  { dataWriter }: Files,
+  file: NamedFile,
+  present: DataFile,
+  baseHash: string | null,
+): Result<Reimported> {
+  if ((await dataWriter.findVersion(present, file.hash)) !== null) return ok('outdated')
+  const text = await dataWriter.readText(file)
+  if (text === null || !isReadableFile(file.path, text)) return ok('conflict')
+  const base = baseHash === null ? null : await dataWriter.findBase(present, baseHash)
+  const ours = (await dataWriter.findBase(present, present.hash)) ?? ''
+  // Quire's side wins where both have moved a card. Only the note's own merge can list a conflict.
+  const merged = merge(base ?? '', text, ours, dataKindOfPath(file.path))
+  const written =
+    merged.conflicts.length === 0
+      ? await dataWriter.merge(present, ours, merged.text)
+      : await dataWriter.merge(present, base, text)
+  return written.ok ? ok(base === ours ? 'replaced' : 'merged') : written
+}
+
+/** A note was made from the first import, unless the attachment had been replaced before. */
+async function firstHashOf(
+  { dataWriter }: Files,
+  file: NamedFile,
+  present: DataFile,
+  versions: readonly FileRecord[],
+): Promise<string | null> {
+  const earlier: FileRecord[] = []
+  for (const copy of versions) {
+    if (earlier.length > 1 || copyKindOf(addressOf(copy), addressOf(file)) !== 'replaced') continue
+    if ((await dataWriter.findVersion(present, copy.hash)) === null) earlier.push(copy)
   }
-  const base = versions.findLast((record) => kindOf(record) === 'imported') ?? firstOf(versions)
+  const { origin, createdAt } = dataWriter.metadataOf(present.note)
+  if (earlier.length === 0) return origin?.imported.text ?? null
+  const first = firstOf(earlier)
+  return first !== null && first.at < createdAt ? first.hash : null
+}
+
+async function intoAttachment(
+  ports: Ports,
+  files: Files,
+  file: NamedFile,
+  present: FileRecord,
+  base: FileRecord | null,
+): Result<Reimported> {
   const isUnchanged = base?.hash === present.hash
   const merged =
-    isUnchanged || base === null ? null : await merge(ports, files, base, file, present)
-  if (isUnchanged || merged !== null) {
-    const bytes = merged === null ? files.stream(file.hash, 0, file.size) : [toUtf8(merged)]
-    const done = await files.replace(addressOf(present), bytes, { baseHash: present.hash })
-    if (!done.ok) return fail(done.error)
-  } else {
-    await files.nameAll([copyAs('conflict')])
-  }
-  // The base of the next import.
-  const imported = copyAs('imported')
-  await files.nameAll([imported])
-  await naming.broughtTrash.add([imported])
-  if (isUnchanged) return ok('replaced')
-  return ok(merged === null ? 'conflict' : 'merged')
+    isUnchanged || base === null ? null : await mergeContents(ports, files, base, file, present)
+  if (!isUnchanged && merged === null) return ok('conflict')
+  const bytes = merged === null ? files.stream(file.hash, 0, file.size) : [toUtf8(merged)]
+  const done = await files.replace(addressOf(present), bytes, { baseHash: present.hash })
+  return done.ok ? ok(isUnchanged ? 'replaced' : 'merged') : done
 }
 
 /** The content that the first import brought. Null: unknown, because a move to another group has given the versions new times. */
@@ -76,7 +129,7 @@ function firstOf([first, second]: readonly FileRecord[]): FileRecord | null {
 }
 
 /** Quire's side wins where both have moved a card. Null: a content is missing or no canvas. */
-async function merge(
+async function mergeContents(
   { contents }: Ports,
   files: Files,
   ...versions: readonly [base: NamedFile, imported: NamedFile, present: NamedFile]

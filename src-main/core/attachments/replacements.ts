@@ -150,6 +150,19 @@ export class Replacements {
     }
   }
 
+  /** Removes the first replacements of a name, because a note or another name has taken them in. */
+  async drop(replacements: readonly Replacement[]): Promise<void> {
+    for (const { file, at } of replacements) {
+      const queue = this.#queues.get(fileKey(file)) ?? []
+      const [head] = queue
+      if (head?.replacement.at !== at || head.isMerging) break
+      await removeForGood(this.#ports.disk, memberOf(replacementFiles, head.number).path)
+      if (queue[0] === head) queue.shift()
+      if (queue.length === 0) this.#queues.delete(fileKey(file))
+    }
+    this.#ports.changed()
+  }
+
   /** Call once per tick, and after a file command has been applied. */
   tick(): void {
     const { disk, log, applied, savedCommit, changed } = this.#ports
@@ -186,6 +199,8 @@ export class Replacements {
     const [head] = queue
     if (head === undefined || clock.now() - head.proposedAt < retryMs) return
     if (!isLed() || membersBehind(state(), 3).length > 0 || isUnnamed(key)) return
+    if (this.#ports.dataFileAt?.(key)) return // `Conversion` merges it into that note.
+    if (this.#ports.formerlyAt?.(key)) return // `FileRenames` gives it the new path.
     head.proposedAt = clock.now()
     const present = files.get(key)
     const isNews = present?.state === 'active' && present.hash !== head.unmergedHash
@@ -198,7 +213,7 @@ export class Replacements {
     const { disk, contents, log, state, catchUp, fetchNow, isClosed, changed } = this.#ports
     const head = queue[0] as Pending
     const store = async (merged: BasedFile): Promise<void> => {
-      if (isClosed()) return
+      if (isClosed() || this.#ports.dataFileAt?.(key)) return
       const replacement = { ...head.replacement, ...merged }
       await writeJsonFile(disk, memberOf(replacementFiles, head.number), replacement)
       queue[0] = pendingOf(head.number, replacement)
@@ -209,6 +224,8 @@ export class Replacements {
       // After a start, the name may still have a content that is older than the writer's base.
       if (!(await catchUp()) || state().files.get(key)?.changedAt !== present.changedAt) return
       await fetchNow(present.hash)
+      // A note merges bases too, and lists conflicts.
+      if (await this.#ports.becomesNote?.(present)) return
       if (isClosed() || (await withMerged(contents, head.replacement, present.hash, store))) return
       head.unmergedHash = present.hash
       head.proposedAt = Number.NEGATIVE_INFINITY

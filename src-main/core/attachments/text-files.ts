@@ -1,20 +1,45 @@
 /** Small attachments that the window edits as text: bases and canvases. */
+
+import {
+  type DataKind,
+  dataKindField,
+  dataKindOfPath,
+  splitDataEnding,
+} from '../../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
-import { canvasLengthMax } from '../../../src-shared/canvas/canvas.ts'
-import { portableFileName } from '../../../src-shared/files/choosing.ts'
+import { numbered, portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isBase, isCanvas, isPdf } from '../../../src-shared/files/media.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
-import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
+import { toStoredFields } from '../../../src-shared/notes/fields.ts'
+import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
+import { usesDataNotes } from '../../logic/replicated/format.ts'
+import type { NotesState } from '../../logic/replicated/state.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
+import type { Writes } from '../notes/writes/writes.ts'
 import { failWith, type Result } from '../requests/errors.ts'
 import type { Attachments } from './attachments.ts'
+import { dataLengthMax, titleOfName } from './data-notes/file-identity.ts'
 import { noSuchFile } from './errors.ts'
 
 interface Parts {
   readonly attachments: Attachments
   readonly self: Pick<LocalMember, 'writeBlocker'>
+}
+
+interface CreatingParts extends Parts {
+  readonly machine: { readonly state: NotesState }
+  writes(): Writes
+}
+
+interface NewDataFile {
+  readonly kind: DataKind
+  /** Without the extension. */
+  readonly name: string
+  readonly text: string
+  readonly notebook?: string | null | undefined
 }
 
 export interface NewText {
@@ -28,13 +53,13 @@ export interface NewText {
 const unitBytesMax = 3
 
 function lengthMaxOf(path: string): number {
-  return isCanvas({ path }) ? canvasLengthMax : baseLengthMax
+  return dataLengthMax[dataKindOfPath(path) ?? 'base']
 }
 
 /** The paths of the files that open in a tab and are not deleted: bases, canvases and PDFs. */
-export function listOpenable({ attachments }: Parts): readonly string[] {
+export function listOpenable({ attachments }: Parts, withoutNotes = false): readonly string[] {
   return [...attachments.records()]
-    .filter(({ state }) => state === 'active')
+    .filter(({ state, note }) => state === 'active' && !(withoutNotes && note !== undefined))
     .filter((record) => isPdf(record) || isBase(record) || isCanvas(record))
     .map(addressOf)
 }
@@ -93,17 +118,31 @@ export async function replaceText(
   return ok({ hash, isConflict: !isMerged && before.hash !== baseHash && before.hash !== hash })
 }
 
-/** Adds a file under this name or a similar one. Resolves to its path when that is durable on this device. */
+/**
+ * Adds a canvas or a base under this name or a similar one: as a note, if the group has those. Resolves when it is durable on this
+ * device.
+ */
 export async function addText(
-  { attachments, self }: Parts,
-  name: string,
-  text: string,
-): Result<string> {
+  { attachments, self, machine, writes }: CreatingParts,
+  { kind, name, text, notebook = null }: NewDataFile,
+): Result<{ readonly path: string; readonly note: NoteId | null }> {
   const error = self.writeBlocker()
   if (error !== null) return fail(error)
-  const named = { source: '', path: portableFileName(name) }
-  const added = await attachments.put(named, [toUtf8(text)], (name, hash) =>
-    attachments.names.isNameOfOther(name, hash),
+  const path = portableFileName(`${name}.${kind}`)
+  if (!usesDataNotes(machine.state)) {
+    const added = await attachments.put({ source: '', path }, [toUtf8(text)], (name, hash) =>
+      attachments.names.isNameOfOther(name, hash),
+    )
+    return added.ok ? ok({ path: addressOf(added.value), note: null }) : added
+  }
+  const free = numbered(path, (tried) => attachments.names.isNameOfOther(tried, ''))
+  const title = titleOfName(splitDataEnding(free).stem)
+  const fields = inOrder({ ...toStoredFields({ notebook }), [dataKindField]: kind })
+  const created = await writes().create(
+    { title, fields, body: text, tags: [], origin: null },
+    { ms: 0 },
   )
-  return added.ok ? ok(addressOf(added.value)) : added
+  if (!created.ok) return created
+  const file = attachments.dataFiles.of(created.value.id)
+  return file === null ? fail(noSuchFile) : ok({ path: addressOf(file), note: file.note })
 }

@@ -1,6 +1,8 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
@@ -198,10 +200,11 @@ export class DerivedCache {
   }
 
   #derive(source: KeyedText): TextFacts | Promise<TextFacts> {
-    const { id, key, text } = source
+    const { id, key, dataKind } = source
     const { offload } = this.#ports
-    const earlier = this.#fresh.ofPending(id, text)
+    const earlier = this.#fresh.ofPending(id, source.text)
     if (earlier !== null) return this.#keep(source, earlier)
+    const text = asMarkdown(dataKind, source.text)
     if (text.length * parseWeight < offload.lengthMin) return this.#keep(source, deriveText(text))
     const job = `${id} ${key}`
     const running =
@@ -224,6 +227,7 @@ export class DerivedCache {
     if (offered === undefined || (note === undefined && this.#ports.pending(id) !== null)) return
     this.#offered.delete(id)
     if (note === undefined || !isLoaded(note) || note.body !== offered.text) return
+    if (dataKindOf(note.fields) !== null) return
     const isFull = this.#fresh.add({ id, key: note.chain, text: note.body }, offered.derived)
     if (isFull && !this.#isClosed) void this.#store()
   }

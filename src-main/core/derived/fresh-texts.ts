@@ -1,3 +1,4 @@
+import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import {
   type HeldNote,
@@ -48,7 +49,7 @@ export class FreshTexts {
   }
 
   /** True each time that enough for a segment has been added. */
-  add({ id, key, text }: KeyedText, derived: DerivedText | ParsedText): boolean {
+  add({ id, key, text }: Omit<KeyedText, 'dataKind'>, derived: DerivedText | ParsedText): boolean {
     const { facts, signed } = derived
     const note = this.#ports.notes().get(id)
     if ('fileLinks' in derived && note?.chain === key && isLoaded(note))
@@ -101,6 +102,7 @@ function bytesOf({ facts, signed }: DerivedText): number {
 function derivedNote(note: HeldNote, { facts, signed }: DerivedText): DerivedNote {
   const { id, chain, tags } = note
   const { notebook } = fieldsWithDefaults(note.fields)
-  const title = () => headOfHeld(note).title
+  const kind = dataKindOf(note.fields)
+  const title = () => headOfHeld(note).title + (kind === null ? '' : `.${kind}`)
   return { id, chain, tags, facts, signed, notebook, title }
 }

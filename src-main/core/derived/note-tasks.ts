@@ -8,7 +8,7 @@ import { headingsOf, type Task, tasksOf } from '../../../src-shared/markdown/str
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import { dueIn, postponement } from './task-due.ts'
 
-export type TextTask = Omit<ListedTask, 'noteId' | 'noteTitle'>
+export type TextTask = Omit<ListedTask, 'noteId' | 'noteTitle' | 'dataKind'>
 
 /** A task's words are cut off in the list after this many UTF-16 units. */
 export const taskTextLengthMax = 500

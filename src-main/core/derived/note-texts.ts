@@ -1,3 +1,4 @@
+import { type DataKind, dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import {
   type EvictedNote,
@@ -16,6 +17,8 @@ export interface NoteTextsPorts {
   notes(): ReadonlyMap<NoteId, HeldNote>
   /** Null unless the note has pending commands. A version never repeats. */
   pending(id: NoteId): { readonly text: string; readonly version: number } | null
+  /** Also of a note whose creation is pending. */
+  dataKind(id: NoteId): DataKind | null
   readonly texts: {
     whole(note: EvictedNote): Promise<Note>
     wholeIfReadable(note: EvictedNote): Promise<Note | null>
@@ -28,6 +31,8 @@ export interface KeyedText {
   /** See `keyOf`. */
   readonly key: string
   readonly text: string
+  /** For `asMarkdown`. */
+  readonly dataKind: DataKind | null
 }
 
 /** The texts as this device shows them, with pending edits. Reading one does not bring it back into memory. */
@@ -47,7 +52,13 @@ export class NoteTexts {
   /** Null: the text is evicted, or there is no such note. */
   inMemory(id: NoteId): KeyedText | null {
     const pending = this.#ports.pending(id)
-    if (pending !== null) return { id, key: `~${pending.version}`, text: pending.text }
+    if (pending !== null)
+      return {
+        id,
+        key: `~${pending.version}`,
+        text: pending.text,
+        dataKind: this.#ports.dataKind(id),
+      }
     const note = this.#ports.notes().get(id)
     return note !== undefined && isLoaded(note) ? keyed(note) : null
   }
@@ -88,6 +99,6 @@ export class NoteTexts {
   }
 }
 
-function keyed({ id, chain, body }: Note): KeyedText {
-  return { id, key: chain, text: body }
+function keyed({ id, chain, body, fields }: Note): KeyedText {
+  return { id, key: chain, text: body, dataKind: dataKindOf(fields) }
 }

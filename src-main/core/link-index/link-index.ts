@@ -8,13 +8,14 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
-import { keysOf, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'
+import { keysOf, linkKey, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'
 import { detached, type TextInfo } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import { infoIn } from './compact-info.ts'
+import { DataLinks, type DataLinksPorts } from './data-links.ts'
 import type { NoteReader, ReadNote } from './note-reader.ts'
 import { UnreadLinks } from './unread-links.ts'
 import { sliceMs, WorkQueue } from './work-queue.ts'
@@ -25,7 +26,7 @@ const startDelayMs = 1_500
 const quietMs = 300
 const busyMsMax = 5_000
 
-export interface LinkIndexPorts {
+export interface LinkIndexPorts extends DataLinksPorts {
   readonly notes: NoteReader
   readonly clock: Clock
   readonly offload: Offload
@@ -53,6 +54,7 @@ const none: readonly never[] = []
 export class LinkIndex implements NoteObserver {
   /** The notes outside the trash. Current after `named`. */
   readonly names = new NameTable()
+  readonly dataLinks: DataLinks
   readonly #ports: LinkIndexPorts
   readonly #notes = new Map<NoteId, IndexedNote>()
   /** The notes that hold a link with this key. */
@@ -74,6 +76,7 @@ export class LinkIndex implements NoteObserver {
 
   constructor(ports: LinkIndexPorts) {
     this.#ports = ports
+    this.dataLinks = new DataLinks(ports)
     this.#unreadLinks = new UnreadLinks(this.#unread, ports.notes)
     this.#timer = new QuietTimer(ports.clock, { quietMs, waitMsMax: busyMsMax }, () => this.#work())
   }
@@ -138,6 +141,9 @@ export class LinkIndex implements NoteObserver {
   /** The notes outside the trash with a link that may mean one of these. */
   sourcesOf(targets: readonly NoteNames[]): ReadonlySet<NoteId> {
     const keys = new Set(targets.flatMap((note) => [...keysOf(note)]))
+    for (const { id, dataKind } of targets) {
+      if (dataKind !== undefined) keys.add(linkKey(this.dataLinks.pathOf(id)))
+    }
     const ids = [...keys].flatMap((key) => this.#sources.get(key) ?? [])
     return new Set(ids.filter((id) => this.#notes.get(id)?.trashed === false))
   }

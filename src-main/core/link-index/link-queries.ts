@@ -1,5 +1,6 @@
 /** Queries on the link index. Each waits until the part of the index that it needs is current. */
 
+import { type DataNotesOption, isIncluded } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import type { LinkedNote, LinkGraph, NameMatch, TagCount } from '../../../src-shared/ipc/links.ts'
@@ -36,34 +37,64 @@ export async function resolveLinks(
   const base = from === null || typeof from === 'string' ? baseOf(index, from) : from
   return links.map((link) => {
     const note = index.names.resolve(base, link)?.note
-    return note === undefined ? null : { id: note.id, title: note.title }
+    return note === undefined ? null : linkedNote(note)
   })
 }
 
+export function linkedNote({ id, title, dataKind }: NoteNames): LinkedNote {
+  return { id, title, ...(dataKind && { dataKind }) }
+}
+
+/** The note that a link means. A data note goes first, as any file does. */
+export function resolveTarget(
+  index: LinkIndex,
+  from: LinkBase,
+  link: LinkName,
+  option: DataNotesOption,
+): NoteId | undefined {
+  const dataNote = option.dataNotes ? index.dataLinks.resolve(from.id, link) : undefined
+  return dataNote ?? index.names.resolve(from, link)?.note.id
+}
+
+/** What to write between `[[` and `]]`. */
+export function wikiTargetOf(index: LinkIndex, from: LinkBase, note: NoteNames): string {
+  if (note.dataKind === undefined) return wikiLinkTo(index.names, from, note)
+  return index.dataLinks.wikiLinkTo(from.id, note.id)
+}
+
 /** The other notes that this one links to. The index must be current. */
-function targetsOf(index: LinkIndex, id: NoteId): ReadonlySet<NoteId> {
+function targetsOf(index: LinkIndex, id: NoteId, option: DataNotesOption): ReadonlySet<NoteId> {
   const note = index.get(id)
   const targets = new Set<NoteId>()
   for (const packed of note?.text?.links ?? []) {
-    const target = note && index.names.resolve(note.names, unpackLink(packed))?.note.id
+    const target = note && resolveTarget(index, note.names, unpackLink(packed), option)
     if (target !== undefined && target !== id) targets.add(target)
   }
   return targets
 }
 
 /** The other notes that link to this one. The index must be current. */
-export function linkingNotes(index: LinkIndex, id: NoteId): readonly NoteNames[] {
+export function linkingNotes(
+  index: LinkIndex,
+  id: NoteId,
+  option: DataNotesOption,
+): readonly NoteNames[] {
   const note = index.names.get(id)
   return [...index.sourcesOf(note === undefined ? [] : [note])]
-    .filter((source) => targetsOf(index, source).has(id))
+    .filter((source) => targetsOf(index, source, option).has(id))
     .flatMap((source) => index.names.get(source) ?? [])
+    .filter(({ dataKind }) => isIncluded(dataKind, option))
 }
 
 /** `id` null: all notes. Otherwise the notes that are at most `depth` links away, in either direction. */
 export async function linkGraph(
   index: LinkIndex,
   slices: Slices,
-  { id, depth }: { readonly id: NoteId | null; readonly depth: number },
+  {
+    id,
+    depth,
+    ...option
+  }: DataNotesOption & { readonly id: NoteId | null; readonly depth: number },
 ): Promise<LinkGraph> {
   await index.read()
   const slice = slices()
@@ -72,22 +103,24 @@ export async function linkGraph(
     const ring = [...ids].slice(done)
     done = ids.size
     for (const each of ring) {
-      for (const target of targetsOf(index, each)) ids.add(target)
-      for (const source of linkingNotes(index, each)) ids.add(source.id)
+      for (const target of targetsOf(index, each, option)) ids.add(target)
+      for (const source of linkingNotes(index, each, option)) ids.add(source.id)
       await slice()
     }
   }
-  const notes = [...ids].flatMap((each) => index.names.get(each) ?? [])
+  const notes = [...ids]
+    .flatMap((each) => index.names.get(each) ?? [])
+    .filter(({ dataKind }) => isIncluded(dataKind, option))
   const positions = new Map(notes.map((note, at) => [note.id, at]))
   const edges: number[] = []
   for (const [source, from] of positions) {
-    for (const target of targetsOf(index, source)) {
+    for (const target of targetsOf(index, source, option)) {
       const to = positions.get(target)
       if (to !== undefined) edges.push(from, to)
     }
     await slice()
   }
-  const nodes = notes.map(({ id, title, folder }) => ({ id, title, notebook: folder || null }))
+  const nodes = notes.map((note) => ({ ...linkedNote(note), notebook: note.folder || null }))
   return { nodes, edges }
 }
 
@@ -103,7 +136,11 @@ const firstAlias = 2
 
 export async function matchNames(
   index: LinkIndex,
-  request: { readonly query: string; readonly limit: number; readonly from?: NoteId | undefined },
+  request: DataNotesOption & {
+    readonly query: string
+    readonly limit: number
+    readonly from?: NoteId | undefined
+  },
 ): Promise<readonly NameMatch[]> {
   await index.named()
   const query = request.query.trim()
@@ -117,7 +154,7 @@ export async function matchNames(
     (a.note.updatedAt > b.note.updatedAt ? -1 : 1)
   const best: Ranked[] = []
   for (const note of index.all()) {
-    if (note.trashed) continue
+    if (note.trashed || !isIncluded(note.names.dataKind, request)) continue
     // This runs for every note at every key, so it allocates nothing for a note that is not among the best.
     const { searchNames } = note
     let rank = query === '' ? pathRank : Number.POSITIVE_INFINITY
@@ -138,29 +175,35 @@ export async function matchNames(
   }
   const base = baseOf(index, request.from ?? null)
   return best.map(({ note: { names }, rank, at }) => ({
-    id: names.id,
-    title: names.title,
+    ...linkedNote(names),
     notebook: names.folder || null,
     alias: names.aliases[at - firstAlias] ?? null,
     isExact: rank === exactRank,
-    link: wikiLinkTo(index.names, base, names),
+    link: wikiTargetOf(index, base, names),
   }))
 }
 
-export async function notesWithOpenTasks(index: LinkIndex): Promise<readonly NoteId[]> {
+export async function notesWithOpenTasks(
+  index: LinkIndex,
+  option: DataNotesOption | null,
+): Promise<readonly NoteId[]> {
   await index.read()
   return [...index.all()]
     .filter(({ trashed, text }) => !trashed && text?.hasOpenTasks === true)
+    .filter(({ names }) => isIncluded(names.dataKind, option))
     .sort((a, b) => (a.updatedAt > b.updatedAt ? -1 : 1))
     .map(({ names }) => names.id)
 }
 
-export async function tagCounts(index: LinkIndex): Promise<readonly TagCount[]> {
+export async function tagCounts(
+  index: LinkIndex,
+  option: DataNotesOption | null,
+): Promise<readonly TagCount[]> {
   await index.read()
   const counts = new Map<string, { tag: string; own: number; count: number }>()
-  for (const { trashed, tags, text } of index.all()) {
+  for (const { trashed, tags, text, names } of index.all()) {
     const all = [...tags, ...(text?.propertyTags ?? []), ...(text?.tags ?? [])]
-    if (trashed || all.length === 0) continue
+    if (trashed || all.length === 0 || !isIncluded(names.dataKind, option)) continue
     const isExactByKey = new Map<string, boolean>()
     for (const whole of all) {
       const parts = whole.split('/')
@@ -185,10 +228,11 @@ export async function tagCounts(index: LinkIndex): Promise<readonly TagCount[]> 
 /** The names of notes besides their titles: aliases, and the name of an imported file. */
 export async function otherNames(
   index: LinkIndex,
+  option: DataNotesOption | null,
 ): Promise<readonly { readonly id: NoteId; readonly names: readonly string[] }[]> {
   await index.named()
-  return [...index.all()].flatMap(({ trashed, names: { id, title, name, aliases } }) => {
+  return [...index.all()].flatMap(({ trashed, names: { id, title, name, aliases, dataKind } }) => {
     const names = name === title || title === '' ? aliases : [name, ...aliases]
-    return trashed || names.length === 0 ? [] : { id, names }
+    return trashed || names.length === 0 || !isIncluded(dataKind, option) ? [] : { id, names }
   })
 }

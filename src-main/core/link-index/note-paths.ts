@@ -1,4 +1,5 @@
 /** The paths that an export would give to the notes now. */
+import { dataKindIn } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { nameFieldsIn } from '../../../src-shared/links/note-names.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
@@ -10,7 +11,7 @@ import type { NoteReader } from './note-reader.ts'
 /** A path depends on all other notes' paths, so they are worked out together, once for each version of the names. */
 const cache = new WeakMap<LinkIndex, { version: number; paths: ReadonlyMap<NoteId, string> }>()
 
-/** Of the notes outside the trash. */
+/** Of the Markdown notes outside the trash. */
 export function notePaths({
   index,
   notes,
@@ -18,7 +19,8 @@ export function notePaths({
   const known = cache.get(index)
   if (known?.version === index.namesVersion) return known.paths
   const all = [...index.names.notes()].flatMap(({ id }) => asExported(notes, id))
-  const paths = new Map(exportPaths(all).map(({ path, note }) => [note.id, path]))
+  const markdown = all.filter(({ dataKind }) => dataKind === undefined)
+  const paths = new Map(exportPaths(markdown).map(({ path, note }) => [note.id, path]))
   cache.set(index, { version: index.namesVersion, paths })
   return paths
 }
@@ -29,5 +31,5 @@ export function asExported(notes: NoteReader, id: NoteId): ExportedNote[] {
   if (note === null) return []
   const { title, tags, origin, fields, createdAt, updatedAt } = note
   const metadata = { id, title, tags, origin, createdAt, updatedAt, names: nameFieldsIn(fields) }
-  return [{ ...metadata, ...fieldsWithDefaults(fields), body: '', rev: 0 }]
+  return [{ ...metadata, ...fieldsWithDefaults(fields), ...dataKindIn(fields), body: '', rev: 0 }]
 }

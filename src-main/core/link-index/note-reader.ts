@@ -1,10 +1,12 @@
 /** The notes as this device shows them, for the link index. Evicted texts stay evicted. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { aliasesOf } from '../../../src-shared/links/note-links.ts'
 import type { NamingInfo } from '../../../src-shared/links/note-names.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import { displayTitleOf } from '../../../src-shared/notes/title.ts'
 import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { TextFacts } from '../derived/derive-text.ts'
@@ -26,7 +28,9 @@ export interface NoteReader {
   note(id: NoteId): ReadNote | null
   /** A promise only if the text has to be read from the disk. Null: there is no such note. */
   text(id: NoteId): string | null | Promise<string>
-  /** Null: the text is not in memory. "": there is no such note. */
+  /** Like `text`, but of a data note its cards. What is derived refers to this. */
+  markdown(id: NoteId): Promise<string | null>
+  /** Like `markdown`. Null: the text is not in memory. "": there is no such note. */
   heldText(id: NoteId): string | null
   /** What is derived from the text. A promise only if that takes a disk or a thread. Null: there is no such note. */
   facts(id: NoteId): TextFacts | null | Promise<TextFacts | null>
@@ -42,13 +46,17 @@ export interface NoteReaderPorts {
 
 export function createNoteReader({ state, documents, derived }: NoteReaderPorts): NoteReader {
   const read = async (id: NoteId) => (await derived.texts.read(id))?.text ?? ''
+  const markdown = async (id: NoteId): Promise<string | null> => {
+    const found = await derived.texts.read(id)
+    return found && asMarkdown(found.dataKind, found.text)
+  }
   const aliases = (id: NoteId): readonly string[] | Promise<readonly string[]> => {
-    const text = derived.texts.inMemory(id)?.text
-    if (text !== undefined) return aliasesOf(text)
+    const held = derived.texts.inMemory(id)
+    if (held !== null) return held.dataKind === null ? aliasesOf(held.text) : []
     return (
       derived.load()?.then(() => aliases(id)) ??
       derived.known(id)?.aliases ??
-      read(id).then(aliasesOf)
+      markdown(id).then((text) => aliasesOf(text ?? ''))
     )
   }
   return {
@@ -68,9 +76,11 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
       if (note === undefined) return null
       return isLoaded(note) ? note.body : read(id)
     },
+    markdown,
     heldText: (id) => {
-      const text = documents.pending(id)?.text ?? state().notes.get(id)?.body ?? ''
-      return typeof text === 'string' ? text : null
+      const held = derived.texts.inMemory(id)
+      if (held !== null) return asMarkdown(held.dataKind, held.text)
+      return state().notes.has(id) ? null : ''
     },
     facts: (id) => derived.facts(id),
     aliases,
@@ -91,8 +101,7 @@ type NoteInfo = Pick<
 
 function readNote(id: NoteId, metadata: NoteInfo, text: string | null, stamp: number): ReadNote {
   const { title: explicitTitle, origin, fields, tags, trashed, createdAt, updatedAt } = metadata
-  const title =
-    explicitTitle ?? metadata.displayTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
+  const title = explicitTitle ?? metadata.displayTitle ?? displayTitleOf(metadata, text ?? '')
   return {
     id,
     title,

@@ -1,5 +1,7 @@
 import { folded } from '../../../src-shared/base/fold.ts'
 import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
+import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
+import { markdownOf } from '../../../src-shared/canvas/cards.ts'
 import { addressOf, type FileRecord, sourceOf } from '../../../src-shared/files/file.ts'
 import { type FileMatch, FileNames, linksIn } from '../../../src-shared/files/links.ts'
 import { joinedPath } from '../../../src-shared/markdown/paths.ts'
@@ -49,8 +51,8 @@ export function* exportFilesInSteps(
     if (file !== undefined) locations.claim(path, file)
   }
   const kept = new Set(locations.all.map(({ file }) => file))
-  const imported = files.filter((file) => isImported(file) && !locations.has(file))
-  const added = files.filter((file) => !isImported(file))
+  const imported = files.filter((file) => keepsPath(file) && !locations.has(file))
+  const added = files.filter((file) => !keepsPath(file))
   const displaced: FileRecord[] = []
   for (const file of imported) {
     if (!locations.put(file.path, file)) displaced.push(file)
@@ -59,9 +61,9 @@ export function* exportFilesInSteps(
   for (const file of displaced) locations.putSomewhere(file)
   const names = new FileNames(files)
   for (const { path, note } of notes) {
-    for (const { link, path: written, file } of filesIn(note, names)) {
+    for (const { link, path: written, file, isFormer } of filesIn(note, names)) {
       const isFound = names.isUniqueName(link) || isWikiPathTo(file.path, link)
-      if (hasOriginalPaths(path, note, file)) continue
+      if (isFormer || file.hasOwnPlace || hasOriginalPaths(path, note, file)) continue
       if (isFound && (isImported(file) || kept.has(file))) continue
       const location = joinedPath(folderOf(path), written.normalize())
       if (location !== null) locations.put(location, file)
@@ -96,6 +98,10 @@ export function* filesLinkedFromInSteps(
   return [...linked]
 }
 
+function keepsPath(file: FileRecord): boolean {
+  return isImported(file) || file.hasOwnPlace === true
+}
+
 function isImported({ source }: FileRecord): boolean {
   return source !== ''
 }
@@ -111,15 +117,21 @@ export function isWikiPathTo(path: string, link: string): boolean {
   return link.normalize() === `[[${path.normalize()}]]`
 }
 
-type Linking = Pick<ExportedNote, 'body' | 'origin' | 'fileLinks'>
+type Linking = Pick<ExportedNote, 'body' | 'origin' | 'fileLinks' | 'dataKind'>
 
 function filesIn(note: Linking, names: FileNames): readonly (FileMatch & { link: string })[] {
-  const links = note.fileLinks ?? (names.mayBeLinkedFrom(note.body) ? linksIn(note.body) : [])
+  const links = note.fileLinks ?? linksOfText(note, names)
   const home = homeOfNote(note.origin)
   return links.flatMap((link) => {
     const match = names.match(link, home)
     return match === null ? [] : { ...match, link }
   })
+}
+
+function linksOfText({ body, dataKind }: Linking, names: FileNames): readonly string[] {
+  if (dataKind === undefined) return names.mayBeLinkedFrom(body) ? linksIn(body) : []
+  const cards = dataKind === 'canvas' ? (readCanvas(body)?.nodes ?? []) : []
+  return cards.flatMap((card) => linksIn(markdownOf(card)))
 }
 
 /** The paths assigned so far in the export. */

@@ -44,11 +44,18 @@ export class ExportLinks {
   readonly #notePaths: ReadonlyMap<NoteId, string>
 
   constructor(notes: readonly ExportPath<ExportedNote>[], files: readonly ExportedFile[]) {
-    this.#notePaths = new Map(notes.map(({ path, note }) => [note.id, path]))
+    this.#notePaths = new Map([
+      ...notes.map(({ path, note }) => [note.id, path] as const),
+      ...files.flatMap(({ path, file }) =>
+        file.note === undefined ? [] : [[file.note, path] as const],
+      ),
+    ])
     this.#notes = notes
     this.#filePaths = new Map(files.map(({ path, file }) => [file, path]))
     this.#inQuire = new FileNames(this.#filePaths.keys())
-    this.#inExport = new FileNames(files.map(({ path, file }) => ({ ...file, source: '', path })))
+    this.#inExport = new FileNames(
+      files.map(({ path, file }) => ({ ...file, source: '', path, formerPaths: [] })),
+    )
   }
 
   /** Made at the first link, because it reads every note. */
@@ -64,7 +71,8 @@ export class ExportLinks {
 
   /** The text to export, and what `withOriginalLinks` needs to undo the changes. */
   textOf(exported: ExportPath<ExportedNote>): { text: string; links: ChangedLink[] } {
-    const { body } = exported.note
+    const { body, dataKind } = exported.note
+    if (dataKind !== undefined) return { text: body, links: [] }
     const hasAddress = noteAddress.test(body)
     const mayChange =
       hasAddress ||

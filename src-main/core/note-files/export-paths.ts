@@ -1,4 +1,10 @@
 import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
+import {
+  type DataKind,
+  dataKindIn,
+  dataKindOfPath,
+  splitDataEnding,
+} from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
 import { withinBytes } from '../../../src-shared/base/utf8.ts'
@@ -10,8 +16,10 @@ import {
   manifestName,
   notebookOfPath,
   portableName,
+  portablePath,
   splitNoteEnding,
 } from '../../../src-shared/notes/file-names.ts'
+import { checkedName } from '../../../src-shared/notes/file-path.ts'
 import { type FieldMap, withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { folded } from '../../../src-shared/notes/scope.ts'
@@ -26,6 +34,8 @@ export type ExportedNote = Pick<
   'id' | 'title' | 'body' | 'tags' | 'origin' | 'rev' | 'createdAt' | 'updatedAt'
 > &
   FieldValues & {
+    /** Set if `body` is a canvas or a base, and no Markdown. */
+    readonly dataKind?: DataKind
     /** The fields that renames have left; see note-names.ts. */
     readonly names?: FieldMap
     /** Set if the export carries unsent edits: the text that they were made on. */
@@ -57,7 +67,15 @@ export function chosenNote(
   const { text: body, purged: _purged, fields, ...metadata } = draft
   // Only committed text has a revision.
   const rev = note !== null && note.body === body ? note.rev : 0
-  return { id, body, rev, ...metadata, ...fieldsWithDefaults(fields), ...namesIn(fields) }
+  return {
+    id,
+    body,
+    rev,
+    ...metadata,
+    ...fieldsWithDefaults(fields),
+    ...namesIn(fields),
+    ...dataKindIn(fields),
+  }
 }
 
 function namesIn(fields: FieldMap): Pick<ExportedNote, 'names'> {
@@ -68,7 +86,7 @@ function namesIn(fields: FieldMap): Pick<ExportedNote, 'names'> {
 /** The fields that determine a note's export path. */
 export type NamedNote = Pick<
   ExportedNote,
-  'id' | 'title' | 'body' | 'origin' | 'notebook' | 'createdAt' | 'names'
+  'id' | 'title' | 'body' | 'origin' | 'notebook' | 'createdAt' | 'names' | 'dataKind'
 >
 
 export interface ExportPath<N> {
@@ -137,8 +155,8 @@ export function preferredPath(note: NamedNote): string {
   const importedName = path?.slice(path.lastIndexOf('/') + 1)
   const isTitled = importedName === undefined || note.names?.[renamedField] === true
   const name = isTitled
-    ? fileNameOf(note) + (splitNoteEnding(importedName ?? '').ending || '.md')
-    : portableName(importedName)
+    ? fileNameOf(note) + (splitEnding(importedName ?? '').ending || `.${note.dataKind ?? 'md'}`)
+    : portableFile(importedName)
   const original = originalPath(note)
   const folders =
     original?.split('/').slice(0, -1).map(portableName) ??
@@ -147,15 +165,29 @@ export function preferredPath(note: NamedNote): string {
   return [...folders.map(avoidManifestName), name].join('/')
 }
 
+/** For the file of any kind of note. */
+export function splitEnding(path: string): { stem: string; ending: string } {
+  return dataKindOfPath(path) === null ? splitNoteEnding(path) : splitDataEnding(path)
+}
+
+/** Like `portableName`, for the file of any kind of note. */
+export function portableFile(name: string): string {
+  return dataKindOfPath(name) === null ? portableName(name) : portablePath(name)
+}
+
 /** A folder at the top cannot have the name of the export's own file. */
 function avoidManifestName(folder: string, depth: number): string {
   return depth === 0 && folded(folder) === manifestName ? `${folder}_` : folder
 }
 
 /** Null if the note was written in Quire, or if its path (which may come from another device) fails validation. */
-export function originPath({ origin }: Pick<Note, 'origin'>): string | null {
+export function originPath({
+  origin,
+  dataKind,
+}: Pick<ExportedNote, 'origin' | 'dataKind'>): string | null {
   if (origin === null) return null
-  const checked = checkedPath(origin.path)
+  if (dataKindOfPath(origin.path) !== (dataKind ?? null)) return null
+  const checked = dataKind === undefined ? checkedPath(origin.path) : checkedName(origin.path)
   return checked.ok && checked.value === origin.path ? origin.path : null
 }
 
@@ -193,7 +225,7 @@ class UsedPaths {
   }
 
   numbered(preferred: string): string {
-    const { stem, ending } = splitNoteEnding(preferred)
+    const { stem, ending } = splitEnding(preferred)
     const key = folded(preferred)
     for (let number = this.#numbers.get(key) ?? 1; ; number++) {
       const path = number === 1 ? preferred : `${stem} (${number})${ending}`

@@ -64,6 +64,8 @@ const fileSchema = z.object({
   name: z.string().min(1).max(pathLengthMax),
   /** The exporting device did not have the bytes, so the file is not in the export. */
   isMissing: z.boolean().optional(),
+  /** Of a data note with unsent edits: the text that they were made on. */
+  base: z.string().optional(),
 })
 const manifestSchema = z.object({
   notes: z.array(z.unknown()),
@@ -85,7 +87,10 @@ export type ManifestFile = z.infer<typeof fileSchema>
 /** The manifest's entries, by export path. */
 export interface Manifest {
   readonly notes: ReadonlyMap<string, ManifestEntry>
-  readonly files: ReadonlyMap<string, { readonly source: string; readonly path: string }>
+  readonly files: ReadonlyMap<
+    string,
+    { readonly source: string; readonly path: string; readonly base?: string }
+  >
 }
 
 export const noManifest: Manifest = { notes: new Map(), files: new Map() }
@@ -95,7 +100,7 @@ export function manifestOf(
   files: readonly ManifestFile[],
 ): Uint8Array {
   // Earlier releases read only version 1, which has no bases.
-  const quire = notes.some(({ base }) => base !== undefined) ? 2 : 1
+  const quire = [...notes, ...files].some(({ base }) => base !== undefined) ? 2 : 1
   return encodeJsonFile(manifestFile, { quire, notes, ...(files.length === 0 ? {} : { files }) })
 }
 
@@ -115,6 +120,11 @@ export function readManifest(bytes: Uint8Array): Outcome<Manifest, JsonFileError
   const files = (read.value.files ?? []).flatMap((each) => fileSchema.safeParse(each).data ?? [])
   return ok({
     notes: new Map(entries.map((entry) => [entry.path, entry])),
-    files: new Map(files.map(({ path, source, name }) => [path, { source, path: name }])),
+    files: new Map(
+      files.map(({ path, source, name, base }) => [
+        path,
+        { source, path: name, ...(base !== undefined && { base }) },
+      ]),
+    ),
   })
 }

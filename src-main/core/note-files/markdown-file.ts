@@ -1,7 +1,8 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import { isNoteFile, noteEndings } from '../../../src-shared/notes/file-names.ts'
+import { noteEndings } from '../../../src-shared/markdown/paths.ts'
+import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { checkedName, tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 

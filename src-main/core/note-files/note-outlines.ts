@@ -55,7 +55,7 @@ const sliceMs = 8
 /** A longer text is parsed in another thread. Parsing costs far more than the copying that `Offload.lengthMin` is chosen for. */
 export const parsedHereLengthMax = 64 * 1024
 
-/** The notes outside the trash as they are now. `whole` reads the text of one of them again. */
+/** The Markdown notes outside the trash as they are now. `whole` reads the text of one of them again. */
 export async function outlinesOf(
   source: NoteSource,
   files: Iterable<FileRecord>,
@@ -72,7 +72,7 @@ export async function outlinesOf(
       : { ...note, parsedLinks: await offload.run(linksOf, note.body) }
   for (const read of captured.values()) {
     const note = await read()
-    if (note !== null) {
+    if (note !== null && note.dataKind === undefined) {
       const mayLink = names.mayBeLinkedFrom(note.body)
       outlines.push(outlineOf(mayLink ? await parsed(note) : note, mayLink))
     }

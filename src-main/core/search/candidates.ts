@@ -1,4 +1,6 @@
+import { type DataNotesOption, dataKindOf, isIncluded } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import { noteFileName } from '../../../src-shared/links/note-names.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
@@ -38,8 +40,10 @@ export interface Order {
 export class Candidates {
   readonly order: Order
   readonly notes: SearchedNotes
+  readonly #option: DataNotesOption
 
-  constructor(order: Order, notes: SearchedNotes) {
+  constructor(order: Order, notes: SearchedNotes, option: DataNotesOption) {
+    this.#option = option
     this.order = order
     this.notes = notes
   }
@@ -63,10 +67,11 @@ export class Candidates {
     }
   }
 
-  /** Null: there is no such note any more. */
+  /** Null: there is no such note any more, or it is left out. */
   row(id: NoteId, position = -1): Row | null {
     const metadata = this.notes.metadata(id)
-    return metadata === null ? null : new Row(this, id, metadata, position)
+    if (metadata === null || !isIncluded(dataKindOf(metadata.fields), this.#option)) return null
+    return new Row(this, id, metadata, position)
   }
 
   /** Those of the notes that still exist, with their texts, in any order. */
@@ -106,7 +111,7 @@ export class Row implements Searchable {
 
   with(source: KeyedText): this {
     this.#source = source
-    this.text = withoutDrawingData(source.text)
+    this.text = withoutDrawingData(asMarkdown(source.dataKind, source.text))
     return this
   }
 

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { type Age, byAge } from '../../../src-shared/notes/list-order.ts'
@@ -71,9 +72,9 @@ export class SearchIndex {
   }
 
   /** Every note as it is now, newest first. */
-  async candidates(): Promise<Candidates> {
+  async candidates(option: DataNotesOption = { dataNotes: true }): Promise<Candidates> {
     await this.#ports.derived.load()
-    return new Candidates(this.#currentOrder(), this.#ports)
+    return new Candidates(this.#currentOrder(), this.#ports, option)
   }
 
   /** The first `limit` notes behind `after` that meet the conditions, newest first. It takes as long as it must. */

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import {
@@ -25,7 +26,7 @@ const regexCountBudgetMs = 15_000
 
 const foundNothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
-export interface SearchRequest extends HitOrder {
+export interface SearchRequest extends HitOrder, DataNotesOption {
   readonly query: string
   /** The query as a regular expression, for titles and texts. Files are not searched then. */
   readonly regex?: SearchRegex | null

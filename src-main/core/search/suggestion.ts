@@ -26,7 +26,7 @@ const letterRuns = /[\p{L}\p{M}]+/gu
 const wordStart = /[\p{L}\p{M}]*$/u
 const wordEnd = /^[\p{L}\p{M}]*/u
 
-export type SuggestionRequest = Pick<SearchRequest, 'query' | 'within'>
+export type SuggestionRequest = Pick<SearchRequest, 'query' | 'within' | 'dataNotes'>
 
 /** Null if no near query has results either. */
 export async function suggest(

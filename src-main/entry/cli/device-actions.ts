@@ -24,6 +24,7 @@ export interface Options extends ImportOptions {
   readonly proxy?: string
   readonly port?: string
   readonly host?: string
+  readonly dataNotes?: boolean
 }
 
 export interface Request {
@@ -35,8 +36,8 @@ export interface Request {
 
 export const pollMs = 250
 
-export async function showStatus({ api, context }: Request): Promise<void> {
-  const status = await api.call('GET /v1/status')
+export async function showStatus({ api, context, options }: Request): Promise<void> {
+  const status = await api.call('GET /v1/status', { dataNotes: options.dataNotes })
   const pairing = await api.call('GET /v1/pairing')
   context.out.result(status, [...statusLines(status), ...joiningLines(pairing)])
 }

@@ -5,7 +5,7 @@ import type { Connection } from './connection.ts'
 import { formatTime, printableField, quoted } from './printable.ts'
 
 export type ListedNote = Pick<Note, 'id' | 'title' | 'updatedAt'> &
-  Partial<Pick<Note, 'notebook' | 'trashed'>>
+  Partial<Pick<Note, 'notebook' | 'trashed' | 'dataKind'>>
 
 /** `body` includes the edits that have not reached the other devices. */
 export type Note = Omit<ApiResult<'GET /v1/notes/{id}'>, 'draft'>
@@ -14,6 +14,9 @@ export interface Written {
   readonly id: string
   readonly state?: string
 }
+
+/** Arrives as the option `dataNotes`. */
+export const dataNotesFlag = { '--data-notes': 'include canvases and bases' }
 
 const shortIdLength = 8
 const pageNotes = 10_000
@@ -44,9 +47,16 @@ export async function listNotes(
 }
 
 /** Finds the one note with this id, start of an id, title or `Notebook/Title`. Never guesses. */
-export async function findNote(api: ApiClient, name: string): Promise<ListedNote> {
+export async function findNote(
+  api: ApiClient,
+  name: string,
+  dataNotes?: boolean,
+): Promise<ListedNote> {
   if (name.trim() === '') throw usageError('Name a note by its title or id.')
-  const { notes, similar } = await api.call('GET /v1/lookup', { name: name.slice(0, 2_000) })
+  const { notes, similar } = await api.call('GET /v1/lookup', {
+    name: name.slice(0, 2_000),
+    dataNotes,
+  })
   const [note] = notes
   if (note === undefined) {
     const hint = similar.length === 0 ? '' : ` Similar titles:\n${candidateLines(similar)}`
@@ -75,8 +85,8 @@ function candidateLines(notes: readonly ListedNote[]): string {
   return [...lines, ...(more > 0 ? [`  …and ${more} more`] : [])].join('\n')
 }
 
-export function pathOf({ notebook, title }: ListedNote): string {
-  return `${notebook ? `${notebook}/` : ''}${title || 'Untitled'}`
+export function pathOf({ notebook, title, dataKind }: ListedNote): string {
+  return `${notebook ? `${notebook}/` : ''}${title || 'Untitled'}${dataKind ? `.${dataKind}` : ''}`
 }
 
 /** An id prefix for people, which also identifies the note; the full id for programs. */

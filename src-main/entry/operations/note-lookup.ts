@@ -5,6 +5,7 @@ export interface NamedNote {
   readonly title: string
   readonly notebook?: string | null | undefined
   readonly trashed: boolean
+  readonly dataKind?: string | undefined
 }
 
 /** A shorter start of an id is too likely to be a word or a number. */
@@ -21,6 +22,9 @@ export function matchNotes<T extends NamedNote>(notes: readonly T[], name: strin
     (note) => note.title.normalize() === exact,
     (note) => pathOf(note).normalize() === exact,
     (note) => fold(note.title) === folded || fold(pathOf(note)) === folded,
+    (note) =>
+      note.dataKind !== undefined &&
+      [note.title, pathOf(note)].some((stem) => fold(`${stem}.${note.dataKind}`) === folded),
     (note) => isIdPrefix && note.id.startsWith(folded),
   ]
   const byId = notes.filter(({ id }) => id === name)

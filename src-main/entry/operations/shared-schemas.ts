@@ -8,6 +8,12 @@ import { authorLengthMax, noteIdSchema } from '../../../src-shared/ipc/schemas.t
 
 export const oneNote = z.strictObject({ id: noteIdSchema })
 
+/** A `DataNotesOption`. A route takes it as a `flag`. */
+export const dataNotesField = { dataNotes: boolean.nullish() }
+
+/** The input of a call that takes nothing else. */
+export const dataNotesOption = z.strictObject({ dataNotes: boolean.nullable() }).nullable()
+
 /** A `LinkOrigin`. */
 export const originSchema = noteIdSchema.or(
   string.startsWith('file:').max(2 * filePathLengthMax + 6),

@@ -1,4 +1,6 @@
+import { type DataNotesOption, isIncluded } from '../../../src-shared/base/data-kind.ts'
 import { deviceStatus, memberStatus } from '../../../src-shared/ipc/status.ts'
+import { countHeldNotes, countNotes } from '../../../src-shared/ipc/status-counts.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { publicMember, publicStatus } from '../operations/tables/status.ts'
 import { publicFields } from './responses.ts'
@@ -11,7 +13,10 @@ const eventBytesWaitingMax = 1024 * 1024
 const streamedEvents = ['applied', 'status', 'member'] as const
 
 /** Server-sent events: `note` {id, rev}, `status`, `member`. */
-export function eventStream(device: Device): ReadableStream<Uint8Array> {
+export function eventStream(
+  device: Device,
+  option: DataNotesOption = {},
+): ReadableStream<Uint8Array> {
   const { log } = device
   let stop = (): void => undefined
   const start = (controller: ReadableStreamDefaultController<Uint8Array>): void => {
@@ -26,9 +31,11 @@ export function eventStream(device: Device): ReadableStream<Uint8Array> {
     const emit = (name: string, data: unknown): void =>
       send(`event: ${name}\ndata: ${JSON.stringify(data)}\n\n`)
     const unsubscribe = device.subscribe(({ name, event }) => {
-      if (name === 'applied') emit('note', { id: event.id, rev: event.rev })
-      else if (name === 'status') emit(name, publicFields(deviceStatus, publicStatus(event), log))
-      else if (name === 'member') emit(name, publicFields(memberStatus, publicMember(event), log))
+      if (name === 'applied' && isIncluded(event.dataKind, option)) emit('note', event)
+      else if (name === 'status')
+        emit(name, publicFields(deviceStatus, publicStatus(countNotes(event, option)), log))
+      else if (name === 'member')
+        emit(name, publicFields(memberStatus, publicMember(countHeldNotes(event, option)), log))
     }, streamedEvents)
     stop = () => {
       clearInterval(timer)

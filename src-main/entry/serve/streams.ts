@@ -4,9 +4,10 @@ import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { object, string } from '../../../src-shared/ipc/public-schema.ts'
 import { chosenNotesSchema } from '../../../src-shared/ipc/schemas.ts'
+import { countNotes } from '../../../src-shared/ipc/status-counts.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { type Operation, route, stream } from '../operations/operation.ts'
-import { filePath, segment, text } from '../operations/parameters.ts'
+import { filePath, flag, segment, text } from '../operations/parameters.ts'
 import { ProblemError, unwrap } from '../operations/problem.ts'
 import type { Connections } from './connections.ts'
 import { eventStream } from './event-stream.ts'
@@ -80,23 +81,26 @@ export function streams({ keys, connections }: StreamPorts): readonly Operation[
       },
     }),
     stream('GET /v1/events', 'Follow the events `note`, `status` and `member`', {
+      params: { dataNotes: flag },
       produces: 'text/event-stream',
-      run: (_, device) => uncached(eventStream(device), 'text/event-stream'),
+      run: (option, device) => uncached(eventStream(device, option), 'text/event-stream'),
     }),
     stream('GET /v1/metrics', 'Read metrics for Prometheus', {
+      params: { dataNotes: flag },
       produces: 'text/plain',
-      run: async (_, device) => {
+      run: async (option, device) => {
         const { user, system } = process.cpuUsage()
         const cpuSeconds = (user + system) / microsecondsPerSecond
         const stats = { residentBytes: process.memoryUsage.rss(), cpuSeconds }
-        return uncached(metricsText(await device.status(), stats), metricsType)
+        const status = countNotes(await device.status(), option)
+        return uncached(metricsText(status, stats), metricsType)
       },
     }),
   ]
 }
 
 async function requireNotes(device: Device, ids: readonly NoteId[]): Promise<void> {
-  const known = new Set(await device.notes.ids())
+  const known = new Set(await device.notes.ids({ dataNotes: true }))
   const missing = ids.find((id) => !known.has(id))
   if (missing !== undefined) throw new ProblemError('not-found', `there is no note ${missing}`)
 }

@@ -57,7 +57,7 @@ export function startReminders({
     clock: { after: systemClock.after, wall: wallInPresentZone },
     stored: reminderFile(profile),
     isOn,
-    list: async () => (await calls['tasks/list'](request, caller)).tasks,
+    list: async () => (await calls['tasks/list']({ ...request, dataNotes: true }, caller)).tasks,
     show: (latest) =>
       notifications.show(latest(), (choice) => void act(latest(), choice).catch(reportUnchanged)),
     showSummary: (tasks) =>

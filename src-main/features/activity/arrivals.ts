@@ -5,6 +5,7 @@ import type { NoteKind } from '../../../src-shared/ipc/activity.ts'
 import { isTrashRecord } from '../../../src-shared/notes/edited-in-trash.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { hasMarks } from '../../core/attachments/data-notes/merge-marks.ts'
 import { authorIn } from '../../logic/edits/parcels/authors.ts'
 import type { Stamp } from '../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
@@ -65,6 +66,8 @@ export class Arrivals {
     const client = this.#authorOf(command)
     if (note !== null && note.index !== index) return // it changed nothing
     if (isTrashRecord(command)) return
+    // A converted canvas or base was reported when it arrived as a file.
+    if (command.kind === 'note.create' && hasMarks(note?.fields ?? {})) return
     if (client !== selfId) {
       this.#add(kindsOfCommands[command.kind] ?? 'arrived', client, noteId, index)
       if (

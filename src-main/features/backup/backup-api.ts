@@ -1,12 +1,11 @@
+import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { BackupContents, Restored } from '../../../src-shared/ipc/backups.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
 import type { Wait } from '../../core/requests/wait.ts'
-import type { TextEviction } from '../../core/state/text-eviction.ts'
 import { draftOfDocument } from '../../logic/edits/document.ts'
 import { freeze } from '../../logic/replicated/state.ts'
-import type { History } from '../../storage/history-files/history.ts'
 import { type Refusal, refusalOf } from './advice.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
 import { nullIfDiskFailed } from './data-file.ts'
@@ -18,8 +17,6 @@ import type { BackupSource } from './write.ts'
 /** What backups need of the current membership. */
 export interface BackupParts extends RestoreParts {
   readonly replica: Pick<Replica, 'logEnd'>
-  readonly history: Pick<History, 'frames'>
-  readonly texts: Pick<TextEviction, 'wholeIfReadable'>
 }
 
 export interface Opening {
@@ -27,6 +24,11 @@ export interface Opening {
   readonly passphrase?: string | undefined
   /** Accepts a damaged backup, and leaves out what is lost. */
   readonly partial?: boolean | undefined
+}
+
+interface Listing extends Opening {
+  /** Also lists canvases and bases. */
+  readonly dataNotes?: boolean | undefined
 }
 
 export interface BackupApiPorts extends Omit<BackupsPorts, 'source'> {
@@ -46,7 +48,7 @@ export class BackupApi {
     this.backups = new Backups({ ...ports, source })
   }
 
-  contents(path: string, opening: Opening = {}): Promise<Outcome<BackupContents, Refusal>> {
+  contents(path: string, opening: Listing = {}): Promise<Outcome<BackupContents, Refusal>> {
     return this.#open(path, opening, async (backup) => {
       const missing = missingNotesIn(backup)
       const isDamaged = backup.damage !== null
@@ -54,7 +56,7 @@ export class BackupApi {
       const older = isDamaged
         ? await backupBefore(path, backup.keys?.cipher ?? null, missing)
         : null
-      return { notes: notesIn(backup), isDamaged, missing, older }
+      return { notes: await notesIn(backup, opening.dataNotes === true), isDamaged, missing, older }
     })
   }
 
@@ -95,12 +97,14 @@ function sourceOf(member: BackupParts): BackupSource {
   const { machine, documents, attachments, history, identity, replica, texts } = member
   const pendingFiles = [...attachments.naming.pending, ...attachments.naming.replacements.copies]
   const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')
-  const isTrashed = new Map(
-    Array.from(machine.state.notes.values(), (note) => [note.id, note.trashed]),
+  const counted = [...machine.state.notes.values()].filter(
+    ({ fields }) => dataKindOf(fields) === null,
   )
+  const isTrashed = new Map(counted.map((note) => [note.id, note.trashed]))
   for (const document of documents.withPending()) {
     const draft = draftOfDocument(document)
-    if (draft !== null) isTrashed.set(document.noteId, draft.trashed)
+    if (draft !== null && dataKindOf(draft.fields) === null)
+      isTrashed.set(document.noteId, draft.trashed)
   }
   const trashed = [...isTrashed.values()].filter(Boolean).length
   return {

@@ -1,4 +1,6 @@
 /** Restores notes from a backup into the running group. Each gets a new version, so nothing that was written since is lost. */
+
+import { dataKindIn, dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { addressOf, type NamedFile } from '../../../src-shared/files/file.ts'
@@ -7,36 +9,54 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { BackedUpNote, MissingPart, Restored } from '../../../src-shared/ipc/backups.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { byAge } from '../../../src-shared/notes/list-order.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { restoredId } from '../../../src-shared/notes/restored-id.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
-import { migrateFiles } from '../../core/attachments/migrate-files.ts'
-import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
+import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
+import { DataIntake, type IntakeGroup } from '../../core/attachments/data-notes/data-intake.ts'
+import { type MigratedData, migrateFiles, nameIn } from '../../core/attachments/migrate-files.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
+import type { TextEviction } from '../../core/state/text-eviction.ts'
 import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
 import { backupField, markOf } from '../../logic/edits/restorations/records.ts'
 import type { Identity } from '../../network/identity/identity.ts'
+import type { History } from '../../storage/history-files/history.ts'
+import { type BackedUpData, BackupFiles } from './backup-files.ts'
 import { BackupError } from './errors.ts'
 import { isIntact, type OpenedBackup, refuseDamage } from './read.ts'
 
 /** What a restore needs of the current membership. */
-export interface RestoreParts {
+export interface RestoreParts extends IntakeGroup {
   readonly identity: Pick<Identity, 'clusterId'>
   readonly machine: Pick<StateMachine, 'state' | 'index'>
-  readonly documents: Pick<Documents, 'withPending' | 'isGiven'>
+  readonly documents: Pick<Documents, 'withPending' | 'isGiven' | 'migrate'>
   readonly view: Pick<NotesView, 'summary'>
-  readonly attachments: Pick<
-    Attachments,
-    'naming' | 'records' | 'read' | 'stream' | 'store' | 'named'
-  >
+  readonly attachments: IntakeGroup['attachments'] & Pick<Attachments, 'read' | 'stream'>
+  readonly history: Pick<History, 'frames' | 'read'>
+  readonly texts: Pick<TextEviction, 'wholeIfReadable' | 'note'>
+  /** Fetches a note's history from the other devices. */
+  readonly fetcher: { fetch(id: NoteId): Promise<boolean> }
   writes(): Writes
+}
+
+/** One call's work. */
+interface Restoring {
+  readonly backup: OpenedBackup
+  readonly files: BackupFiles
+  /** The hashes of the attachments that are left out. */
+  readonly damaged: ReadonlySet<string>
+  /** By its address in the backup: the group's file for each canvas and base that is done. */
+  readonly arrived: Map<string, NamedFile>
+  /** The id that a note of the backup has in the group. */
+  presentId(id: NoteId): NoteId
 }
 
 const saved = { ms: 0 }
@@ -49,7 +69,8 @@ export async function restoreNotes(
   isPartial: boolean,
 ): Promise<Restored> {
   const pending = new Map(backup.pending.map((each) => [each.noteId, each]))
-  const held = new Set([...backup.state.notes.keys(), ...pending.keys()])
+  const files = await BackupFiles.read(backup)
+  const held = new Set([...backup.state.notes.keys(), ...pending.keys(), ...files.data.keys()])
   const unknown = requested.find(
     (id) => !held.has(id) && !backup.missing.some((part) => part.id === id),
   )
@@ -59,12 +80,21 @@ export async function restoreNotes(
     )
   const wanted = new Set(requested)
   // In the order of the data, so that each part of it is read and decrypted once.
-  const ids = [...held].filter((id) => wanted.has(id))
+  const ids = [...held].filter((id) => wanted.has(id) && !files.data.has(id))
   const draftFor = async (id: NoteId) =>
     draftOf(await backup.note(id), pending.get(id) ?? null) as NoteDraft
   const linked = new Map<string, NamedFile>()
-  for (const id of ids) {
-    for (const file of filesOf(backup, await draftFor(id))) linked.set(addressOf(file), file)
+  const data = new Set(requested.flatMap((id) => files.data.get(id) ?? []))
+  const addLinked = (draft: NoteDraft): void => {
+    const shown = files.linkedFrom(draft)
+    for (const file of shown.attachments) linked.set(addressOf(file), file)
+    for (const each of shown.data) data.add(each)
+  }
+  for (const id of ids) addLinked(await draftFor(id))
+  // Also visits those that it adds: a canvas may show another.
+  for (const each of data) {
+    addLinked(each)
+    for (const save of files.savesOf(each)) linked.set(addressOf(save), save)
   }
   const missing = missingNotesIn(backup).filter(
     ({ kind, id = '' }) => kind === 'note' || wanted.has(id),
@@ -81,16 +111,27 @@ export async function restoreNotes(
   const isPurged = (id: NoteId) => view.summary(id) === null && documents.isGiven(id)
   const batch = first.writes()
   const now = new Map<NoteId, NoteId>()
+  const restoring: Restoring = {
+    backup,
+    files,
+    damaged,
+    arrived: new Map(),
+    presentId: (id) => restoredId(id, isPurged),
+  }
+  const hasDetails = (from: NoteId): boolean =>
+    !missing.some(({ kind, id }) => kind === 'details' && id === from)
+  for (const each of [...data].reverse()) {
+    const how = { isChosen: wanted.has(each.id), hasDetails: hasDetails(each.id) }
+    now.set(each.id, await restoreData(restoring, await parts(), each, how))
+  }
   await batch.inBatch(async () => {
     for (const from of ids) {
       const draft = await draftFor(from)
-      const files = filesOf(backup, draft).filter(({ hash }) => !damaged.has(hash))
       const member = await parts()
-      const text = await withFilesRestored(backup, member, draft, files)
-      const hasDetails = !missing.some(({ kind, id }) => kind === 'details' && id === from)
-      const id = restoredId(from, isPurged)
+      const text = await withFilesRestored(restoring, member, draft)
+      const id = restoring.presentId(from)
       const writes = member === first ? batch : member.writes()
-      now.set(from, await restoreNote(member, writes, id, { ...draft, text }, hasDetails))
+      now.set(from, await restoreNote(member, writes, id, { ...draft, text }, hasDetails(from)))
     }
   })
   const restored = [...wanted].flatMap((from) => {
@@ -103,6 +144,54 @@ export async function restoreNotes(
 /** Without the histories, which only a restore of everything brings back. */
 export function missingNotesIn({ missing }: OpenedBackup): MissingPart[] {
   return missing.filter(({ kind }) => kind !== 'history')
+}
+
+/** One that the user has chosen gets the backup's text as a new version. One that a restored note shows is merged. */
+async function restoreData(
+  restoring: Restoring,
+  member: RestoreParts,
+  data: BackedUpData,
+  { isChosen, hasDetails }: { readonly isChosen: boolean; readonly hasDetails: boolean },
+): Promise<NoteId> {
+  const { backup, files, arrived } = restoring
+  const { attachments, identity, machine } = member
+  const id = restoring.presentId(data.id)
+  const isNote = isDataFile(data.file)
+  const file = { ...data.file, state: 'active', ...(isNote && { note: id }) } as const
+  const text = await withFilesRestored(restoring, member, data)
+  const intake = intakeFor(restoring, member)
+  const isShared =
+    attachments.dataFiles.of(id) !== null &&
+    backup.manifest.clusterId === identity.clusterId &&
+    backup.manifest.index <= machine.index
+  const versions = () => files.versionsOf(data, intake.slice, isShared)
+  const brought = { file, text, versions, ...(isNote && { origin: data.origin }) }
+  const isOrdinary = isChosen && isNote && attachments.dataFiles.of(id) !== null
+  let now = isOrdinary ? null : await intake.take(brought, isChosen)
+  if (now === null && isNote) {
+    const { title } = intake.freeNameFor(file, (key) => files.has(key)) ?? data
+    await restoreNote(member, member.writes(), id, { ...data, text, title }, hasDetails)
+    now = attachments.dataFiles.of(id) ?? file
+  }
+  now ??= await intake.attach(file, text)
+  arrived.set(addressOf(file), now)
+  return attachments.at(addressOf(now))?.note ?? id
+}
+
+function intakeFor({ files, presentId }: Restoring, member: RestoreParts): DataIntake {
+  const { texts, history, fetcher } = member
+  const notes = [...files.data.values()].filter(({ file }) => isDataFile(file))
+  const ids = new Set(notes.map(({ id }) => presentId(id)))
+  return new DataIntake(member, {
+    history: async (id) => {
+      const note = await texts.note(id)
+      if (note === undefined) return null
+      const held = await history.read(note)
+      return held.isComplete || !(await fetcher.fetch(id)) ? held : history.read(note)
+    },
+    isBrought: (id) => ids.has(id),
+    revives: true,
+  })
 }
 
 async function restoreNote(
@@ -128,10 +217,15 @@ async function restoreNote(
 }
 
 /** Newest first. */
-export function notesIn({ state, pending }: OpenedBackup): readonly BackedUpNote[] {
+export async function notesIn(
+  backup: OpenedBackup,
+  withDataNotes: boolean,
+): Promise<readonly BackedUpNote[]> {
+  const { state, pending } = backup
   const notes = new Map<NoteId, BackedUpNote>()
   for (const note of state.notes.values()) {
-    const { id, updatedAt, trashed } = note
+    const { id, updatedAt, trashed, fields } = note
+    if (dataKindOf(fields) !== null) continue
     const { title } = isLoaded(note) ? headOf(note) : note.body.head
     notes.set(id, { id, title, updatedAt, trashed })
   }
@@ -139,34 +233,29 @@ export function notesIn({ state, pending }: OpenedBackup): readonly BackedUpNote
     const { noteId: id } = each
     const note = state.notes.get(id)
     const draft = draftOf(note !== undefined && isLoaded(note) ? note : null, each)
-    if (draft === null) continue
+    if (draft === null || dataKindOf(draft.fields) !== null) continue
     const { updatedAt, trashed, text } = draft
     notes.set(id, { id, title: headOf({ ...draft, body: text }).title, updatedAt, trashed })
+  }
+  const data = withDataNotes ? (await BackupFiles.read(backup)).data.values() : []
+  for (const { id, file, updatedAt, trashed, fields } of data) {
+    notes.set(id, { id, title: nameOf(file.path), updatedAt, trashed, ...dataKindIn(fields) })
   }
   return [...notes.values()].sort(byAge)
 }
 
-/** The attachments that the note shows, and whose bytes were backed up. */
-function filesOf(backup: OpenedBackup, { text, origin }: NoteDraft): readonly NamedFile[] {
-  const { state, manifest } = backup
-  const unnamed = backup.pendingFiles.map(
-    (file) => ({ ...file, state: 'active', client: '0', at: '', changedAt: 0 }) as const,
-  )
-  const embedded = filesLinkedFrom([{ body: text, origin }], [...state.files.values(), ...unnamed])
-  return embedded
-    .filter(({ hash }) => manifest.files.some((file) => file.hash === hash))
-    .map(({ source, path, hash, size, type }) => ({ source, path, hash, size, type }))
-}
-
 /** Adds the attachments that the note shows. Returns its text, with new links where a name has been taken since. */
 async function withFilesRestored(
-  backup: OpenedBackup,
+  { backup, files: all, damaged, arrived }: Restoring,
   member: RestoreParts,
-  { text, origin }: NoteDraft,
-  files: readonly NamedFile[],
+  draft: NoteDraft,
 ): Promise<string> {
   const { attachments, identity } = member
   const { state } = backup
+  const shown = all.linkedFrom(draft)
+  const files = shown.attachments.filter(({ hash }) => !damaged.has(hash)).map(nameIn)
+  const records = shown.data.map(({ file }) => file).filter(isDataFile)
+  const data = async (): Promise<MigratedData> => ({ records, arrived, isDone: () => false })
   const stored: string[] = []
   try {
     for (const { path, hash } of files) {
@@ -175,7 +264,7 @@ async function withFilesRestored(
       stored.push(hash)
     }
     const from = { clusterId: identity.clusterId, state, pendingFiles: files }
-    return (await migrateFiles(from, member, { index: 0, notes: [] }))(text, origin)
+    return (await migrateFiles(from, member, { index: 0, notes: [] }, data))(draft)
   } finally {
     for (const hash of stored) attachments.named(hash)
   }

@@ -1,14 +1,17 @@
 /** Makes a new group of one from a backup, in an empty data directory. */
 
 import { assert } from '../../../src-shared/base/assert.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { addressOf, fileKey } from '../../../src-shared/files/file.ts'
 import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
+import { replacementFiles } from '../../core/attachments/stored-replacement.ts'
 import { type FounderPorts, foundFrom } from '../../core/data-dir/founding.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.ts'
 import { pendingUnder, writeOutbox } from '../../core/data-dir/pending-edits.ts'
+import { namesDir } from '../../core/notes/stored-list.ts'
 import { allLoaded } from '../../core/state/frozen-records.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { putFile, putSeries } from '../../logic/replicated/state.ts'
@@ -24,6 +27,7 @@ import {
   temporarySuffix,
   writeAll,
 } from '../../storage/disk/durable.ts'
+import { memberOf, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { completeName, partName } from '../../storage/history-files/history-file.ts'
 import { refusalOf, withAdvice } from './advice.ts'
 import { candidates } from './candidates.ts'
@@ -34,6 +38,7 @@ import { backupAt, backupsIn, infoOf, partialSuffix } from './folder.ts'
 import { isEncrypted } from './identity-file.ts'
 import { incompleteBackup } from './manifest.ts'
 import { type OpenedBackup, refuseDamage, withBackup } from './read.ts'
+import { type SavedFile, splitPendingFiles } from './saved-copies.ts'
 
 export type RestorePorts = FounderPorts
 
@@ -103,10 +108,11 @@ async function restoreDirectory(
 ): Promise<readonly MissingPart[]> {
   const passphrase = (await isEncrypted(path)) ? options.passphrase?.() : undefined
   const missing = await withBackup(path, { passphrase }, async (backup) => {
-    const missing = [...backup.missing, ...(await writeContents(disk, backup))]
+    const damaged = await writeContents(disk, backup)
+    const missing = [...backup.missing, ...attachmentsWith(backup, damaged)]
     if (options.onMissing === undefined) refuseDamage(backup, missing)
     await makeDurableDir(disk, joiningDir)
-    await writeGroup(diskUnder(disk, joiningDir), backup, ports)
+    await writeGroup(diskUnder(disk, joiningDir), backup, ports, damaged)
     // Or the new device's first backup would put plain text on the same disk.
     if (backup.keys !== null) await new DeviceKeys(disk, ports.vault).store(backup.keys)
     return missing
@@ -118,8 +124,8 @@ async function restoreDirectory(
   return missing
 }
 
-/** Returns the attachments that are damaged. */
-async function writeContents(disk: Disk, backup: OpenedBackup): Promise<readonly MissingPart[]> {
+/** Returns the hashes of those that are damaged. */
+async function writeContents(disk: Disk, backup: OpenedBackup): Promise<ReadonlySet<string>> {
   const damaged = new Set<string>()
   await makeDurableDir(disk, contentsDir)
   for (const { hash } of backup.manifest.files) {
@@ -132,6 +138,13 @@ async function writeContents(disk: Disk, backup: OpenedBackup): Promise<readonly
     )
   }
   await syncDirOrFail(disk, contentsDir)
+  return damaged
+}
+
+function attachmentsWith(
+  backup: OpenedBackup,
+  damaged: ReadonlySet<string>,
+): readonly MissingPart[] {
   const named = [...backup.state.files.values()].filter(({ state }) => state !== 'purged')
   return [...named, ...backup.pendingFiles]
     .filter(({ hash }) => damaged.has(hash))
@@ -143,6 +156,7 @@ export async function writeGroup(
   disk: Disk,
   backup: OpenedBackup,
   ports: RestorePorts,
+  damaged?: ReadonlySet<string>,
 ): Promise<readonly PendingNote[]> {
   const { clock, random, vault, name } = ports
   const { state, manifest } = backup
@@ -154,7 +168,9 @@ export async function writeGroup(
   const at = clock.wall()
   // The other parts of a long command will never arrive; its author still has all of it pending.
   for (const client of [...state.series.keys()]) putSeries(state, client, null)
-  for (const file of backup.pendingFiles) {
+  const { additions, saved } = splitPendingFiles(backup, damaged)
+  await writeReplacements(disk, saved.values(), identity.nodeId, at)
+  for (const file of additions) {
     if ((state.files.get(fileKey(file))?.state ?? 'purged') !== 'purged') continue
     putFile(state, { ...file, state: 'active', client: identity.nodeId, at, changedAt: index })
   }
@@ -167,6 +183,26 @@ export async function writeGroup(
   const freezing = { ...allLoaded, whole }
   await foundFrom(disk, ports, { from, identity, name, addresses: [], at, freezing })
   return pending
+}
+
+async function writeReplacements(
+  disk: Disk,
+  files: Iterable<SavedFile>,
+  client: DeviceId,
+  now: string,
+): Promise<void> {
+  let number = 0
+  for (const { base, saves } of files) {
+    await makeDurableDir(disk, namesDir)
+    let baseHash = base.hash
+    for (const file of saves) {
+      number++
+      // The time identifies a replacement.
+      const at = new Date(Date.parse(now) + number).toISOString()
+      await writeJsonFile(disk, memberOf(replacementFiles, number), { client, at, file, baseHash })
+      baseHash = file.hash
+    }
+  }
 }
 
 async function writeHistories(disk: Disk, backup: OpenedBackup): Promise<void> {

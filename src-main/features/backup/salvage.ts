@@ -1,7 +1,11 @@
 /** Reads the intact part of damaged data, and lists what is lost. [K7] */
+
+import { dataKindField } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { pendingCreation } from '../../logic/edits/creation.ts'
 import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
@@ -61,7 +65,7 @@ export async function salvage(entries: readonly IndexEntry[], read: ReadData): P
     const draft = draftFrom(id, commands, edits?.kind === 'pending' ? edits.pending : null)
     if (draft === null) report('note')
     if (draft === null || draft.purged) continue
-    rebuilt.push(creationOf(id, draft))
+    rebuilt.push(creationOf(id, commands === null ? withGuessedKind(draft, name) : draft))
     if (commands === null) report('details')
     if (lost.has(pending)) report('edits')
     report('history')
@@ -95,6 +99,13 @@ function draftFrom(
   if (pending === null || edited === null) return replay(commands, null)
   const draft = replay([...commands, ...pending.commands], edited.text)
   return draft && { ...draft, text: edited.text }
+}
+
+/** The field that marks a canvas is lost with the other details, but its text is unmistakable. */
+function withGuessedKind(draft: NoteDraft, title: string): NoteDraft {
+  if (!readCanvas(draft.text)?.nodes.length) return draft
+  const fields = withField(draft.fields, { field: dataKindField, value: 'canvas' })
+  return { ...draft, title: draft.title ?? (title || null), fields }
 }
 
 /** The note comes back like one that was written offline. The restore gives the commands their device. */

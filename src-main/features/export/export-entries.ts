@@ -12,6 +12,7 @@ import {
   manifestOf,
 } from '../../core/note-files/manifest.ts'
 import { encodedMarkdown } from '../../core/note-files/markdown-file.ts'
+import { withDataNotes } from './data-notes.ts'
 
 /** The earliest time that the zip format can store. */
 const earliestTime = '1980-01-01T00:00:00.000Z'
@@ -33,12 +34,11 @@ export interface ExportEntry {
 }
 
 /** The files of an export: notes, attachments and the manifest. */
-export async function* exportEntries({
-  notes,
-  files,
-  whole,
-  slice,
-}: ExportSource): AsyncGenerator<ExportEntry> {
+export async function* exportEntries(source: ExportSource): AsyncGenerator<ExportEntry> {
+  const { whole, slice } = source
+  const all = [...source.notes]
+  const notes = all.filter(({ dataKind }) => dataKind === undefined)
+  const files = withDataNotes(source.files, all)
   const entries: ManifestEntry[] = []
   const paths = await runStepsInSlices(exportPathsInSteps(notes), slice)
   const placed = await runStepsInSlices(exportFilesInSteps(paths, files.records), slice)
@@ -54,12 +54,20 @@ export async function* exportEntries({
     }
     yield { path, mtime: timeOf(outline.updatedAt), compress: true, content }
   }
+  const bases = new Map(all.map(({ id, base }) => [id, base]))
   const manifestFiles: ManifestFile[] = []
   for (const { path, file } of placed) {
     await slice()
     const { source, path: name } = file
     const isHere = await files.isHere(file)
-    manifestFiles.push({ path, source, name, ...(isHere ? {} : { isMissing: true }) })
+    const base = bases.get(file.note ?? '')
+    manifestFiles.push({
+      path,
+      source,
+      name,
+      ...(base !== undefined && { base }),
+      ...(isHere ? {} : { isMissing: true }),
+    })
     if (!isHere) continue
     // Pictures and videos are already compressed.
     yield { path, mtime: timeOf(file.at), compress: false, content: async () => files.stream(file) }

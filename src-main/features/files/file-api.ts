@@ -1,9 +1,11 @@
 import { setImmediate as turn } from 'node:timers/promises'
+import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
-import { linksIn, linkTo, rehomed } from '../../../src-shared/files/links.ts'
+import { linksIn, linkTo, rehomingEdits } from '../../../src-shared/files/links.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import {
   type AddedFile,
@@ -12,16 +14,19 @@ import {
   type ListedFile,
   type Thumbnail,
 } from '../../../src-shared/ipc/files.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
 import { joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { noSuchFile, notHere, tooManyUploads } from '../../core/attachments/errors.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import { markdownOfDocument } from '../../core/notes/writes/replacements.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
 import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
 import type { Wait } from '../../core/requests/wait.ts'
@@ -48,12 +53,12 @@ export interface FileParts {
   readonly documents: Pick<Documents, 'get'>
   readonly texts: Pick<TextEviction, 'wholeIfReadable'>
   readonly derived: Pick<DerivedCache, 'texts'>
-  readonly view: Pick<NotesView, 'all'>
+  readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'included' | 'dataKind'>
   readonly history: Pick<History, 'read'>
   readonly conditions: ConditionWaiter
 }
 
-export interface ListFiles {
+export interface ListFiles extends DataNotesOption {
   /** Only files that this note links to. */
   readonly note: NoteId | null
   /** True: only files that no note or canvas links to. False: only linked files. Null: all. */
@@ -116,13 +121,22 @@ export class FileApi {
   /** The text for a copy of the note, which has no import whose folder its links could start from. */
   async relinkForCopy(note: NoteId, text: string): Promise<string> {
     const member = await this.#parts()
-    return rehomed(text, member.attachments.names, homeIn(member, note), homeOfNote(null))
+    const kind = member.view.dataKind(note)
+    const { names } = member.attachments
+    const edits = rehomingEdits(
+      asMarkdown(kind, text),
+      names,
+      homeIn(member, note),
+      homeOfNote(null),
+    )
+    return applyEdits(text, sourceEdits(kind, text, edits))
   }
 
   /** The distinct files that the text links to. */
   async of(note: NoteId, text: string): Promise<readonly FileInfo[]> {
-    const { attachments } = await this.#parts()
-    const links = attachments.names.mayBeLinkedFrom(text) ? linksIn(text) : []
+    const { attachments, view } = await this.#parts()
+    const markdown = asMarkdown(view.dataKind(note), text)
+    const links = attachments.names.mayBeLinkedFrom(markdown) ? linksIn(markdown) : []
     const files = (await this.resolveLinks(note, links)).filter((each) => each !== null)
     return [...new Map(files.map((each) => [each.path, each])).values()]
   }
@@ -140,20 +154,23 @@ export class FileApi {
     for (const id of notes) {
       const text = async (): Promise<string> => {
         await turn()
-        return (await member.derived.texts.read(id))?.text ?? ''
+        const read = await member.derived.texts.read(id)
+        return read === null ? '' : asMarkdown(read.dataKind, read.text)
       }
-      const note = { id, home: homeIn(member, id), draft: member.documents.get(id)?.text, text }
+      const document = member.documents.get(id)
+      const draft = document && markdownOfDocument(document)
+      const note = { id, home: homeIn(member, id), draft, text }
       thumbnails.push(await thumbnailOf(member.attachments, note))
     }
     return thumbnails
   }
 
-  async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
+  async list({ note, unused, ...option }: ListFiles): Promise<readonly ListedFile[]> {
     const member = await this.#parts()
-    const ids = member.view.all().map(({ id }) => id)
+    const ids = member.view.included(member.view.idsByAge(), option)
     const texts = linkingTexts(member, ids, (id) => homeIn(member, id))
     const mentions = await mentionsOf(member.attachments.records(), ids, texts)
-    const onCanvases = await member.attachments.canvases.uses()
+    const onCanvases = await member.attachments.canvases.uses((id) => homeIn(member, id), option)
     return [...mentions]
       .filter(([, notes]) => note === null || notes.includes(note))
       .map(([record, notes]) => {
@@ -169,14 +186,14 @@ export class FileApi {
     const member = await this.#parts()
     const { attachments, machine, history } = member
     const unused = new Map((await this.list({ note: null, unused: true })).map((f) => [f.path, 0]))
-    for (const { id } of unused.size === 0 ? [] : member.view.all()) {
+    for (const { id, dataKind = null } of unused.size === 0 ? [] : member.view.all()) {
       const held = machine.state.notes.get(id)
       if (held === undefined || held.rev === 1) continue
       const note = isLoaded(held) ? held : await member.texts.wholeIfReadable(held)
       if (note === null) continue
       const home = homeIn(member, id)
       for (const text of textsBefore(await history.read(note))) {
-        for (const record of attachments.names.usedBy(text, home)) {
+        for (const record of attachments.names.usedBy(asMarkdown(dataKind, text), home)) {
           const path = addressOf(record)
           const count = unused.get(path)
           if (count !== undefined) unused.set(path, count + 1)
@@ -304,16 +321,29 @@ export class FileApi {
 }
 
 async function replaceFile(
-  { attachments, conditions }: FileParts,
+  { attachments, conditions, machine }: FileParts,
   address: string,
   bytes: ByteSource,
   wait: Wait,
 ): Result<PutFile> {
   const before = attachments.committedAt(address)
+  const shown = attachments.at(address)
   const replaced = await attachments.replace(address, bytes)
   if (!replaced.ok) return replaced
-  const isSame = replaced.value.state === 'committed' && before === attachments.at(address)
-  const isCommitted = await conditions.until(() => attachments.isCommitted(address), wait.ms)
+  const { hash } = replaced.value
+  const isSame =
+    replaced.value.state === 'committed' && before?.state === 'active' && before.hash === hash
+  // A note has its history, but scripts look for the former content among the deleted files.
+  const isNoteReplaced =
+    isDataFile(shown) && isDataFile(attachments.at(address)) && shown.hash !== hash
+  const former = isNoteReplaced ? await attachments.dataWriter.keepFormer(shown) : ok(null)
+  if (!former.ok) return former
+  const isFormerTrashed = (): boolean =>
+    former.value === null || machine.state.files.get(former.value)?.state === 'trashed'
+  const isCommitted = await conditions.until(
+    () => attachments.isCommitted(address) && isFormerTrashed(),
+    wait.ms,
+  )
   const record = attachments.at(address)
   if (record === null) return fail(noSuchFile) // another device has deleted it already
   const state = isSame ? 'unchanged' : isCommitted ? 'applied' : 'saved'

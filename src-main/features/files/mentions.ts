@@ -1,5 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
@@ -68,5 +69,6 @@ export async function* linkingTexts(
     if (links === null || (links.length === 0 && !areEndingsUsual)) unknown.push(id)
     else if (links.length > 0) yield { id, links, home: homeOf(id) }
   }
-  for await (const { id, text } of derived.texts.each(unknown)) yield { id, text, home: homeOf(id) }
+  for await (const { id, text, dataKind } of derived.texts.each(unknown))
+    yield { id, text: asMarkdown(dataKind, text), home: homeOf(id) }
 }

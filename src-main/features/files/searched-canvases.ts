@@ -1,3 +1,4 @@
+import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
@@ -16,10 +17,14 @@ const plainTexts = new WeakMap<readonly string[], string>()
 export async function withCanvases(
   parts: Parts,
   others: SearchedFiles | null,
+  { dataNotes }: DataNotesOption,
 ): Promise<SearchedFiles | null> {
   const { attachments } = parts
   const all = await attachments.canvases.all()
-  const canvases = all.filter(({ record }) => record.state === 'active')
+  // One that is found as a note is not found again as a file.
+  const canvases = all.filter(
+    ({ record }) => record.state === 'active' && !(dataNotes && record.note !== undefined),
+  )
   if (canvases.length === 0) return others
   return {
     unread: () => others?.unread() ?? 0,

@@ -5,6 +5,7 @@ import type { Attachments } from '../../core/attachments/attachments.ts'
 import { carriersOf } from '../../core/notes/carrying/carrier-rules.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
+import { markdownOfDocument } from '../../core/notes/writes/replacements.ts'
 import { draftOfDocument } from '../../logic/edits/document.ts'
 import { authoredCommands } from '../../logic/edits/parcels/handover.ts'
 
@@ -34,5 +35,5 @@ function filesOf({ documents, attachments }: BadgeParts, id: NoteId): readonly F
   const document = documents.pending(id)
   if (document === null) return attachments.links.filesOf(id)
   const home = homeOfNote(draftOfDocument(document)?.origin ?? null)
-  return [...attachments.names.usedBy(document.text, home)]
+  return [...attachments.names.usedBy(markdownOfDocument(document), home)]
 }

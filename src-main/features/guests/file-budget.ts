@@ -41,11 +41,11 @@ export function surplusContents(
   return surplus
 }
 
-/** Pending names lie beyond every log index. */
+/** Without data notes, which are in the log. Pending names lie beyond every log index. */
 function newestFirst(records: Iterable<FileRecord>): FileRecord[] {
-  return [...records].sort(
-    (a, b) => Number(a.changedAt < b.changedAt) - Number(a.changedAt > b.changedAt),
-  )
+  return [...records]
+    .filter(({ note }) => note === undefined)
+    .sort((a, b) => Number(a.changedAt < b.changedAt) - Number(a.changedAt > b.changedAt))
 }
 
 /** One record for each content. A file that does not fit leaves its room to smaller ones. */

@@ -3,10 +3,12 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { Carrier } from '../../core/notes/carrying/carrier.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
+import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { RequestResult } from '../../network/transport/network.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
@@ -15,6 +17,7 @@ import type { GuestTable } from './guest-table.ts'
 import { broughtOf } from './moving.ts'
 import {
   carryingRequests,
+  firstGuestFormat,
   type Greeting,
   helloRequest,
   helloSchema,
@@ -70,7 +73,17 @@ export class GuestHost implements GuestPeers {
     const { table, member } = this.#ports
     const isFree = table.get(id) === undefined && member()?.machine.state.members.has(id) === false
     if (!isFree || this.#admitted().length >= guestsMax) return false
-    await table.put({ id, name, tokenHash, lastContact: null, isRevoked: false, brought: {} })
+    // It has most likely just loaded its app from this device. Otherwise its greeting corrects this.
+    const reads = commandVersion
+    await table.put({
+      id,
+      name,
+      tokenHash,
+      reads,
+      lastContact: null,
+      isRevoked: false,
+      brought: {},
+    })
     return true
   }
 
@@ -131,6 +144,21 @@ export class GuestHost implements GuestPeers {
     }
   }
 
+  /** Resolves when it is durable. */
+  async recordFormat(id: DeviceId, reads: number): Promise<void> {
+    const { table } = this.#ports
+    const record = table.get(id)
+    if (record !== undefined && record.reads !== reads) await table.put({ ...record, reads })
+  }
+
+  /** The guests that cannot read the newest format. One that has never connected holds no notes, and does not count. */
+  outdated(): readonly OutdatedGuest[] {
+    return this.#ports.table.all().flatMap(({ name, isRevoked, lastContact, reads }) => {
+      const format = reads ?? (lastContact === null ? commandVersion : firstGuestFormat)
+      return isRevoked || format >= commandVersion ? [] : { name, reads: format }
+    })
+  }
+
   isAdmitted(id: DeviceId): boolean {
     return this.#ports.table.get(id)?.isRevoked === false
   }
@@ -180,7 +208,8 @@ export class GuestHost implements GuestPeers {
     const { id, member } = connection
     const hello = helloSchema.safeParse(body)
     if (!hello.success) return fail({ kind: 'malformed', message: 'The request is malformed.' })
-    const { follows } = hello.data
+    const { follows, reads } = hello.data
+    this.recordFormat(id, reads).catch(() => undefined) // the table repeats its write
     const isFollowing = follows === member.selfId
     if (isFollowing && connection.stage !== 'following') member.attachments.onPeerConnected()
     connection.stage = isFollowing ? 'following' : 'moving'

@@ -10,6 +10,8 @@ export interface GuestRecord {
   readonly tokenHash: string
   /** ISO 8601 UTC. Null: it has never connected. */
   readonly lastContact: string | null
+  /** The newest format that its app reads. Absent: an earlier release wrote the record. */
+  readonly reads?: number | undefined
   /** The record stays, so that its id is not admitted again [V16]. */
   readonly isRevoked: boolean
   /** By the id that the host had in each group that it has left. */

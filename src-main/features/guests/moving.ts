@@ -2,8 +2,13 @@
  * A guest follows its host into another group. The host takes along all that it had applied or held, and says how much of the
  * guest's that was. The guest moves exactly the rest [V17].
  */
+
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import { fileKey } from '../../../src-shared/files/file.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import type { DataFile } from '../../core/attachments/data-notes/data-files.ts'
+import { DataIntake, type IntakeGroup } from '../../core/attachments/data-notes/data-intake.ts'
+import { versionOfText } from '../../core/attachments/data-notes/file-versions.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
@@ -13,6 +18,7 @@ import { receive, sealedQueue } from '../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../logic/edits/parcels/parcel.ts'
 import { filtered } from '../../logic/edits/parcels/parcel-list.ts'
 import { writesText } from '../../logic/edits/queue.ts'
+import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { loadedNote } from '../../logic/replicated/state.ts'
 import type { Brought } from './guest-table.ts'
 
@@ -22,11 +28,11 @@ interface Holder {
 }
 
 /** One of a guest's two memberships during a move. */
-export interface MovingGuest extends Holder {
+export interface MovingGuest extends Holder, Pick<IntakeGroup, 'clock'> {
   readonly selfId: DeviceId
-  readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'migrate'>
+  readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'migrate' | 'isGiven'>
   readonly texts: Pick<TextEviction, 'load'>
-  readonly attachments: Pick<Attachments, 'naming' | 'rescueAll'>
+  readonly attachments: IntakeGroup['attachments'] & Pick<Attachments, 'rescueAll'>
 }
 
 export function broughtOf({ machine, documents }: Holder, guest: DeviceId): Brought {
@@ -52,7 +58,10 @@ export async function moveUnsent(
 ): Promise<void> {
   const documents = [...from.documents.withPending()]
   await moveFiles(from, to)
-  for (const document of documents) await moveNote(document, to, brought[document.noteId] ?? 0)
+  for (const document of documents) {
+    const file = from.attachments.dataFiles.of(document.noteId)
+    await moveNote(document, file, to, brought[document.noteId] ?? 0)
+  }
   to.attachments.rescueAll()
 }
 
@@ -61,12 +70,19 @@ async function moveFiles(from: MovingGuest, { attachments }: MovingGuest): Promi
   const shared = carried.additions.filter(({ client }) => client === from.selfId)
   for (const file of [...unshared, ...shared.map((addition) => addition.file)]) {
     const status = attachments.naming.statusOf(file)
-    if (status === 'free') await attachments.naming.assignAll([file])
-    if (status === 'taken') await attachments.naming.name(file)
+    // The leader merges an addition into the note that has its path.
+    const isMerged = status === 'taken' && attachments.dataFiles.at(fileKey(file)) !== null
+    if (status === 'free' || isMerged) await attachments.naming.assignAll([file])
+    else if (status === 'taken') await attachments.naming.name(file)
   }
 }
 
-async function moveNote(document: Document, to: MovingGuest, broughtSeq: number): Promise<void> {
+async function moveNote(
+  document: Document,
+  file: DataFile | null,
+  to: MovingGuest,
+  broughtSeq: number,
+): Promise<void> {
   const { noteId, client, pending } = document
   const { carried } = sealedQueue(pending)
   if (carried === undefined) return
@@ -79,10 +95,32 @@ async function moveNote(document: Document, to: MovingGuest, broughtSeq: number)
   const { state } = to.machine
   const note = loadedNote(state, noteId) ?? null
   const creates = rest.parcels[0]?.command.kind === 'note.create' && !state.purged.has(noteId)
+  const hasText = rest.parcels.some(({ command }) => writesText(command))
+  if (note === null && file !== null && hasText && (await moveDataNote(document, file, to))) return
   if (note === null && !creates) return recreate(document, rest, to)
   const committed = openDocument({ noteId, client, note, pending: null, version: 0 })
   const moved = receive(committed, renumbered(rest, note?.seqs[client]?.seq ?? 0))
   await to.documents.enqueue(moved.pending)
+}
+
+/** The new group may have the file as another note, or as an attachment. False: it is left to the path of any note. */
+async function moveDataNote(document: Document, file: DataFile, to: MovingGuest): Promise<boolean> {
+  const { text, pending } = document
+  const intake = new DataIntake(to, {
+    history: async () => null,
+    isBrought: () => false,
+    revives: false,
+  })
+  if (!usesDataNotes(to.machine.state)) {
+    await intake.attach(file, text) // a guest cannot replace an attachment
+    return true
+  }
+  const origin = draftOfDocument(document)?.origin ?? null
+  const first = { hash: origin?.imported.text ?? '', text: async () => null }
+  // The host has brought the base along.
+  const base = { ...versionOfText(pending.baseText), isShared: pending.base > 0 }
+  const versions = async () => [first, base, versionOfText(text)]
+  return (await intake.take({ file, text, origin, versions })) !== null
 }
 
 /** No other device holds these parcels, so they may be sealed anew. Revisions of the former log mean nothing in this one. */

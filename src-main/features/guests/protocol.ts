@@ -12,8 +12,15 @@ import type { PeerError } from '../../network/transport/member-messages.ts'
 /** A guest's first request on each connection. */
 export const helloRequest = 'guest/hello'
 
-/** `follows`: the host's id in the group whose log the guest has. */
-export const helloSchema = z.object({ follows: deviceIdSchema })
+/** What the first release with guests reads. Its greeting names no format. */
+export const firstGuestFormat = 4
+
+export const helloSchema = z.object({
+  /** The host's id in the group whose log the guest has. */
+  follows: deviceIdSchema,
+  /** The newest format that the guest reads. */
+  reads: z.int().min(firstGuestFormat).default(firstGuestFormat),
+})
 
 export const greetingSchema = z.object({
   hostId: deviceIdSchema,

@@ -3,13 +3,16 @@
 import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
-import { misfit } from '../../../src-shared/notes/replicated/splice.ts'
+import { misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { replayConflicts, sealedMerges } from '../../logic/edits/carried-conflicts.ts'
-import { type Document, rewritesOf } from '../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument, rewritesOf } from '../../logic/edits/document.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { type NoteHistory, textAt } from '../../storage/history-files/note-history.ts'
-import { type ReviewedHistory, remerged } from './remerge.ts'
-import { excerptOf, reviewsOf } from './reviews.ts'
+import { cardExcerpts } from './data-notes/card-review.ts'
+import { remergedData } from './data-notes/remerge-data.ts'
+import type { ReviewedHistory } from './recorded-merges.ts'
+import { remerged } from './remerge.ts'
+import { dataPlaces, excerptOf, reviewsOf } from './reviews.ts'
 
 /** In the order of the text. A range that a committed conflict also covers is left out. `history`: null for an uncommitted note. */
 export async function carriedConflictsOf(
@@ -18,14 +21,19 @@ export async function carriedConflictsOf(
   offload: Offload,
 ): Promise<readonly ConflictExcerpt[]> {
   const spans = [...replayConflicts(document)]
-  if (history === null) return joined(spans).map((span) => excerptOf(span, document.text))
+  if (history === null) return excerptsOf(spans, document)
   for (const record of sealedMerges(document)) {
     spans.push(...(await spansOf(record, history, document, offload)))
   }
   const committed = reviewsOf(history, document).flatMap(conflictSpansOf)
-  return joined(spans)
-    .filter((span) => !committed.some((place) => overlap(span, place)))
-    .map((span) => excerptOf(span, document.text))
+  return excerptsOf(spans, document).filter(
+    (span) => !committed.some((place) => overlap(span, place)),
+  )
+}
+
+function excerptsOf(spans: readonly Span[], document: Document): readonly ConflictExcerpt[] {
+  if (dataKindOfDocument(document) === 'canvas') return cardExcerpts(spans, document.text)
+  return joined(spans).map((span) => excerptOf(span, document.text))
 }
 
 /** None if the texts that were merged are not known here. */
@@ -41,6 +49,14 @@ async function spansOf(
   if (original === null || theirs === null || misfit(changes, original) !== null) return []
   const { text } = document
   const thread = offloadFor(offload, Math.max(original.length, text.length))
+  const kind = dataKindOfDocument(document)
+  if (kind !== null) {
+    const texts = [original, theirs, splice(original, changes)] as const
+    return dataPlaces(
+      await thread.run(remergedData, kind, 'merge', texts, text, rewritesOf(document)),
+      text,
+    )
+  }
   const merged = await thread.run(remerged, original, theirs, changes, text, rewritesOf(document))
   return merged.conflicts
 }

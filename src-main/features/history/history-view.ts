@@ -35,7 +35,7 @@ import {
 } from '../../storage/history-files/note-history.ts'
 import { carriedConflictsOf } from './carried-conflicts.ts'
 import type { HistoryFetcher } from './history-fetcher.ts'
-import { type ReviewedHistory, withMerges } from './remerge.ts'
+import { type ReviewedHistory, withMerges } from './recorded-merges.ts'
 import { extentOf } from './replacements.ts'
 import { reviewsOf } from './reviews.ts'
 

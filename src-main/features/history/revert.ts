@@ -1,4 +1,5 @@
 /** Undoes the changes between two revisions, and keeps all later ones. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
@@ -10,7 +11,7 @@ import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
-import type { Document } from '../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument } from '../../logic/edits/document.ts'
 import { spliceAll } from '../../logic/edits/text.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { changesSince, isEditedByOthers } from './current-text.ts'
@@ -62,6 +63,7 @@ function plan({ history, before, changes, to }: OldChange, document: Document) {
     changes,
     later,
     isEditedByOthers(document, author, to),
+    dataKindOfDocument(document),
   ]
   return { args, length: Math.max(before.length, document.text.length) }
 }

@@ -1,7 +1,8 @@
 /** Reverts an old change in the current text [H6] [H7] [H15]. */
 
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { sharesScene } from '../../../src-shared/merging/drawings/live-scenes.ts'
+import { sharesScene } from '../../../src-shared/merging/live-data.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import {
@@ -31,7 +32,8 @@ export function reverted(
   before: string,
   change: readonly Changes[],
   later: readonly Changes[],
-  isShared = false,
+  isShared: boolean,
+  kind: DataKind | null,
 ): Reverted {
   const made = composed(before, change)
   const after = splice(before, made)
@@ -40,11 +42,11 @@ export function reverted(
   const undoing = replacementsOf(after, back)
   const kept = replacementsOf(after, since)
   const now = splice(after, since)
-  const texts = isShared ? withConcurrentEdits({ before, after }, now) : { before, after }
+  const texts = isShared ? withConcurrentEdits({ before, after }, now, kind) : { before, after }
   const isOverlapping = texts.before !== before || overlap(after, undoing, kept)
-  if (isOverlapping || sharesScene(after, back, since)) {
+  if (kind || isOverlapping || sharesScene(after, back, since)) {
     // Today's text is `ours`, whose value of a property wins.
-    return { changes: diff(now, merge(texts.after, texts.before, now).text), isOverlapping }
+    return { changes: diff(now, merge(texts.after, texts.before, now, kind).text), isOverlapping }
   }
   return { changes: shifted(undoing, kept, now.length), isOverlapping: false }
 }
@@ -55,10 +57,14 @@ export function revertedByMerge(
   now: string,
   rewrites: readonly Rewrite[],
   isShared: boolean,
+  kind: DataKind | null,
 ): { readonly changes: Changes; readonly hasConflict: boolean } {
-  const edited = withConcurrentEdits(change, now)
+  const edited = withConcurrentEdits(change, now, kind)
   const { before, after } = isShared ? edited : change
-  const { text, conflicts } = merge(...followingRewrites([after, now, before], rewrites))
+  const { text, conflicts } = merge(
+    ...followingRewrites([after, now, before], rewrites, kind),
+    kind,
+  )
   // A similar sentence from the same device may be a new one, so both stay.
   const isDoubtful = !isShared && edited !== change
   return { changes: diff(now, text), hasConflict: conflicts.length > 0 || isDoubtful }

@@ -19,19 +19,25 @@ import type {
   TextConflictRecord,
 } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { unreadableData } from '../../core/notes/writes/data-checks.ts'
 import { reviewedElsewhere, type Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import { mapRange } from '../../logic/edits/map-range.ts'
+import { between } from '../../logic/edits/merge-offline.ts'
 import { isRemoval } from '../../logic/edits/removal.ts'
 import { resolve } from '../../logic/edits/resolving.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import { chosenText } from './choices/chosen-text.ts'
 import { changesSince } from './current-text.ts'
+import { basePlaces, withBaseChoices } from './data-notes/base-review.ts'
+import { cardPlaces, withCardChoices } from './data-notes/card-review.ts'
+import type { DataConflicts } from './data-notes/remerge-data.ts'
 import { firstNumberAt, type NumberedList, numberingFrom } from './list-numbers.ts'
-import type { Conflict, ReviewedHistory } from './remerge.ts'
+import type { ReviewedHistory } from './recorded-merges.ts'
+import type { Conflict } from './remerge.ts'
 import { changesOf, composed, type Replacement } from './replacements.ts'
 
 export interface ResolveReview {
@@ -64,18 +70,33 @@ export function reviewsOf(history: ReviewedHistory, document: Document): readonl
       const author = given && { lostDeviceId: given.deviceId }
       return { kind: 'title', ...common, lost: record.lost, ...author, title: note.title }
     }
-    const conflicts = currentConflicts(history, document, record)
-    const { text } = document
     const { base, over } = record
     const others = authorsOf(history, { ...record, client: deviceId })
-    const reviewConflicts =
-      conflicts === null ? null : conflicts.map((conflict) => toReviewConflict(conflict, text))
+    const reviewConflicts = placesOf(history, document, record)
     const removal =
       isRemoval(record) && (base === 0 ? { isRemoval: true as const } : { isReturn: true as const })
     const othersAt = history.known.get(over[1])?.version.at
     const merged = { base, over, others, ...(othersAt !== undefined && { othersAt }) }
     return { kind: 'text', ...common, ...merged, places: reviewConflicts, ...removal }
   })
+}
+
+function placesOf(
+  history: ReviewedHistory,
+  document: Document,
+  record: TextConflictRecord,
+): readonly ReviewConflict[] | null {
+  const { text } = document
+  const merged = history.merges.get(record.index)
+  const places =
+    merged !== undefined && 'kind' in merged
+      ? dataPlaces(merged, text)
+      : currentConflicts(history, document, record)?.map((each) => toReviewConflict(each, text))
+  return places?.map(withoutRepeatedSides) ?? null
+}
+
+export function dataPlaces(merged: DataConflicts, text: string): readonly ReviewConflict[] {
+  return merged.kind === 'canvas' ? cardPlaces(merged.conflicts, text) : basePlaces(merged, text)
 }
 
 function authorsOf(
@@ -96,11 +117,21 @@ interface CurrentConflict extends Omit<Conflict, 'swaps'> {
 }
 
 function toReviewConflict({ keeping, ...conflict }: CurrentConflict, text: string): ReviewConflict {
-  const keepingMine = keeping('mine')
-  const keepingTheirs = keeping('theirs')
   return {
     ...conflict,
     ...excerptOf(conflict, text),
+    keepingMine: keeping('mine'),
+    keepingTheirs: keeping('theirs'),
+  }
+}
+
+function withoutRepeatedSides({
+  keepingMine,
+  keepingTheirs,
+  ...conflict
+}: ReviewConflict): ReviewConflict {
+  return {
+    ...conflict,
     ...(keepingMine !== conflict.mine && { keepingMine }),
     ...(keepingTheirs !== conflict.theirs && { keepingTheirs }),
   }
@@ -126,7 +157,7 @@ function currentConflicts(
   { index, rev }: TextConflictRecord,
 ): readonly CurrentConflict[] | null {
   const merged = history.merges.get(index)
-  if (merged === undefined) return null
+  if (merged === undefined || 'kind' in merged) return null
   const since = changesSince(history, document, rev)
   if (since === null) return null
   const found: CurrentConflict[] = []
@@ -161,10 +192,32 @@ export function withChoice(
   if (record === undefined) return fail(reviewedElsewhere)
   const isChosen = places !== undefined || as === 'mine' || as === 'theirs'
   const isText = record.kind === 'text' && isChosen
-  const changes = isText ? chosen(history, document, record, places ?? as) : null
-  if (isText && (changes === null || breaksScene(document.text, changes))) return fail(notKnown)
-  const resolved = resolve(document, { receipt: record.index, as, changes }, at)
+  const changes = isText ? changesOfChoice(history, document, record, places ?? as) : ok(null)
+  if (!changes.ok) return changes
+  const resolved = resolve(document, { receipt: record.index, as, changes: changes.value }, at)
   return resolved.ok ? ok(resolved.value) : fail(reviewedElsewhere)
+}
+
+function changesOfChoice(
+  history: ReviewedHistory,
+  document: Document,
+  record: TextConflictRecord,
+  as: ReviewChoice | readonly ConflictChoice[],
+): Outcome<Changes, ApiError> {
+  const { text } = document
+  const merged = history.merges.get(record.index)
+  if (merged === undefined || !('kind' in merged)) {
+    const changes = chosen(history, document, record, as)
+    return changes === null || breaksScene(text, changes) ? fail(notKnown) : ok(changes)
+  }
+  const choices =
+    typeof as === 'string' ? merged.conflicts.map(() => (as === 'done' ? 'both' : as)) : as
+  if (choices.length !== merged.conflicts.length) return fail(notKnown)
+  const after =
+    merged.kind === 'canvas'
+      ? withCardChoices(merged.conflicts, text, choices)
+      : withBaseChoices(merged, text, choices)
+  return after === null ? fail(unreadableData) : ok(between(text, after))
 }
 
 /** The conflict may lie in a damaged scene that a readable one has replaced since. */

@@ -1,8 +1,14 @@
 /** The notes that link to a note or mention it, with their sentences. The index finds the notes; their texts give the rest. */
 
+import {
+  type DataKind,
+  type DataNotesOption,
+  isIncluded,
+} from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { asMarkdown, cardAt, projectCanvas } from '../../../src-shared/canvas/projection.ts'
 import type { LinkingNote, LinkingNotes } from '../../../src-shared/ipc/links.ts'
-import { labelSource, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
+import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { linkNameOf } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'
@@ -11,7 +17,13 @@ import type { Span } from '../../../src-shared/markdown/span.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { LinkIndex } from '../../core/link-index/link-index.ts'
-import { baseOf, linkingNotes } from '../../core/link-index/link-queries.ts'
+import {
+  baseOf,
+  linkedNote,
+  linkingNotes,
+  resolveTarget,
+  wikiTargetOf,
+} from '../../core/link-index/link-queries.ts'
 import type { SearchIndex } from '../../core/search/search-index.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { isInTable, mentionPattern, mentionsIn } from '../../logic/text/mentions.ts'
@@ -30,6 +42,11 @@ export interface Backlink {
   readonly links: readonly MarkdownLink[]
 }
 
+interface LinkingRequest extends DataNotesOption {
+  readonly id: NoteId
+  readonly limit: number
+}
+
 const collator = new Intl.Collator(undefined, { numeric: true })
 
 function byTitle(a: NoteNames, b: NoteNames): number {
@@ -39,18 +56,18 @@ function byTitle(a: NoteNames, b: NoteNames): number {
 /** Calls `present` for the first `limit` linking notes by title, so that their texts need not be in memory together. */
 export async function findBacklinks<T>(
   { index, notes, offload, slices }: BacklinkPorts,
-  { id, limit }: { readonly id: NoteId; readonly limit: number },
+  { id, limit, ...option }: LinkingRequest,
   present: (backlink: Backlink) => T,
 ): Promise<{ readonly notes: readonly T[]; readonly total: number }> {
   await index.read()
-  const sources = linkingNotes(index, id).toSorted(byTitle)
+  const sources = linkingNotes(index, id, option).toSorted(byTitle)
   const slice = slices()
   const found: T[] = []
   for (const source of sources.slice(0, limit)) {
-    const text = (await notes.text(source.id)) ?? ''
+    const text = (await notes.markdown(source.id)) ?? ''
     const links = (await offloadFor(offload, text.length).run(linksOf, text)).filter((link) => {
       const name = linkNameOf(link)
-      return name !== null && index.names.resolve(source, name)?.note.id === id
+      return name !== null && resolveTarget(index, source, name, option) === id
     })
     if (links.length > 0) found.push(present({ source, text, links }))
     await slice()
@@ -67,32 +84,46 @@ export function withSentences({ source, text, links }: Backlink): LinkingNote {
     const key = [...text.slice(0, link.from).matchAll(/^([^\s#-][^:\n]*):/gm)].at(-1)?.[1]
     return { ...context, before: key === undefined ? '' : `${key}: `, after: '' }
   })
-  return { id: source.id, title: source.title, contexts, count: links.length }
+  return { ...linkedNote(source), contexts, count: links.length }
 }
 
 export async function findMentions(
   { index, offload, slices }: BacklinkPorts,
   search: Pick<SearchIndex, 'textsWith'>,
-  { id, limit }: { readonly id: NoteId; readonly limit: number },
+  { id, limit, ...option }: LinkingRequest,
 ): Promise<LinkingNotes> {
   await index.named()
   const pattern = patternOf(index, id)
   if (pattern === null) return { notes: [], total: 0 }
   const slice = slices()
   const found: [NoteNames, LinkingNote][] = []
-  for await (const { id: sourceId, text } of search.textsWith(mentionedNames(index, id))) {
+  for await (const stored of search.textsWith(mentionedNames(index, id))) {
     await slice()
-    const source = sourceId === id ? undefined : index.names.get(sourceId)
-    if (source === undefined || text.search(pattern) < 0) continue
-    const spans = await offloadFor(offload, text.length).run(mentionsIn, text, pattern)
+    const source = stored.id === id ? undefined : index.names.get(stored.id)
+    if (source === undefined || !isIncluded(stored.dataKind, option)) continue
+    const text = asMarkdown(stored.dataKind, stored.text)
+    if (text.search(pattern) < 0) continue
+    const all = await offloadFor(offload, text.length).run(mentionsIn, text, pattern)
+    const spans = linkableAmong(all, stored.dataKind, stored.text)
     if (spans.length === 0) continue
     const contexts = spans
       .slice(0, contextsMax)
       .map((span) => contextOf(text, span, text.slice(span.from, span.to)))
-    found.push([source, { id: source.id, title: source.title, contexts, count: spans.length }])
+    found.push([source, { ...linkedNote(source), contexts, count: spans.length }])
   }
   found.sort(([a], [b]) => byTitle(a, b))
   return { notes: found.slice(0, limit).map(([, note]) => note), total: found.length }
+}
+
+/** Of a canvas, only a text card can hold a link. `spans` refer to `asMarkdown(kind, text)`. */
+export function linkableAmong<T extends Span>(
+  spans: readonly T[],
+  kind: DataKind | null,
+  text: string,
+): readonly T[] {
+  if (kind === null) return spans
+  const { cards } = projectCanvas(text)
+  return spans.filter((span) => cardAt(cards, span)?.kind === 'text')
 }
 
 export interface Mention extends Span {
@@ -109,7 +140,7 @@ export function mentionEdits(index: LinkIndex, text: string, mention: Mention): 
   const pattern = patternOf(index, id)
   if (target === undefined || pattern === null || text.slice(from, to) !== match) return []
   if (!mentionsIn(text, pattern).some((span) => span.from === from && span.to === to)) return []
-  const name = wikiLinkTo(index.names, baseOf(index, note), target)
+  const name = wikiTargetOf(index, baseOf(index, note), target)
   const bar = name !== match && isInTable(text, from) ? '\\|' : '|'
   const link = name === match ? `[[${name}]]` : `[[${name}${bar}${labelSource('wiki', match)}]]`
   // An exclamation mark right before it would make an embed.

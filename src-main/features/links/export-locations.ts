@@ -21,7 +21,7 @@ interface Ports {
   readonly attachments: Pick<Attachments, 'names' | 'records'>
 }
 
-/** For the links in `text`, which is the note `from`. The index must be current. */
+/** For the links in `text`, which is the note `from` as Markdown. The index must be current. */
 export function exportLocations(ports: Ports, from: NoteId, text: string): ExportLocations {
   const { notes, attachments } = ports
   const paths = notePaths(ports)
@@ -36,7 +36,7 @@ export function exportLocations(ports: Ports, from: NoteId, text: string): Expor
     const others = Array.from(paths.values(), (path) => ({ path, note: textless }))
     const linking: ExportPath<ExportedNote> = {
       path: pathOf(from) ?? '',
-      note: { ...note, body: text },
+      note: { ...note, body: text, dataKind: undefined },
     }
     const placed = exportFiles([linking, ...others], attachments.records())
     return new Map(placed.map(({ file, path }) => [file, path]))

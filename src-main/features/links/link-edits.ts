@@ -1,19 +1,26 @@
 /** Edits that create a link, or the block id that a link needs. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
-import { withTextEdits } from '../../core/notes/writes/replacements.ts'
+import {
+  markdownOfDocument,
+  withMarkdownEdits,
+  withTextEdits,
+} from '../../core/notes/writes/replacements.ts'
 import { notNow, type Result } from '../../core/requests/errors.ts'
-import { type Mention, mentionEdits } from './backlinks.ts'
+import { dataKindOfDocument } from '../../logic/edits/document.ts'
+import { linkableAmong, type Mention, mentionEdits } from './backlinks.ts'
 import type { Links } from './links.ts'
 
 /** Turns a mention into a link. */
 export async function linkMention({ index, write }: Links, mention: Mention): Result<unknown> {
   await index.named()
   return write(mention.note, (document, at) => {
-    const edits = mentionEdits(index, document.text, mention)
-    return edits.length === 0 ? fail(mentionChanged) : withTextEdits(document, edits, at)
+    const all = mentionEdits(index, markdownOfDocument(document), mention)
+    const edits = linkableAmong(all, dataKindOfDocument(document), document.text)
+    return edits.length === 0 ? fail(mentionChanged) : withMarkdownEdits(document, edits, at)
   })
 }
 
@@ -26,7 +33,7 @@ export function nameBlock(
 ): Result<unknown> {
   return write(id, (document, at) => {
     const found = paragraphsOf(document.text).find(({ source }) => source === paragraph)
-    if (found === undefined) return fail(mentionChanged)
+    if (found === undefined || dataKindOfDocument(document) !== null) return fail(mentionChanged)
     return withTextEdits(document, [{ from: found.to, to: found.to, insert: ` ^${block}` }], at)
   })
 }

@@ -27,7 +27,9 @@ import type { StateMachine } from '../../core/state/machine.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { BacklinkPorts } from './backlinks.ts'
-import { planCanvases } from './renaming/canvas-renames.ts'
+import { AttachmentRenames } from './renaming/attachment-renames.ts'
+import type { FileMoves } from './renaming/file-links.ts'
+import { fileMovesOf, planFiles } from './renaming/file-plan.ts'
 import { HeadingRenames } from './renaming/heading-renames.ts'
 import { NoteRenames } from './renaming/note-renames.ts'
 import { AllRenames, type AllRenamesPorts } from './renaming/rename-all.ts'
@@ -40,6 +42,7 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   readonly titles: TypedTitles
   readonly allRenames: AllRenames
   readonly headings: HeadingRenames
+  readonly fileRenames: AttachmentRenames
   progress(): RenameProgress | undefined
   /** For `Writes`, which every local creation goes through: a new note may take a former name that links still use. */
   watchCreation(): Created
@@ -54,7 +57,7 @@ export interface LinksPorts extends Pick<RenamesPorts, 'progressed'> {
   readonly random: Random
   readonly log: Log
   readonly offload: Offload
-  readonly self: Pick<LocalMember, 'isClosed' | 'writeBlocker' | 'proposalBlocker'>
+  readonly self: Pick<LocalMember, 'isClosed' | 'mayPropose' | 'writeBlocker' | 'proposalBlocker'>
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Documents
   readonly derived: DerivedCache
@@ -64,7 +67,7 @@ export interface LinksPorts extends Pick<RenamesPorts, 'progressed'> {
   readonly conditions: ConditionWaiter
   writes(): Writes
   bases(): {
-    plan(renaming?: Renaming, change?: NameChange): Promise<RenamePlan>
+    plan(renaming?: Renaming, change?: NameChange, files?: FileMoves | null): Promise<RenamePlan>
     planRestoring(change: NameChange): Promise<RenamePlan>
   }
   /** The inline tags of a note have changed. */
@@ -83,8 +86,22 @@ export function createLinks(member: LinksPorts): Links {
     documents,
     derived,
   })
-  const index = new LinkIndex({ notes, clock, offload, retagged, failed: warn })
+  const index = new LinkIndex({
+    notes,
+    clock,
+    offload,
+    retagged,
+    failed: warn,
+    fileNames: () => member.attachments.names,
+    fileOf: (id) => member.attachments.dataFiles.of(id),
+  })
   const isCommitted = (id: NoteId) => documents.pending(id) === null
+  const until = async (isMet: () => boolean): Promise<boolean> => {
+    while (!member.self.isClosed) {
+      if (await conditions.until(isMet, commitWaitMs)) return true
+    }
+    return false
+  }
   const ports: AllRenamesPorts = {
     index,
     notes,
@@ -105,23 +122,25 @@ export function createLinks(member: LinksPorts): Links {
     write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
     writeFile: (file) => replaceText(member, file),
     hashOf: (path) => member.attachments.at(path)?.hash,
-    withFiles: async ({ changes, repairs }, renames) => {
-      const bases = await member.bases().plan(renames.renaming, renames.change)
-      const canvases = await planCanvases(member.attachments, renames, warn)
+    withFiles: async ({ changes, repairs }, things) => {
+      const moves = fileMovesOf(member.attachments, things)
+      const linked = await planFiles(
+        { ...ports, attachments: member.attachments, documents },
+        things,
+        moves,
+      )
+      // Last, because it may wait for a conversion, and the canvases must be as the links were planned for them.
+      const bases = await member.bases().plan(things.renaming, things.change, moves)
       return {
         changes,
-        repairs: [...repairs, ...bases.repairs],
-        files: [...bases.files, ...canvases],
+        repairs: [...repairs, ...bases.repairs, ...linked.repairs],
+        files: [...bases.files, ...linked.files],
       }
     },
     planRestoringBases: (change) => member.bases().planRestoring(change),
     proposalBlocker: () => member.self.proposalBlocker(),
-    committed: async (ids) => {
-      while (!member.self.isClosed) {
-        if (await conditions.until(() => ids.every(isCommitted), commitWaitMs)) return true
-      }
-      return false
-    },
+    committed: (ids) => until(() => ids.every(isCommitted)),
+    led: () => until(() => member.self.mayPropose),
   }
   const kindOf = (subject: Subject): RenameKind => {
     switch (subject.kind) {
@@ -129,6 +148,8 @@ export function createLinks(member: LinksPorts): Links {
         return {}
       case 'heading':
         return headings.kind(subject)
+      case 'file':
+        return fileRenames.kind(subject)
       case 'notebook':
       case 'tag':
         return allRenames.kind({ what: subject.kind, from: subject.from, to: subject.to })
@@ -140,6 +161,7 @@ export function createLinks(member: LinksPorts): Links {
   const renames = new NoteRenames(ports, runner)
   const headings = new HeadingRenames(ports, runner, renames)
   const allRenames = new AllRenames(ports, runner, renames)
+  const fileRenames = new AttachmentRenames(ports, member.attachments, runner, renames)
   const { slices, write, isFile } = ports
   return {
     index,
@@ -151,6 +173,7 @@ export function createLinks(member: LinksPorts): Links {
     renames,
     allRenames,
     headings,
+    fileRenames,
     progress: () => runner.progress,
     titles: new TypedTitles(ports, renames),
     watchCreation: () => watchCreation(ports, runner),

@@ -1,7 +1,9 @@
 /** A note's links and backlinks for the local API, which names their targets as an export would. */
 
 import { z } from 'zod'
+import { type DataNotesOption, dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { dataKindSchema } from '../../../src-shared/ipc/note-schemas.ts'
 import {
   boolean,
   object,
@@ -12,7 +14,7 @@ import {
 import { anchorOf, detached, linkNameOf } from '../../../src-shared/links/note-links.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
-import { baseOf } from '../../core/link-index/link-queries.ts'
+import { baseOf, linkedNote } from '../../core/link-index/link-queries.ts'
 import { offloadFor } from '../../logic/scheduling/offload.ts'
 import { sentenceAround } from '../../logic/text/sentences.ts'
 import { type BacklinkPorts, findBacklinks } from './backlinks.ts'
@@ -25,6 +27,7 @@ const listedLink = object(() => ({
   target: stringOrNull,
   /** Null also for an attachment. */
   noteId: stringOrNull,
+  dataKind: dataKindSchema,
   heading: stringOrNull,
   block: stringOrNull,
   embed: boolean,
@@ -34,7 +37,9 @@ export type NoteLinks = Public<typeof noteLinks>
 export const noteLinks = object(() => ({
   path: string,
   links: z.array(listedLink),
-  backlinks: z.array(z.object({ id: string, title: string, context: string })),
+  backlinks: z.array(
+    z.object({ id: string, title: string, dataKind: dataKindSchema, context: string }),
+  ),
 }))
 
 /** Where an export puts things. */
@@ -47,16 +52,20 @@ export interface ExportLocations {
 /** Null: there is no such note. */
 export async function listLinks(
   ports: BacklinkPorts,
-  id: NoteId,
+  request: DataNotesOption & { readonly id: NoteId },
   currentLocations: (text: string) => ExportLocations,
 ): Promise<NoteLinks | null> {
   const { index, notes, offload } = ports
-  const backlinks = await findBacklinks(ports, { id, limit: Number.POSITIVE_INFINITY }, (found) => {
+  const { id } = request
+  // Whoever names a data note knows of them.
+  const dataNotes = request.dataNotes ?? dataKindOf(notes.note(id)?.fields) !== null
+  const all = { id, dataNotes, limit: Number.POSITIVE_INFINITY }
+  const backlinks = await findBacklinks(ports, all, (found) => {
     const { source, text, links } = found
     const { from, to } = sentenceAround(text, links[0] ?? { from: 0, to: 0 })
-    return { id: source.id, title: source.title, context: detached(text.slice(from, to).trim()) }
+    return { ...linkedNote(source), context: detached(text.slice(from, to).trim()) }
   })
-  const text = await notes.text(id)
+  const text = await notes.markdown(id)
   if (text === null) return null
   const found = await offloadFor(offload, text.length).run(linksOf, text)
   const locations = currentLocations(text)
@@ -69,6 +78,11 @@ export async function listLinks(
     const file = link.isExternal || isNote || link.kind === 'html' ? null : locations.file(link)
     const source = { text: text.slice(link.from, link.to) }
     const embed = link.isEmbed
+    const dataNote = dataNotes && name ? index.dataLinks.resolve(id, name) : undefined
+    if (dataNote !== undefined) {
+      const dataKind = index.names.get(dataNote)?.dataKind
+      return { ...source, target: file, noteId: dataNote, dataKind, ...anchorOf(link), embed }
+    }
     if (file !== null) {
       return { ...source, target: file, noteId: null, heading: null, block: null, embed }
     }

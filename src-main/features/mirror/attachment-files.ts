@@ -1,6 +1,8 @@
 /** Imports the attachments that other programs added, replaced or moved. */
+
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
+import { ensureWhole, readData } from './data-files.ts'
 import { nullIfMissing } from './file-system.ts'
 import type { FoundFile } from './folder.ts'
 import type { Session } from './session.ts'
@@ -23,9 +25,11 @@ export async function takeAttachment(
     if (moved !== undefined) {
       address = addressOf(moved.file)
       if (records.contents.has(moved.from)) await session.forget(moved.from)
-    } else if (placed !== undefined && known?.noteId === null)
+    } else if (placed !== undefined && known?.noteId === null) {
+      const before = await notes.textToConvert(placed)
+      if (before !== null) ensureWhole(path, before, await readData(folder, path))
       await notes.replaceFile(placed, known.hash, folder.stream(path))
-    else address = await notes.addFile(path, folder.stream(path))
+    } else address = await notes.addFile(path, folder.stream(path))
   }
   await records.write({
     ...(await records.read(path)),

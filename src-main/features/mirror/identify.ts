@@ -1,6 +1,8 @@
 /** Identifies the note of each new or changed file: by its record, and otherwise with the matcher. */
+
 import { posix } from 'node:path'
 import { pushTo } from '../../../src-shared/base/collections.ts'
+import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -61,7 +63,7 @@ export async function identify(
     unknown.filter(({ path, inode }) => inodes.get(path) === inode).map(({ path }) => path),
   )
   const inodeOf = (path: string) => (inPlace.has(path) ? null : (inodes.get(path) ?? null))
-  const matches = await matchFiles(
+  const matches = await matchByKind(
     unknown,
     await candidatesFor(session, unknown, gone, inodeOf, formerOwners),
   )
@@ -82,6 +84,22 @@ export async function identify(
       return { file, noteId, movedFrom: null, isKnownContent: false, isRewritten: noteId !== null }
     })
   return [...edited, ...matched, ...others]
+}
+
+/** A note never changes its kind, so a file that gets another ending is another note. */
+async function matchByKind(
+  files: readonly NoteFile[],
+  notes: readonly Candidate[],
+): Promise<ReadonlyMap<NoteFile, Candidate>> {
+  const matches = new Map<NoteFile, Candidate>()
+  for (const kind of new Set(files.map(({ path }) => dataKindOfPath(path)))) {
+    const matched = await matchFiles(
+      files.filter(({ path }) => dataKindOfPath(path) === kind),
+      notes.filter(({ paths: [path = ''] }) => dataKindOfPath(path) === kind),
+    )
+    for (const [file, note] of matched) matches.set(file, note)
+  }
+  return matches
 }
 
 /** The notes that once had each file's path, in any spelling: many disks ignore case. */
@@ -133,6 +151,11 @@ async function candidatesFor(
   for (const [path, { noteId }] of records.contents)
     if (noteId !== null && (!recorded.has(noteId) || layout.notePaths.get(noteId) === path))
       recorded.set(noteId, path)
+  // Of a note's copies, the one that is gone may have moved.
+  for (const path of gone) {
+    const id = layout.noteAt(path)
+    if (id !== undefined && records.contents.get(path)?.noteId === id) recorded.set(id, path)
+  }
   const formerPaths = new Map<NoteId, string[]>()
   for (const { path } of files)
     for (const id of formerOwners.get(path) ?? []) pushTo(formerPaths, id, path)

@@ -1,8 +1,9 @@
 /** Applies what other programs did in the folder to the notes. */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { takeAttachment } from './attachment-files.ts'
-import { MirrorError } from './folder.ts'
+import { type FoundFile, MirrorError } from './folder.ts'
 import { identify } from './identify.ts'
 import { LateWrites } from './late-writes.ts'
 import { type Identified, type NoteFile, readNoteFile, takeNoteFile } from './note-files.ts'
@@ -52,11 +53,14 @@ export class Incoming {
     const isDue = ({ path, file, isSettled }: Difference) =>
       isSettled && !skipped.get(path)?.waitsFor(file?.stamp ?? null)
     const files: NoteFile[] = []
+    const attachments = new Map<string, FoundFile>()
     for (const { path, file } of differences.filter(isDue)) {
-      if (file === null || !this.#session.isNotePath(path)) continue
-      const read = await this.#session.attempt(path, file.stamp, () =>
-        readNoteFile(this.#session, path, file),
-      )
+      if (file === null) continue
+      const read = await this.#session.attempt(path, file.stamp, async () => {
+        if (await this.#session.holdsNote(path)) return readNoteFile(this.#session, path, file)
+        attachments.set(path, file)
+        return null
+      })
       if (read !== null) files.push(read)
     }
     const identified = this.#decided(await identify(this.#session, files, differences), differences)
@@ -68,9 +72,8 @@ export class Incoming {
     for (const each of await this.#afterMoves(identified))
       await this.#take(each.file.path, each.file.stamp, () => takeNoteFile(this.#session, each))
     const missing = differences.flatMap(({ path, file }) => (file === null ? [path] : []))
-    for (const { path, file } of differences.filter(isDue)) {
-      if (file !== null && !this.#session.isNotePath(path))
-        await this.#take(path, file.stamp, () => takeAttachment(this.#session, path, file, missing))
+    for (const [path, file] of attachments) {
+      await this.#take(path, file.stamp, () => takeAttachment(this.#session, path, file, missing))
     }
     const mayBeMoving = differences.some(
       ({ path, file }) => file !== null && this.scanner.doubts.has(path) && !skipped.has(path),
@@ -113,10 +116,12 @@ export class Incoming {
   /** Moves the notes in one change, and frees their paths. Returns the files without those whose move was rejected. */
   async #afterMoves(identified: readonly Identified[]): Promise<readonly Identified[]> {
     const session = this.#session
+    const isConverted = (path: string): boolean =>
+      session.layout.has(path) && session.records.contents.get(path)?.address !== undefined
     const moveOf = ({ noteId, file, movedFrom }: Identified) =>
       noteId === null || movedFrom === null || session.layout.notePaths.get(noteId) === file.path
         ? []
-        : [{ id: noteId, from: movedFrom, to: file.path }]
+        : [{ id: noteId, from: movedFrom, to: file.path, isConverted: isConverted(movedFrom) }]
     const isMoved = await session.notes.move(identified.flatMap(moveOf)).then(
       () => true,
       (error: unknown) => {

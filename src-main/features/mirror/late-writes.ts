@@ -46,7 +46,9 @@ export class LateWrites {
     const known = [...records.pasts.keys(), ...records.contents.keys()].find(
       (path) => keyOf(path) === kept.key,
     )
-    if (kept.kind === 'file') {
+    // The attachment may have become a note since.
+    const noteId = kept.kind === 'note' ? kept.owner : layout.noteAt(known ?? '')
+    if (noteId === undefined) {
       const placed = layout.files.get(known ?? '')
       const hash = await folder.hash(kept.path)
       if (hash === kept.owner) return hash
@@ -56,12 +58,12 @@ export class LateWrites {
       layout.filesChanged()
       return hash
     }
-    const path = known ?? `${recoveredName}.md`
-    const saved = await readSaved(session, kept.path, file)
+    const path = known ?? `${recoveredName}.${notes.dataKindOf(noteId) ?? 'md'}`
+    const saved = await readSaved(session, kept.path, file, path)
     if (saved === null) return null
-    const entry = await mergeSaved(session, path, saved, kept.owner, false)
+    const entry = await mergeSaved(session, path, saved, noteId, false)
     await records.addPast(path, entry)
     if (entry.noteId !== null) layout.noteChanged(entry.noteId)
-    return entry.noteId
+    return kept.kind === 'note' ? entry.noteId : entry.hash
   }
 }

@@ -1,25 +1,37 @@
 /** Which file belongs where in the mirror: the layout of an export, kept current without holding any text. */
+
 import { isDeepStrictEqual } from 'node:util'
+import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { noteScheme } from '../../../src-shared/ipc/note-link.ts'
 import { formerNamesIn } from '../../../src-shared/links/note-names.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import { nameKey } from '../../../src-shared/markdown/paths.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
-import { exportFiles } from '../../core/note-files/export-files.ts'
+import { type DataFile, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
+import { type ExportedFile, exportFiles } from '../../core/note-files/export-files.ts'
 import { type ChangedLink, ExportLinks } from '../../core/note-files/export-links.ts'
-import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
+import {
+  type ExportedNote,
+  type ExportPath,
+  preferredPath,
+} from '../../core/note-files/export-paths.ts'
 import { outlineOf } from '../../core/note-files/note-outlines.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
-import { mirrorPaths, type OwnedPath } from './note-paths.ts'
+import { copiesAmong, mirrorPaths, type OwnedPath } from './note-paths.ts'
 
 /** Which paths are in use. */
 export interface Owners {
   notes(): readonly OwnedPath[]
   /** The address of the attachment that another program put at each path. */
   attachments(): ReadonlyMap<string, string>
+  /** See `convertRecords`. */
+  convert(
+    files: readonly FileRecord[],
+    placeAsAttachments: () => ReadonlyMap<string, FileRecord>,
+  ): Promise<void>
 }
 
 /** Whatever may be the target of a link. It may match too much, and spares a second parse. */
@@ -39,7 +51,11 @@ export class Layout {
   #isPlanned = false
   #links = new ExportLinks([], [])
   notePaths: ReadonlyMap<NoteId, string> = new Map()
+  #copies: ReadonlyMap<NoteId, readonly string[]> = new Map()
+  /** The attachments. */
   files: ReadonlyMap<string, FileRecord> = new Map()
+  /** What a link to each path finds: an attachment's hash, or a data note's id. */
+  #linked: ReadonlyMap<string, string> = new Map()
   #noteIds: ReadonlyMap<string, NoteId> = new Map()
   /** Notes whose file may be out of date. */
   readonly dirty = new Set<NoteId>()
@@ -66,7 +82,22 @@ export class Layout {
       this.#update(id, await this.#notes.read(id))
       await pause()
     }
-    if (!this.#isPlanned) this.#plan()
+    if (this.#isPlanned) return
+    this.#isPlanned = true
+    const files = [...this.#notes.files().records]
+    // The files may tell of a conversion before the notes do.
+    for (const { note, state } of files) {
+      if (note !== undefined && state === 'active' && !this.#outlines.has(note))
+        this.#update(note, await this.#notes.read(note))
+    }
+    await this.#owners.convert(files, () => this.#placeAsAttachments(files))
+    this.#plan(files)
+  }
+
+  /** Its path, then those of its copies. */
+  pathsOf(id: NoteId): readonly string[] {
+    const path = this.notePaths.get(id)
+    return path === undefined ? [] : [path, ...(this.#copies.get(id) ?? [])]
   }
 
   noteAt(path: string): NoteId | undefined {
@@ -110,10 +141,11 @@ export class Layout {
       if (this.#outlines.delete(id)) this.#isPlanned = false
       return
     }
+    const markdown = isMarkdown({ note }) ? note.body : ''
     if (note.title === null && note.origin === null) this.#untitled.add(id)
-    const outline = { ...outlineOf(note, true), rev: 0, updatedAt: '', tags: [] }
-    if (note.body.toLowerCase().includes(noteScheme)) this.#linking.add(id)
-    const targets = note.body.match(linkTargets)?.map(decodePercents).join('\n')
+    const outline = { ...outlineOf(note, markdown !== ''), rev: 0, updatedAt: '', tags: [] }
+    if (markdown.toLowerCase().includes(noteScheme)) this.#linking.add(id)
+    const targets = markdown.match(linkTargets)?.map(decodePercents).join('\n')
     if (targets !== undefined) this.#targets.set(id, copyString(nameKey(targets)))
     this.#outlines.set(id, outline)
     this.dirty.delete(id) // so that it becomes the latest
@@ -121,23 +153,58 @@ export class Layout {
     if (!isDeepStrictEqual(before, outline)) this.#isPlanned = false
   }
 
-  #plan(): void {
-    this.#isPlanned = true
-    // A note that was purged and restored has another id, and takes up its paths again.
-    const owned = this.#owners
-      .notes()
-      .map((each) => ({ ...each, noteId: presentId(each.noteId, (id) => this.#outlines.has(id)) }))
-    const notes = mirrorPaths(this.#outlines.values(), owned, (id) => this.#untitled.has(id))
-    const placed = exportFiles(notes, this.#notes.files().records, this.#owners.attachments())
+  #placeAsAttachments(files: readonly FileRecord[]): ReadonlyMap<string, FileRecord> {
+    const notes = this.#placeNotes(this.#ownedPaths([])).filter(isMarkdown)
+    const unmoved = files.filter(({ hasOwnPlace }) => !hasOwnPlace)
+    const placed = exportFiles(notes, unmoved, this.#owners.attachments())
+    return new Map(placed.map(({ path, file }) => [path, file]))
+  }
+
+  #ownedPaths(dataFiles: readonly DataFile[]): readonly OwnedPath[] {
+    const addresses = new Map(dataFiles.map((file) => [file.note, addressOf(file)]))
+    return this.#owners.notes().map((each) => ({
+      ...each,
+      // A note that was purged and restored has another id, and takes up its paths again.
+      noteId: presentId(each.noteId, (id) => this.#outlines.has(id)),
+      address: addresses.get(each.noteId) === each.address ? each.address : undefined,
+    }))
+  }
+
+  #placeNotes(owned: readonly OwnedPath[]): readonly ExportPath<ExportedNote>[] {
+    const taken = [...this.#owners.attachments().keys()].filter(dataKindOfPath)
+    return mirrorPaths(this.#outlines.values(), owned, (id) => this.#untitled.has(id), taken)
+  }
+
+  /** Links find a data note as a file, so it is placed among the attachments too: at the note's paths, and nowhere else. */
+  #placeFiles(
+    notes: readonly ExportPath<ExportedNote>[],
+    files: readonly FileRecord[],
+  ): readonly ExportedFile[] {
+    const ofNotes = files
+      .filter(isDataFile)
+      .flatMap((file) => this.pathsOf(file.note).map((path) => [path, addressOf(file)] as const))
+    const records = files.map((file) => (isDataFile(file) ? { ...file, hasOwnPlace: true } : file))
+    return exportFiles(notes, records, new Map([...ofNotes, ...this.#owners.attachments()]))
+  }
+
+  #plan(files: readonly FileRecord[]): void {
+    const owned = this.#ownedPaths(files.filter(isDataFile))
+    const notes = this.#placeNotes(owned)
     const pathsBefore = this.notePaths
-    const filesBefore = this.files
-    this.#links = new ExportLinks(notes, placed)
+    const linkedBefore = this.#linked
     this.notePaths = new Map(notes.map(({ path, note }) => [note.id, path]))
-    this.files = new Map(placed.map(({ path, file }) => [path, file]))
-    this.#noteIds = new Map(notes.map(({ path, note }) => [path, note.id]))
-    const areFilesSame =
-      filesBefore.size === placed.length &&
-      placed.every(({ path, file }) => filesBefore.get(path)?.hash === file.hash)
+    this.#copies = copiesAmong(owned, this.notePaths)
+    this.#noteIds = new Map(
+      notes.flatMap(({ note: { id } }) => this.pathsOf(id).map((path) => [path, id])),
+    )
+    const markdown = notes.filter(isMarkdown)
+    const placed = this.#placeFiles(markdown, files)
+    this.#links = new ExportLinks(markdown, placed)
+    this.files = new Map(
+      placed.flatMap(({ path, file }) => (isDataFile(file) ? [] : [[path, file]])),
+    )
+    this.#linked = new Map(placed.map(({ path, file }) => [path, file.note ?? file.hash]))
+    const areFilesSame = isDeepStrictEqual(linkedBefore, this.#linked)
     // A link by a former name is written as its note's path, so it changes with that path.
     const formerNames = notes
       .filter(({ path, note }) => (pathsBefore.get(note.id) ?? path) !== path)
@@ -151,4 +218,8 @@ export class Layout {
       if (linksMayDiffer || pathsBefore.get(id) !== path) this.dirty.add(id)
     }
   }
+}
+
+function isMarkdown({ note }: { readonly note: ExportedNote }): boolean {
+  return note.dataKind === undefined
 }

@@ -2,19 +2,29 @@
 
 import { posix } from 'node:path'
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { type DataKind, dataKindOf, dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
+import { originalPathOf } from '../../../src-shared/files/replacing.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
-import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
+import { notebookOfPath, portablePath } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import type { DataFile } from '../../core/attachments/data-notes/data-files.ts'
+import {
+  creationOf,
+  isReadableFile,
+  noteIdsOf,
+} from '../../core/attachments/data-notes/file-identity.ts'
+import { broughtSave, isMarked } from '../../core/attachments/data-notes/merge-marks.ts'
 import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import { readText } from '../../core/attachments/text-files.ts'
 import type { NameRequest } from '../../core/link-index/name-changes.ts'
-import type { ExportedNote } from '../../core/note-files/export-paths.ts'
+import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
 import { decodedMarkdown, type MarkdownText } from '../../core/note-files/markdown-file.ts'
 import { capture, type NoteSource } from '../../core/note-files/note-outlines.ts'
 import {
@@ -26,8 +36,11 @@ import {
   datesOf,
   frontMatterMetadataOf,
 } from '../../core/note-files/reading/front-matter-metadata.ts'
-import type { NoteVersions } from '../../core/note-files/reading/known-note.ts'
-import { importedText, type NoteTexts } from '../../core/note-files/reading/known-note.ts'
+import {
+  importedText,
+  type NoteTexts,
+  type NoteVersions,
+} from '../../core/note-files/reading/known-note.ts'
 import { rootOf } from '../../core/note-files/reading/moved-note.ts'
 import { validMetadata } from '../../core/note-files/reading/note-metadata.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
@@ -36,6 +49,8 @@ import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { derivedId } from '../../logic/matching/derived-id.ts'
 import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
+import { usesDataNotes } from '../../logic/replicated/format.ts'
+import type { NotesState } from '../../logic/replicated/state.ts'
 import { MirrorError } from './folder.ts'
 
 const saved = { ms: 0 }
@@ -44,6 +59,8 @@ export interface Move {
   readonly id: NoteId
   readonly from: string
   readonly to: string
+  /** [I14] It has had `from` since it was an attachment, perhaps outside its notebook. */
+  readonly isConverted: boolean
 }
 
 /** The text that a save is merged from. */
@@ -58,7 +75,8 @@ export interface SaveBase {
 /** What the mirror needs of the current membership. */
 export interface MirrorParts {
   readonly source: NoteSource
-  readonly attachments: Pick<Attachments, 'out' | 'put' | 'replace' | 'pendingReplacement'>
+  readonly attachments: Attachments
+  readonly machine: { readonly state: Pick<NotesState, 'members' | 'format'> }
   readonly view: Pick<NotesView, 'metadata'>
   readonly documents: Pick<Documents, 'isGiven'>
   readonly historyView: NoteVersions
@@ -92,6 +110,38 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       return version.ok ? version.value.text : null
     },
   }
+  const hadText = async (id: NoteId, text: string): Promise<boolean> =>
+    (await historyView.revisionOf(id, text)) !== null
+  /** The copies that replacing leaves beside a file stay attachments. */
+  const mayBecomeDataNote = (path: string): boolean =>
+    dataKindOfPath(path) !== null &&
+    originalPathOf(path) === null &&
+    usesDataNotes(member.machine.state)
+  /** Its id follows from its path alone, so another device may have made it from another text. */
+  const createData = async (
+    kind: DataKind,
+    path: string,
+    text: string,
+    modifiedAt: string,
+    lacksFile: (id: NoteId) => boolean,
+  ): Promise<NoteId> => {
+    const address = { source: mirrorSource, path }
+    const { given, next } = noteIdsOf(address, (id) => documents.isGiven(id))
+    const made = given.findLast(lacksFile)
+    const twin = made === undefined ? null : await capture(member.source, made)()
+    if (twin !== null && preferredPath(twin) === portablePath(path)) {
+      if (twin.body !== text && !(await hadText(twin.id, text)))
+        accepted(await writes.mergeText(twin.id, { base: '', body: text }, saved))
+      return twin.id
+    }
+    const note = {
+      ...creationOf(kind, address, text),
+      ...datesOf(frontMatterMetadataOf(''), { modifiedAt }, clock.wall()),
+    }
+    const { id } = accepted(await writes.create(note, saved, next))
+    known.add(id)
+    return id
+  }
   return {
     ids: member.source.ids,
     /** With pending edits; null if the note is in the trash or purged. */
@@ -105,8 +155,25 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     isForeign: (id: NoteId): boolean => !exists(id) && !wasHere(id),
     /** The first version that is kept, if earlier ones were deleted. */
     historyFrom: (id: NoteId): number | undefined => member.source.note(id)?.historyStart?.rev,
-    hadText: async (id: NoteId, text: string): Promise<boolean> =>
-      (await historyView.revisionOf(id, text)) !== null,
+    hadText,
+    mayBecomeDataNote,
+    dataKindOf: (id: NoteId): DataKind | null => dataKindOf(member.source.note(id)?.fields),
+    /** The file at the path that it had as an attachment; null if it was made as a note. */
+    originalOf(file: DataFile): DataFile | null {
+      const { origin } = attachments.dataWriter.metadataOf(file.note)
+      return origin && { ...file, path: origin.path }
+    },
+    hadContent: async (file: DataFile, hash: string): Promise<boolean> =>
+      isMarked(attachments.dataWriter.metadataOf(file.note).fields, broughtSave({ hash })) ||
+      (await attachments.dataWriter.findVersion(file, hash)) !== null,
+    findBase: (file: DataFile, hash: string): Promise<string | null> =>
+      attachments.dataWriter.findBase(file, hash),
+    /** The text of an attachment that is about to become a note, or just has. Otherwise null. */
+    async textToConvert(file: FileRecord): Promise<string | null> {
+      if (!mayBecomeDataNote(file.path)) return null
+      const read = await readText(member, addressOf(file))
+      return read.kind === 'text' && isReadableFile(file.path, read.text) ? read.text : null
+    },
     /** The text of the note's original file at its last import; null if the history lacks it. */
     importedText: (id: NoteId, origin: Origin): Promise<string | null> =>
       importedText({ id, origin }, texts),
@@ -134,6 +201,8 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       hadFile: (id: NoteId) => boolean,
     ): Promise<NoteId> {
       const lacksFile = (id: NoteId) => view.metadata(id)?.trashed === false && !hadFile(id)
+      const kind = dataKindOfPath(path)
+      if (kind !== null) return createData(kind, path, text, modifiedAt, lacksFile)
       const preferredId = derivedId(path, text, (id) => documents.isGiven(id) && !lacksFile(id))
       if (preferredId !== null && exists(preferredId)) return preferredId
       const metadata = frontMatterMetadataOf(text)
@@ -164,11 +233,11 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     },
     /** One change, so that links among the moved notes stay as they are. */
     async move(moves: readonly Move[]): Promise<void> {
-      const requests = moves.flatMap(({ id, from, to }) => {
+      const requests = moves.flatMap(({ id, from, to, isConverted }) => {
         const notebook = notebookOfPath(to)
         const title = posix.parse(to).name
         const request = {
-          ...(notebook === notebookOfPath(from) ? {} : { notebook }),
+          ...(notebook === notebookOfPath(from) && !isConverted ? {} : { notebook }),
           ...(title === posix.parse(from).name ? {} : { naming: { title, isRenamed: true } }),
         }
         const isChange = Object.keys(request).length > 0 && view.metadata(id)?.trashed === false

@@ -1,5 +1,6 @@
 /** Reads the text that another program saved, and merges it into its note. */
 
+import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { tooLong } from '../../../src-shared/notes/file-path.ts'
@@ -9,6 +10,8 @@ import { withOriginalLinks } from '../../core/note-files/export-links.ts'
 import type { MarkdownText } from '../../core/note-files/markdown-file.ts'
 import type { FileToMatch } from '../../logic/matching/match-files.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
+import { ensureWhole, readData, unreadableData } from './data-files.ts'
+import { chooseDataBase } from './data-note-base.ts'
 import { chooseDrawingBase, withoutScene } from './drawing-base.ts'
 import { type FoundFile, MirrorError, partsOf, timeStepMs } from './folder.ts'
 import { baseIfTypedAgain, chooseBase } from './merge-base.ts'
@@ -48,12 +51,19 @@ export function hashesOf(text: string, paths: readonly string[]): readonly strin
   return text.trim() === '' ? paths.map((path) => `blank ${path}`) : [sha256(text)]
 }
 
-/** Null: the file changed meanwhile. */
+/** Null: the file changed meanwhile. `name`: the path that a kept file had. */
 export async function readSaved(
   { folder, notes }: Session,
   path: string,
   file: FoundFile,
+  name = path,
 ): Promise<Saved | null> {
+  if (dataKindOfPath(name) !== null) {
+    const text = await readData(folder, path, name)
+    if ((await folder.find(path))?.stamp !== file.stamp) return null
+    if (text === null) throw new MirrorError(unreadableData)
+    return { ...file, text, bom: false, hash: sha256(text) }
+  }
   if (file.size > noteBytesMax) throw new MirrorError(tooLong)
   const bytes = await folder.readIfThere(path)
   if (bytes === null || (await folder.find(path))?.stamp !== file.stamp) return null
@@ -163,6 +173,13 @@ async function seenBy(
     return { ...same, isUnsure: false }
   const text = withOriginalLinks(saved.text, (same ?? last).links)
   const mayUndo = isLatest && !isOlderThan(last)
+  const kind = dataKindOfPath(path)
+  if (kind !== null) {
+    ensureWhole(path, last.text, text)
+    const { index, isUnsure, staleText } = chooseDataBase(kind, entries, text, mayUndo)
+    const base = entries[index] ?? last
+    return { ...base, isUnsure: isUnsure || isOlderThan(base), staleText }
+  }
   const ofDrawing = chooseDrawingBase(entries, text, mayUndo)
   const chosen = ofDrawing ?? chooseBase(entries, text, mayUndo)
   // A save that equals an older text is applied as it is, but may come from a program that has not reloaded.
@@ -193,5 +210,10 @@ async function firstBase(
     (await notes.hadText(id, text))
   )
     return { text, links }
+  if (note.dataKind !== undefined) {
+    ensureWhole(path, note.body, text)
+    // Its first text may have edits from its time as an attachment, which the file never had.
+    return { text: '', links }
+  }
   return { text: (note.origin && (await notes.importedText(id, note.origin))) ?? '', links }
 }

@@ -1,12 +1,9 @@
 /** [I6] Which path each note has in the mirror. */
+
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import {
-  notebookOfPath,
-  portableName,
-  splitNoteEnding,
-} from '../../../src-shared/notes/file-names.ts'
+import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import {
   type ExportPath,
@@ -14,7 +11,9 @@ import {
   fileNameOf,
   foldersOf,
   type NamedNote,
+  portableFile,
   preferredPath,
+  splitEnding,
 } from '../../core/note-files/export-paths.ts'
 
 /** A path that a note has or recently had. */
@@ -25,6 +24,8 @@ export interface OwnedPath {
   readonly title: string | null
   /** They come after the present paths, the latest first. */
   readonly isFormer?: boolean
+  /** [I14] The note had this path as the attachment of this address. It keeps it, whatever its notebook. */
+  readonly address?: string | undefined
 }
 
 /**
@@ -35,6 +36,7 @@ export function mirrorPaths<N extends NamedNote>(
   notes: Iterable<N>,
   owned: readonly OwnedPath[],
   isNamedByText: (id: NoteId) => boolean,
+  ofAttachments: readonly string[] = [],
 ): ExportPath<N>[] {
   const byNote = new Map<NoteId, OwnedPath[]>()
   const owners = new Map<string, NoteId>()
@@ -52,7 +54,20 @@ export function mirrorPaths<N extends NamedNote>(
     else kept.push({ path, note })
   }
   const taken = [...owned.map(({ path }) => path), ...kept.flatMap(({ path }) => foldersOf(path))]
-  return [...kept, ...exportPaths(others, taken)]
+  return [...kept, ...exportPaths(others, [...taken, ...ofAttachments])]
+}
+
+/** The further paths of each canvas or base that was, as an attachment, in every folder that links to it. */
+export function copiesAmong(
+  owned: readonly OwnedPath[],
+  paths: ReadonlyMap<NoteId, string>,
+): ReadonlyMap<NoteId, readonly string[]> {
+  const copies = new Map<NoteId, string[]>()
+  for (const { noteId, path, address, isFormer } of owned) {
+    if (address !== undefined && !isFormer && paths.get(noteId) !== path)
+      pushTo(copies, noteId, path)
+  }
+  return copies
 }
 
 function keptPath(
@@ -63,9 +78,10 @@ function keptPath(
   if (owned.length === 0) return null
   const preferred = preferredPath(note)
   const fitting = owned.find(
-    ({ path, title }) =>
-      (folderOf(path) === folderOf(preferred) || notebookOfPath(path) === note.notebook) &&
-      ((isNamedByText && title === note.title) || hasNameOf(path, preferred)),
+    ({ path, title, address }) =>
+      address !== undefined ||
+      ((folderOf(path) === folderOf(preferred) || notebookOfPath(path) === note.notebook) &&
+        ((isNamedByText && title === note.title) || hasNameOf(path, preferred))),
   )
   if (fitting !== undefined) return fitting.path
   // A rename that changes only upper and lower case.
@@ -74,11 +90,11 @@ function keptPath(
 
 /** Whether the name is the preferred one, but for a number or for characters that some systems reject. */
 function hasNameOf(path: string, preferred: string): boolean {
-  const stemOf = (name: string) => splitNoteEnding(name).stem.normalize()
+  const stemOf = (name: string) => splitEnding(name).stem.normalize()
   const stem = stemOf(nameOf(path))
   return [
     stem.replace(/ \(\d+\)$/, ''),
-    stemOf(portableName(nameOf(path))),
+    stemOf(portableFile(nameOf(path))),
     fileNameOf({ title: stem, body: '' }),
   ].includes(stemOf(nameOf(preferred)))
 }

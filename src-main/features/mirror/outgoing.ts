@@ -29,9 +29,15 @@ export async function writeChanges(
   }
   // The latest edit first: it must not wait for a whole vault.
   for (const id of [...layout.dirty].reverse()) {
-    const path = layout.notePaths.get(id)
-    if (path === undefined) layout.dirty.delete(id)
-    else await turn(path, () => writeNote(session, id, path))
+    const behind = new Set(layout.pathsOf(id))
+    for (const path of behind) {
+      await turn(path, async () => {
+        const result = await writeNote(session, id, path)
+        if (result !== 'behind') behind.delete(path)
+        return result === 'written'
+      })
+    }
+    if (behind.size === 0) layout.dirty.delete(id)
   }
   for (const [path, file] of layout.files) {
     if (records.contents.get(path)?.hash === file.hash) continue
@@ -47,15 +53,18 @@ export async function writeChanges(
   return writes >= roundWritesMax
 }
 
-/** Whether it wrote. */
-async function writeNote(session: Session, noteId: NoteId, path: string): Promise<boolean> {
+async function writeNote(
+  session: Session,
+  noteId: NoteId,
+  path: string,
+): Promise<'written' | 'current' | 'behind'> {
   const { layout, notes, records } = session
   // The old file goes first. If another program has moved it, a second one would make that a copy.
   const isLeft = (old: string) =>
     records.contents.get(old)?.noteId === noteId && !session.skipped.has(old)
-  if (!records.contents.has(path) && records.pathsOf(noteId).some(isLeft)) return false
+  if (!records.contents.has(path) && records.pathsOf(noteId).some(isLeft)) return 'behind'
   const note = await notes.read(noteId)
-  if (note === null) return false
+  if (note === null) return 'behind'
   const { text, links } = layout.textOf(path, note)
   const bytes = encodedMarkdown(text, note.origin?.bom ?? false)
   const entry = {
@@ -65,10 +74,8 @@ async function writeNote(session: Session, noteId: NoteId, path: string): Promis
     historyFrom: notes.historyFrom(noteId),
   }
   const there = records.contents.get(path)
-  const isCurrent = there?.hash === entry.hash && there.noteId === noteId
-  const isWritten = !isCurrent && (await replace(session, path, entry, bytes, note.updatedAt))
-  if (isCurrent || isWritten) layout.dirty.delete(noteId)
-  return isWritten
+  if (there?.hash === entry.hash && there.noteId === noteId) return 'current'
+  return (await replace(session, path, entry, bytes, note.updatedAt)) ? 'written' : 'behind'
 }
 
 /** [I2] The record is written between staging and placing, so a staged file that is left tells a start which content is in place. */

@@ -22,7 +22,7 @@ export interface Content {
   readonly inode?: string | null | undefined
   /** Null: an attachment. */
   readonly noteId: NoteId | null
-  /** The attachment that stays at this path, because another program put it there. */
+  /** The attachment that stays at this path, because another program put it there. For a note: the attachment that it was here. */
   readonly address?: string | undefined
 }
 

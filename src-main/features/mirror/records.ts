@@ -120,9 +120,12 @@ export class Records {
     const at = this.#nextAt()
     const left = now === null ? [] : [{ ...now, until: at, isRemoved: how.isRemoved }]
     const staged = how.isStaged ? (now === null ? 'new' : 'replacement') : undefined
+    const previous = now ?? past.at(-1)
+    const address =
+      next?.noteId && next.noteId === previous?.noteId ? previous.address : next?.address
     await this.write({
       path,
-      now: next && { ...next, at },
+      now: next && { ...next, address, at },
       past: thinned([...past, ...left]),
       staged,
     })

@@ -1,11 +1,13 @@
 /** The state that both directions of the mirror share while the folder is available. */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
+import { convertRecords, readData } from './data-files.ts'
 import { MirrorError, type MirrorFolder, noAccess } from './folder.ts'
 import type { KeptFiles } from './kept-files.ts'
 import { Layout } from './layout.ts'
@@ -65,6 +67,7 @@ export class Session {
     this.layout = new Layout(notes, {
       notes: () => this.#ownedPaths(),
       attachments: () => this.#pinned(),
+      convert: (files, placeAsAttachments) => convertRecords(this, files, placeAsAttachments),
     })
     this.kept = kept
     this.found = found
@@ -103,11 +106,23 @@ export class Session {
 
   /** An attachment may have a note's ending. */
   isNotePath(path: string): boolean {
-    return (
-      isNoteFile(path) &&
-      this.records.contents.get(path)?.noteId !== null &&
-      !this.layout.files.has(path)
-    )
+    const noteId = this.records.contents.get(path)?.noteId
+    const isFree = noteId !== null && !this.layout.files.has(path)
+    if (dataKindOfPath(path) === null) return isNoteFile(path) && isFree
+    return this.#hasNote(path) || (isFree && this.notes.mayBecomeDataNote(path))
+  }
+
+  /** Like `isNotePath`, but a new canvas or base that no note can hold is an attachment. */
+  async holdsNote(path: string): Promise<boolean> {
+    if (!this.isNotePath(path)) return false
+    if (dataKindOfPath(path) === null || this.#hasNote(path)) return true
+    const hadNote = this.records.pasts.get(path)?.some(({ noteId }) => noteId !== null)
+    return hadNote || (await readData(this.folder, path)) !== null
+  }
+
+  #hasNote(path: string): boolean {
+    const content = this.records.contents.get(path)
+    return Boolean(content === undefined ? this.layout.noteAt(path) : content.noteId)
   }
 
   /** The file is gone, so it is written again if it still belongs there. `isRemoved`: Quire took it away. */
@@ -120,16 +135,16 @@ export class Session {
 
   #ownedPaths(): readonly OwnedPath[] {
     const { contents, titles, pasts } = this.records
-    const present = [...contents].flatMap(([path, { noteId }]) =>
-      noteId === null ? [] : [{ path, noteId, title: titles.get(path) ?? null }],
+    const present = [...contents].flatMap(([path, { noteId, address }]) =>
+      noteId === null ? [] : [{ path, noteId, address, title: titles.get(path) ?? null }],
     )
     const since = Date.parse(this.#clock.wall()) - reservedMs
     const former = [...pasts].flatMap(([path, past]) => {
       const latest = new Map(past.map((entry) => [entry.noteId, entry]))
-      return [...latest.values()].flatMap(({ noteId, until, title = null }) =>
+      return [...latest.values()].flatMap(({ noteId, address, until, title = null }) =>
         noteId === null || until <= since || noteId === contents.get(path)?.noteId
           ? []
-          : [{ path, noteId, title, isFormer: true, until }],
+          : [{ path, noteId, address, title, isFormer: true, until }],
       )
     })
     return [...present, ...former.sort((a, b) => b.until - a.until)]
@@ -138,8 +153,8 @@ export class Session {
   #pinned(): ReadonlyMap<string, string> {
     const { contents } = this.records
     return new Map(
-      [...contents].flatMap(([path, { address }]) =>
-        address === undefined ? [] : [[path, address] as const],
+      [...contents].flatMap(([path, { noteId, address }]) =>
+        address === undefined || noteId !== null ? [] : [[path, address] as const],
       ),
     )
   }

@@ -4,6 +4,7 @@ import { causeOf, sentences, textField, userError } from '../../../src-shared/i1
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { Parent } from '../../core/data-dir/parent-file.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { dataNotesFormat } from '../../logic/replicated/format.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { type Credential, newCredential } from '../../network/identity/credential.ts'
@@ -169,10 +170,15 @@ export function leftBehind({ name, hasNotes, reads }: JoinerInfo): Message | nul
 
 /** Why the joiner must be updated before it can join; null if it reads the format that the group uses. */
 export function tooOld(
-  { machine }: PairingMember,
-  { name, reads = 1 }: JoinerInfo,
+  { machine, attachments }: PairingMember,
+  { name, reads = 1, outdatedPhone }: JoinerInfo,
 ): ApiError | null {
-  return reads >= machine.state.format ? null : userError('not-now', updateFirst(name))
+  // The first data note comes before the entry that switches the format.
+  const format = Math.max(
+    machine.state.format,
+    attachments.dataFiles.size > 0 ? dataNotesFormat : 1,
+  )
+  return reads >= format ? null : userError('not-now', updateFirst(outdatedPhone ?? name))
 }
 
 async function invitationBlocker(

@@ -5,9 +5,9 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { JoiningProgress, PairingState } from '../../../src-shared/ipc/devices.ts'
+import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { nameList } from '../../core/cluster/status-sentence.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
-import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { type Credential, newCredential } from '../../network/identity/credential.ts'
 import { updateFirst, wrongCode } from '../../network/identity/error-messages.ts'
@@ -236,7 +236,12 @@ export class Joiner {
 
   #describeSelf(id: DeviceId, pin: string): JoinerInfo {
     const { name, listener, hasNotes } = this.#ports
-    const notes = { hasNotes: hasNotes(), reads: commandVersion }
+    const guests = this.#ports.member().outdatedGuests()
+    const notes = {
+      hasNotes: hasNotes(),
+      reads: announcedFormat(guests),
+      ...(guests[0] && { outdatedPhone: guests[0].name }),
+    }
     const info = { id, name: name(), addresses: listener.addresses, pin, ...notes }
     const { selfId, identity, roster, self } = this.#ports.member()
     const { isRemoved, isFenced } = self

@@ -2,7 +2,9 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { JoiningProgress } from '../../../src-shared/ipc/devices.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { MemberAddresses } from '../../core/cluster/discovery/member-addresses.ts'
+import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { Group } from '../../core/cluster/group.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
@@ -26,6 +28,8 @@ export interface PairingMember {
   readonly network: Pick<PeerNetwork, 'isOnline'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
   readonly conditions: ConditionWaiter
+  readonly attachments: Pick<Attachments, 'dataFiles'>
+  outdatedGuests(): readonly OutdatedGuest[]
 }
 
 export interface Joining {

@@ -114,8 +114,15 @@ export function unsentOf(view: Pick<NotesView, 'all'>, members: MemberTable) {
   return view
     .all()
     .filter(({ pending }) => pending > 0)
-    .map(({ id, title, pending, updatedAt, durability }) => {
+    .map(({ id, title, pending, updatedAt, durability, dataKind }) => {
       const alsoOn = durability.carriedBy?.map((each) => cleanName(members.get(each)?.name ?? each))
-      return { id, title, pending, updatedAt, ...(alsoOn && { alsoOn: alsoOn.sort() }) }
+      return {
+        id,
+        title,
+        pending,
+        updatedAt,
+        ...(dataKind && { dataKind }),
+        ...(alsoOn && { alsoOn: alsoOn.sort() }),
+      }
     })
 }

@@ -52,7 +52,14 @@ export class TaskList {
         compareCodeUnits(b.createdAt, a.createdAt) || compareCodeUnits(a.id, b.id),
     )
     const tasks = groups.flatMap(({ note, tasks: noteTasks }) =>
-      noteTasks.map((task): ListedTask => ({ noteId: note.id, noteTitle: note.title, ...task })),
+      noteTasks.map(
+        (task): ListedTask => ({
+          noteId: note.id,
+          noteTitle: note.title,
+          ...(note.dataKind && { dataKind: note.dataKind }),
+          ...task,
+        }),
+      ),
     )
     if (by === 'due')
       tasks.sort(

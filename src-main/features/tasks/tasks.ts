@@ -8,7 +8,7 @@ import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { notesWithOpenTasks } from '../../core/link-index/link-queries.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
-import { withTextEdits } from '../../core/notes/writes/replacements.ts'
+import { markdownOfDocument, withMarkdownEdits } from '../../core/notes/writes/replacements.ts'
 import { notNow } from '../../core/requests/errors.ts'
 import { TaskList } from './task-list.ts'
 
@@ -26,10 +26,10 @@ export function listTasks(member: TaskParts, request: TasksRequest): Promise<Tas
   const list = lists.get(member) ?? new TaskList()
   lists.set(member, list)
   const ports = {
-    candidates: () => notesWithOpenTasks(links.index),
+    candidates: () => notesWithOpenTasks(links.index, request),
     note: (id: NoteId) => view.summary(id),
     tasks: async (id: NoteId) => (await links.notes.facts(id))?.tasks ?? null,
-    text: async (id: NoteId) => links.notes.text(id),
+    text: (id: NoteId) => links.notes.markdown(id),
     pause: links.slices(),
   }
   return list.page(ports, request)
@@ -46,8 +46,8 @@ export function postponeEdit(key: string, until: string): Edit {
 /** Fails if the task was reworded or removed since it was listed. */
 function taskEdit(editsOf: (text: string) => readonly TextEdit[] | null): Edit {
   return (document, at) => {
-    const edits = editsOf(document.text)
-    return edits === null ? fail(taskChanged) : withTextEdits(document, edits, at)
+    const edits = editsOf(markdownOfDocument(document))
+    return edits === null ? fail(taskChanged) : withMarkdownEdits(document, edits, at)
   }
 }
 

@@ -1,4 +1,5 @@
-/** Works out what the rename of a notebook, a tag or a note changes in bases. */
+/** Works out what the rename of a notebook, a tag, a note or a file changes in bases. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { isBase } from '../../../src-shared/files/media.ts'
@@ -7,6 +8,7 @@ import { type NameChange, renamedName } from '../../../src-shared/notes/replicat
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { baseFenceEdits } from '../../../src-shared/views/editing/base-texts.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import { type DataFile, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { planTexts } from '../../core/attachments/text-files.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Renaming } from '../../core/link-index/name-changes.ts'
@@ -18,7 +20,11 @@ export interface BaseRenamesPorts {
   warn(error: unknown): void
 }
 
-/** `home` is a note's id or a file's path. */
+interface MovedFiles {
+  nameInBase(name: string): string
+}
+
+/** `home` is a note's id or a file's path. A file keeps it when it becomes a note. */
 type Change = (yaml: string, home: string) => string
 
 /** The bases of older renames can no longer be restored. */
@@ -34,7 +40,11 @@ export class BaseRenames {
   }
 
   /** The link index must have been read since the start. */
-  async plan(renaming?: Renaming, change?: NameChange): Promise<RenamePlan> {
+  async plan(
+    renaming?: Renaming,
+    change?: NameChange,
+    files?: MovedFiles | null,
+  ): Promise<RenamePlan> {
     if (this.#notes().length === 0 && ![...this.#ports.attachments.records()].some(isBase))
       return emptyPlan
     const { renamedInBase } = await import('../../logic/evaluator/renamed-names.ts')
@@ -44,7 +54,8 @@ export class BaseRenames {
       this.#former.set(keyOf(change), former)
       for (const old of [...this.#former.keys()].slice(0, -restorableMax)) this.#former.delete(old)
     }
-    const renamedLink = renaming && linkRenamer(renaming)
+    const ofNote = renaming && linkRenamer(renaming)
+    const renamedLink = files ? (name: string) => files.nameInBase(ofNote?.(name) ?? name) : ofNote
     return this.#plan((yaml, home) => {
       const filed = change
         ? renamedInBase(yaml, change.what, (name) => renamedName(name, change, isSameName))
@@ -73,6 +84,7 @@ export class BaseRenames {
 
   async #plan(change: Change): Promise<RenamePlan> {
     const { links, attachments, warn } = this.#ports
+    await attachments.conversion.awaitDue(isBase)
     const slice = links.slices()
     const repairs: Repair[] = []
     const inNote = async (id: NoteId): Promise<void> => {
@@ -88,9 +100,23 @@ export class BaseRenames {
       await inNote(names.id).catch(warn)
       await slice()
     }
+    const inBase = async (file: DataFile): Promise<void> => {
+      const yaml = attachments.dataFiles.textOf(file) ?? ''
+      const { origin } = attachments.dataWriter.metadataOf(file.note)
+      const after = change(
+        yaml,
+        origin === null ? file.note : addressOf({ ...file, path: origin.path }),
+      )
+      if (after !== yaml)
+        repairs.push({ kind: 'bases', id: file.note, replacements: [[yaml, after]] })
+    }
+    for (const file of [...attachments.dataFiles.records()]) {
+      if (isBase(file) && file.state === 'active') await inBase(file).catch(warn)
+      await slice()
+    }
     const files = await planTexts(
       attachments,
-      isBase,
+      (file) => isBase(file) && !isDataFile(file),
       (yaml, file) => change(yaml, addressOf(file)),
       warn,
     )

@@ -23,7 +23,7 @@ import type { Link, Vault, VaultFile } from '../../logic/evaluator/values.ts'
 import { CatalogFile, type LinkScope, targetOf } from './catalog-file.ts'
 
 export interface CatalogPorts extends IndexedNotes {
-  readonly attachments: Pick<Attachments, 'names' | 'records'>
+  readonly attachments: Pick<Attachments, 'names' | 'records' | 'dataFiles'>
   /** Of a text that is not in memory, in UTF-16 units. */
   storedLength(id: NoteId): number
 }
@@ -56,8 +56,10 @@ export class Catalog implements Vault {
     })
   }
 
+  /** A data note is a row as its file. */
   note(id: NoteId): CatalogFile | null {
-    return this.#notes.get(id) ?? null
+    const file = this.#ports.attachments.dataFiles.of(id)
+    return (file === null ? this.#notes.get(id) : this.#attachments.get(fileKey(file))) ?? null
   }
 
   attachment(address: string): CatalogFile | null {
@@ -133,7 +135,8 @@ export class Catalog implements Vault {
     const { notes, index } = this.#ports
     let hasNewRows = false
     for (const id of ids) {
-      const asked = index.names.get(id) === undefined ? null : notes.facts(id)
+      const names = index.names.get(id)
+      const asked = names === undefined || names.dataKind !== undefined ? null : notes.facts(id)
       const facts = asked instanceof Promise ? await asked : asked
       const note = notes.note(id)
       const known = this.#notes.get(id)

@@ -4,6 +4,7 @@
  */
 
 import { assert } from '../../../src-shared/base/assert.ts'
+import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { type TextStep, unknownAuthor } from '../../../src-shared/ipc/steps.ts'
@@ -89,7 +90,7 @@ function areSmall(changes: readonly Changes[], { body }: Note): boolean {
 /** From this length on, a merge may cause a noticeable delay. UTF-16 units. */
 export const longTextLength = 20_000
 
-/** Whether offline edits of a long text, or any of a long drawing, must be merged with remote changes. `advance` may then take seconds. */
+/** Whether offline edits of a long text, or any of a long drawing or data note, must be merged with remote changes. `advance` may then take seconds. */
 export function mergesLong(
   document: Document,
   note: Note,
@@ -102,7 +103,8 @@ export function mergesLong(
     return !isBehind && followedLength(document, pending.carried, note) >= longTextLength
   }
   if (Math.max(pending.baseText.length, note.body.length) < longTextLength) return false
-  const upTo = isDrawing(note.body) ? Number.POSITIVE_INFINITY : Math.max(before, offlineUpTo)
+  const isData = dataKindOf(note.fields) !== null || isDrawing(note.body)
+  const upTo = isData ? Number.POSITIVE_INFINITY : Math.max(before, offlineUpTo)
   const isOffline = pending.commands.some(({ kind, seq }) => kind === 'note.change' && seq <= upTo)
   if (!isOffline || note.rev <= pending.base) return false
   return pathTo(note, pending.base, received)?.every((change) => change.client === client) !== true
@@ -223,7 +225,8 @@ function withoutConflictRecord(command: NoteCommand): NoteCommand {
 /** Turns our creation into edits of the existing note. There is no common base, so both texts are kept. */
 function becomeEdits(walk: Walk, create: CreateNote, rest: readonly NoteCommand[]): void {
   const { note } = walk
-  const both = union(note.body, create.body)
+  const kind = dataKindOf(note.fields)
+  const both = union(note.body, create.body, kind)
   const { noteId, client, at, tags, title } = create
   const header = { noteId, client, at, seq: 0 }
   const edits: NoteCommand[] = [
@@ -232,7 +235,7 @@ function becomeEdits(walk: Walk, create: CreateNote, rest: readonly NoteCommand[
       ...header,
       base: 0,
       changes: both.fromTheirs,
-      ...unrelated(create, note),
+      ...(both.needsReview && unrelated(create, note)),
     },
     {
       kind: 'note.tags',
@@ -242,7 +245,7 @@ function becomeEdits(walk: Walk, create: CreateNote, rest: readonly NoteCommand[
     },
     { kind: 'note.title', ...header, title, before: null },
   ]
-  const mapped = mapOver(rest, both.fromMine, create.body)
+  const mapped = mapOver(rest, both.fromMine, create.body, kind)
   const isNews = (edit: NoteCommand) =>
     (edit.kind !== 'note.tags' || edit.add.length > 0) &&
     (edit.kind !== 'note.title' || (title !== null && note.title === null)) &&

@@ -16,6 +16,7 @@
  * [D5] A sent command keeps its seq and is only mapped, until it is applied.
  * [D6] The steps turn every text that a window was shown into the next.
  */
+import { type DataKind, dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import type { TextStep } from '../../../src-shared/ipc/steps.ts'
@@ -97,6 +98,10 @@ export function nextHeader(document: Document): {
 
 export function draftOfDocument(document: Document): NoteDraft | null {
   return draftOf(document.note, document.pending, document.text)
+}
+
+export function dataKindOfDocument(document: Document): DataKind | null {
+  return dataKindOf((document.note ?? draftOfDocument(document))?.fields)
 }
 
 export function rewritesOf({ note, pending }: Document): readonly Rewrite[] {

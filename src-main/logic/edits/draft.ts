@@ -1,5 +1,7 @@
 /** A note as its device shows it: what the group has committed, with the commands that are still pending here on top. */
 
+import { dataKindField } from '../../../src-shared/base/data-kind.ts'
+import { guessDataKind } from '../../../src-shared/merging/data-notes/readable.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type FieldMap, withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { Note, Origin } from '../../../src-shared/notes/replicated/note.ts'
@@ -46,12 +48,14 @@ function unedited(note: Note, text: string): NoteDraft {
 
 function bare({ baseText: text, commands }: PendingNote): NoteDraft {
   const at = commands[0]?.at ?? ''
+  // The outbox holds no fields, and a canvas must not be edited or rescued as Markdown.
+  const kind = guessDataKind(text)
   const times = { createdAt: at, updatedAt: at }
   return {
     title: null,
     text,
     tags: [],
-    fields: {},
+    fields: kind === null ? {} : { [dataKindField]: kind },
     trashed: false,
     origin: null,
     purged: false,

@@ -33,5 +33,5 @@ export function garblesBase(text: string, local: Changes, foreign: Changes): boo
   const overlap = changedRanges(local).some(({ from, to }) =>
     others.some((other) => Math.max(from, other.from) < Math.min(to, other.to)),
   )
-  return overlap || !isValid(splice(theirs, mapBoth(text, local, foreign).local))
+  return overlap || !isValid(splice(theirs, mapBoth(text, local, foreign, null).local))
 }

@@ -1,8 +1,9 @@
 /** Transforms two concurrent changes of one text, so that each applies after the other. */
 
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { isLineStart } from '../../../src-shared/merging/diff.ts'
-import { mergeLiveScenes } from '../../../src-shared/merging/drawings/live-scenes.ts'
 import { insertsFirst } from '../../../src-shared/merging/line-order.ts'
+import { mergeLiveData } from '../../../src-shared/merging/live-data.ts'
 import {
   type Changes,
   insertedBy,
@@ -22,10 +23,15 @@ export interface Mapped {
 /**
  * Maps by characters. If both insert at one position, the local insertion comes first, because it continues text typed here,
  * unless that would join a new line to the other's words.
- * Identical replacements are applied once: two users who tick the same box get one tick. Two edits of a scene are merged.
+ * Identical replacements are applied once: two users who tick the same box get one tick. Two edits of a scene or a data note are merged.
  */
-export function mapBoth(text: string, local: Changes, foreign: Changes): Mapped {
-  const merged = mergeLiveScenes(text, local, foreign)
+export function mapBoth(
+  text: string,
+  local: Changes,
+  foreign: Changes,
+  kind: DataKind | null,
+): Mapped {
+  const merged = mergeLiveData(text, local, foreign, kind)
   if (merged !== null) return merged
   const equal = equalReplacements(text, local, foreign)
   const [mine, theirs] =

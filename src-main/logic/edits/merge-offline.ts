@@ -1,7 +1,8 @@
 /** Merges this device's offline edits, as one edit, with remote changes: by words and whole segments (see merging/). */
 
+import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { sharesScene } from '../../../src-shared/merging/drawings/live-scenes.ts'
+import { mergeLive, sharesScene } from '../../../src-shared/merging/live-data.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedText } from '../../../src-shared/merging/merged-text.ts'
 import type {
@@ -22,7 +23,8 @@ import {
 import { recentRevisionOf } from './file-creation.ts'
 import { garblesBase } from './live-bases.ts'
 import { collide } from './mapping.ts'
-import { mapOver, splitSectionsMax, textAfter } from './queue.ts'
+import type { PendingNote } from './pending.ts'
+import { mapOver, revAfter, splitSectionsMax, textAfter, withoutSides } from './queue.ts'
 import { baseAfter } from './restorations/common-base.ts'
 import { concurrentWith, restorationOf, restorationsIn } from './restorations/records.ts'
 import { followingRewrites, type Texts } from './rewrites/follow.ts'
@@ -90,7 +92,7 @@ export function rebaseOnRemote(
     const mapped =
       spell.length > 0
         ? mergedSpell(spell, sentCount - at, now, known)
-        : { ...mapOver(some, foreign, text), offlineMerges: [] }
+        : { ...mapOver(some, foreign, text, dataKindOf(remote.note.fields)), offlineMerges: [] }
     offlineMerges.push(...mapped.offlineMerges)
     isGuess ||= some.some(({ kind }) => kind === 'note.change')
     text = textAfter(text, some)
@@ -101,7 +103,7 @@ export function rebaseOnRemote(
   return { commands: rebased, foreign, offlineMerges }
 }
 
-/** Mapping a live edit by characters would garble a view, a scene or two restorations, or leave a rewritten name in the place of a deleted link. */
+/** Mapping a live edit by characters would garble a data note, a view, a scene or two restorations, or leave a rewritten name in the place of a deleted link. */
 function needsMerge(
   commands: readonly NoteCommand[],
   { text, foreign, offlineUpTo, rewrites, note }: RemoteChange,
@@ -109,6 +111,7 @@ function needsMerge(
   const edits = commands.filter((each) => each.kind === 'note.change')
   const [first, ...rest] = edits.map(({ changes }) => changes)
   if (first === undefined || edits.every(({ seq }) => seq <= offlineUpTo)) return false
+  if (dataKindOf(note.fields) !== null) return true
   const restorations = restorationsIn(note.fields, commands)
   const own = edits.flatMap((each) => restorationOf(each, restorations) ?? [])
   if (own.some((each) => concurrentWith(each, restorations).length > 0)) return true
@@ -116,7 +119,7 @@ function needsMerge(
   if (sharesScene(text, local, foreign) || garblesBase(text, local, foreign)) return true
   if (rewrites.length === 0 || !collide(local, foreign)) return false
   const texts: Texts = [text, splice(text, foreign), splice(text, local)]
-  return followingRewrites(texts, rewrites) !== texts
+  return followingRewrites(texts, rewrites, null) !== texts
 }
 
 /**
@@ -157,8 +160,10 @@ function mergedSpell(
   known: readonly EarlierMerge[],
 ): RebasedQueue {
   const { text, foreign, over, rewrites } = remote
+  const kind = dataKindOf(remote.note.fields)
   const sent = new Set(spell.slice(0, sentCount))
   const edits = spell.filter((each) => each.kind === 'note.change')
+  const isLiveData = kind !== null && edits.every(({ seq }) => seq > remote.offlineUpTo)
   const remaining = edits.filter((each) => sent.has(each) || !isIdle(each.changes))
   const before = knownParts(remaining, known)
   const restorations = restorationsIn(remote.note.fields, spell)
@@ -174,12 +179,12 @@ function mergedSpell(
   const conflicting: string[] = []
   for (const part of parts) {
     const earlier = merged.text
-    base = baseAfter(part.command, [base, theirs, part.after], restorations)
-    const texts = followingRewrites([base, theirs, part.after], rewrites)
-    merged = merge(...texts)
+    base = baseAfter(part.command, [base, theirs, part.after], restorations, kind)
+    const texts = followingRewrites([base, theirs, part.after], rewrites, kind)
+    merged = isLiveData ? mergeLive(texts, kind) : merge(...texts, kind)
     const versions = merged.conflicts.map(({ ours }) => texts[2].slice(ours.from, ours.to))
     conflicting.push(JSON.stringify(versions))
-    if (results.size > 0)
+    if (results.size > 0 && kind === null)
       merged = { ...merged, text: inOrderOf(earlier, { ...part, theirs }, merged.text) }
     const origin = base === start ? {} : editSince(base, part, remote)
     results.set(part.command, { ...part, ...origin, result: between(earlier, merged.text) })
@@ -233,7 +238,7 @@ function inOrderOf(
   merged: string,
 ): string {
   if (!movesLines(earlier, merged)) return merged
-  const { text } = merge(before, earlier, after)
+  const { text } = merge(before, earlier, after, null)
   const sorted = (whole: string) => whole.split('\n').sort().join('\n')
   const keepsOrder = [earlier, after, theirs].every((each) => !movesLines(each, text))
   return keepsOrder && sorted(text) === sorted(merged) ? text : merged
@@ -330,4 +335,15 @@ export function trimConflictRecord(merged: MergedFrom): MergedFrom {
   return changes === null || weightOf(changes) <= conflictRecordLengthMax
     ? merged
     : { ...merged, changes: null }
+}
+
+/** For an edit that was merged into the screen. `base`: the revision that it was made at; null: none is known. */
+export function conflictRecordSince(
+  pending: PendingNote,
+  base: number | null,
+  changes: Changes,
+): MergedFrom {
+  const last = revAfter(pending)
+  if (base === null || base >= last) return withoutSides(last)
+  return trimConflictRecord({ base, changes, over: [base + 1, last] })
 }

@@ -4,7 +4,9 @@
  * [Q1] Seqs are consecutive. A change's base is the note's rev after all earlier commands are applied.
  * [Q2] Only unsent commands are composed, dropped or renumbered; sent commands are only mapped.
  */
+
 import { assert } from '../../../src-shared/base/assert.ts'
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import type {
   ChangeNote,
@@ -108,12 +110,13 @@ export function mapOver(
   commands: readonly NoteCommand[],
   foreign: Changes,
   text: string,
+  kind: DataKind | null,
 ): { readonly commands: readonly NoteCommand[]; readonly foreign: Changes } {
   let over = foreign
   let before = text
   const mapped = commands.map((command, at) => {
     if (command.kind !== 'note.change') return command
-    const both = mapBoth(before, command.changes, over)
+    const both = mapBoth(before, command.changes, over, kind)
     over = both.foreign
     if (at < commands.length - 1) before = splice(before, command.changes)
     return { ...command, changes: both.local }

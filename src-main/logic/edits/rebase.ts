@@ -1,17 +1,13 @@
 /** Turns an edit that was made outside the editor into a change of the displayed text. Slow for long texts, so any thread may run it. */
 
 import { firstWhere } from '../../../src-shared/base/collections.ts'
-import type { Edit } from '../../../src-shared/markdown/edits.ts'
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
+import { editsOf, mergeLive } from '../../../src-shared/merging/live-data.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { importChangesLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
-import {
-  type Changes,
-  insertedBy,
-  splice,
-  weightOf,
-} from '../../../src-shared/notes/replicated/splice.ts'
+import { type Changes, splice, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
 import { mapBoth } from './mapping.ts'
 import { trimConflictRecord } from './merge-offline.ts'
 import { followingRewrites, type Texts } from './rewrites/follow.ts'
@@ -28,6 +24,7 @@ export interface SinceBase {
   readonly kind: 'own' | 'live' | 'apart'
   readonly revs: Pick<MergedFrom, 'base' | 'over'>
   readonly rewrites: readonly Rewrite[]
+  readonly dataKind: DataKind | null
 }
 
 export interface Rebased {
@@ -46,24 +43,28 @@ export interface Rebased {
 export function rebased(screen: string, edit: string | Changes, since: SinceBase | null): Rebased {
   const changesOf = (text: string) => (typeof edit === 'string' ? diff(text, edit) : edit)
   if (since === null) return { changes: changesOf(screen) }
-  const { base, kind, revs, rewrites } = since
-  if (kind === 'own' && typeof edit === 'string' && addsOnly(diff(base, screen))) {
+  const { base, kind, revs, rewrites, dataKind } = since
+  if (!dataKind && kind === 'own' && typeof edit === 'string' && addsOnly(diff(base, screen))) {
     // A script that got a 202 has no newer revision, so its next text names the old base but includes its pending edit. If the
     // pending edits only insert, and the new text contains them all, taking that text as it is loses and duplicates nothing.
     const onScreen = changesOf(screen)
     if (addsOnly(onScreen)) return { changes: onScreen }
   }
   const changes = changesOf(base)
-  const mapped = () => ({ changes: mapBoth(base, composeAll(since.changes), changes).foreign })
+  const mapped = () => ({
+    changes: mapBoth(base, composeAll(since.changes), changes, null).foreign,
+  })
   // A whole text is not typing. Mapped by characters, its word in a removed sentence would join the next sentence.
   const isMerged =
+    Boolean(dataKind) ||
     kind === 'apart' ||
     (kind === 'live' && typeof edit === 'string' && writesInRemoved(changes, diff(base, screen)))
   if (!isMerged && rewrites.length === 0) return mapped()
   const given: Texts = [base, screen, splice(base, changes)]
-  const texts = followingRewrites(given, rewrites)
+  const texts = followingRewrites(given, rewrites, dataKind)
   if (!isMerged) return texts === given ? mapped() : { changes: diff(screen, mappedText(texts)) }
-  const { text, conflicts } = merge(...texts)
+  const { text, conflicts } =
+    dataKind && kind !== 'apart' ? mergeLive(texts, dataKind) : merge(...texts, dataKind)
   const merged = conflicts.length > 0 ? trimConflictRecord({ ...revs, changes }) : undefined
   return { changes: diff(screen, text), merged }
 }
@@ -78,17 +79,8 @@ function writesInRemoved(changes: Changes, other: Changes): boolean {
   })
 }
 
-function editsOf(changes: Changes): readonly Edit[] {
-  let to = 0
-  return changes.flatMap((section) => {
-    const from = to
-    to += typeof section === 'number' ? section : section[0]
-    return typeof section === 'number' ? [] : { from, to, insert: insertedBy(section) }
-  })
-}
-
 function mappedText([base, screen, edited]: Texts): string {
-  return splice(screen, mapBoth(base, diff(base, screen), diff(base, edited)).foreign)
+  return splice(screen, mapBoth(base, diff(base, screen), diff(base, edited), null).foreign)
 }
 
 export interface RebasedFile {
@@ -107,11 +99,12 @@ export interface RebasedFile {
  */
 export function rebasedFile(
   screen: string,
-  file: { readonly base: string; readonly text: string },
+  file: { readonly base: string; readonly text: string; readonly kind: DataKind | null },
   rewrites: readonly Rewrite[],
   committed = screen,
 ): RebasedFile {
-  const { text, conflicts } = merge(...followingRewrites([file.base, screen, file.text], rewrites))
+  const texts = followingRewrites([file.base, screen, file.text], rewrites, file.kind)
+  const { text, conflicts } = merge(...texts, file.kind)
   const toFile = text === file.text ? null : diff(committed, file.text)
   const isSmallEnough = toFile !== null && weightOf(toFile) <= importChangesLengthMax
   const conflicting = conflicts.length > 0 ? diff(file.base, file.text) : null

@@ -1,4 +1,5 @@
 /** Handles pending edits that can no longer be applied. Their text is never dropped: it becomes a new note. */
+import { dataKindIn } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import type {
@@ -142,7 +143,10 @@ export function rescuedFrom(document: Document, id?: NoteId): PendingNote {
   const draft = draftOfDocument(document)
   const isFromFile = edit?.kind === 'note.create' && draft !== null && draft.origin !== null
   const notebook = draft?.fields.notebook
-  const filed: FieldMap = notebook === undefined ? {} : { notebook }
+  const filed: FieldMap = {
+    ...dataKindIn(draft?.fields ?? {}),
+    ...(notebook !== undefined && { notebook }),
+  }
   const create: CreateNote = {
     kind: 'note.create',
     noteId,

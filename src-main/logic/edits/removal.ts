@@ -1,9 +1,12 @@
 /** Records the text that a change removed or brought back as a conflict, because its writer may have had an older text. */
 
 import { countsOf } from '../../../src-shared/base/collections.ts'
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import { wordsOf } from '../../../src-shared/canvas/cards.ts'
 import { isDrawing, layoutOf } from '../../../src-shared/drawings/layout.ts'
 import { parseDrawing } from '../../../src-shared/drawings/stored.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
+import { locateItems } from '../../../src-shared/merging/data-notes/located-items.ts'
 import { diffLines } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
@@ -32,9 +35,28 @@ export function returnedPassages(
   before: string,
   after: string,
 ): readonly RemovedPassage[] {
-  const { text } = merge(stale, before, after)
+  return differingPassages(after, merge(stale, before, after, null).text)
+}
+
+/** The runs of lines in `after` that differ in `text`. */
+export function differingPassages(after: string, text: string): readonly RemovedPassage[] {
   return diffLines(after, text).map(({ from, to, otherFrom, otherTo }) => {
     return { from, to, mine: after.slice(from, to), theirs: text.slice(otherFrom, otherTo) }
+  })
+}
+
+/** Whether the change removes a word. The ids and positions in a canvas are none. */
+export function removesWords(before: string, after: string, kind: DataKind | null): boolean {
+  if (kind === 'canvas') return removedItems(before, after).length > 0
+  return removedPassages(before, after).length > 0
+}
+
+/** The keys of the nodes and edges that are gone, or have lost a word. */
+export function removedItems(before: string, after: string): readonly string[] {
+  const left = locateItems(after)
+  return [...locateItems(before)].flatMap(([key, { item }]) => {
+    const now = left.get(key)?.item
+    return now === undefined || removedLines(wordsOf(item), wordsOf(now)).length > 0 ? key : []
   })
 }
 
@@ -47,12 +69,12 @@ export function removedPassages(before: string, after: string): readonly Removed
 }
 
 function removedLines(before: string, after: string): readonly RemovedPassage[] {
-  const wordsOf = (text: string) => text.match(/[\p{L}\p{N}\p{Extended_Pictographic}]+/gu) ?? []
+  const wordsIn = (text: string) => text.match(/[\p{L}\p{N}\p{Extended_Pictographic}]+/gu) ?? []
   return diffLines(before, after).flatMap(({ from, to, otherFrom, otherTo }) => {
     const theirs = before.slice(from, to)
     const mine = after.slice(otherFrom, otherTo)
-    const left = countsOf(wordsOf(mine))
+    const left = countsOf(wordsIn(mine))
     const isLost = (word: string) => (left.set(word, (left.get(word) ?? 0) - 1).get(word) ?? 0) < 0
-    return wordsOf(theirs).some(isLost) ? [{ from: otherFrom, to: otherTo, mine, theirs }] : []
+    return wordsIn(theirs).some(isLost) ? [{ from: otherFrom, to: otherTo, mine, theirs }] : []
   })
 }

@@ -15,7 +15,14 @@ import {
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
-import { type Document, type EditError, isPurged, nextHeader, withSteps } from './document.ts'
+import {
+  type Document,
+  dataKindOfDocument,
+  type EditError,
+  isPurged,
+  nextHeader,
+  withSteps,
+} from './document.ts'
 import { emptyCommand } from './empty-command.ts'
 import { addCommand, mapOver, withCommands } from './queue.ts'
 
@@ -69,6 +76,7 @@ export function withoutChoice(document: Document, first: ChangeNote): Document {
     pending.commands.slice(1),
     back,
     splice(pending.baseText, first.changes),
+    dataKindOfDocument(document),
   )
   const isSent = pending.sentCount > 0
   const remaining = isSent ? [emptyCommand(first), ...commands] : commands

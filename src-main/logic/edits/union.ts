@@ -1,3 +1,4 @@
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { diff, diffLines } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
@@ -11,16 +12,19 @@ import {
 export interface Union {
   readonly fromTheirs: Changes
   readonly fromMine: Changes
+  /** False for data notes that agree wherever both have a value. */
+  readonly needsReview: boolean
 }
 
 /**
  * Combines two texts that have no known base: where they differ, their lines and then mine. No line is dropped, because a
- * deletion on one side cannot be distinguished from an addition on the other. Drawings get the elements of both.
+ * deletion on one side cannot be distinguished from an addition on the other. Drawings and data notes get the items of both.
  */
-export function union(theirs: string, mine: string): Union {
-  if (isDrawing(theirs) || isDrawing(mine)) {
-    const { text } = merge('', theirs, mine)
-    return { fromTheirs: diff(theirs, text), fromMine: diff(mine, text) }
+export function union(theirs: string, mine: string, kind: DataKind | null): Union {
+  if (kind || isDrawing(theirs) || isDrawing(mine)) {
+    const { text, conflicts } = merge('', theirs, mine, kind)
+    const needsReview = !kind || conflicts.length > 0
+    return { fromTheirs: diff(theirs, text), fromMine: diff(mine, text), needsReview }
   }
   const fromTheirs: Section[] = []
   const fromMine: Section[] = []
@@ -39,5 +43,6 @@ export function union(theirs: string, mine: string): Union {
   return {
     fromTheirs: normalize([...fromTheirs, theirs.length - at]),
     fromMine: normalize([...fromMine, mine.length - mineAt]),
+    needsReview: true,
   }
 }

@@ -1,9 +1,10 @@
 /**
  * Windows are collaborative editing clients of their device: they send steps made at a version and receive the steps they missed.
  */
+
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes, isWellFormed } from '../../../src-shared/base/utf8.ts'
-import type { TextStep } from '../../../src-shared/ipc/steps.ts'
+import type { StepConflict, TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax, mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {
@@ -19,13 +20,16 @@ import {
 } from '../../../src-shared/notes/replicated/splice.ts'
 import {
   type Document,
+  dataKindOfDocument,
   type EditError,
   isPurged,
   nextHeader,
   reject,
   withSteps,
 } from './document.ts'
-import { addChanges } from './queue.ts'
+import { recentRevisionOf } from './file-creation.ts'
+import { between, conflictRecordSince } from './merge-offline.ts'
+import { addChanges, raisesRev, splitSectionsMax, textAfter } from './queue.ts'
 import { composeAll } from './text.ts'
 
 export type PushError =
@@ -73,7 +77,10 @@ export function push(
   if (!insertsWithin(edit, bodyBytesMax)) return fail(tooLarge)
   const text = splice(document.text, edit)
   if (length > document.text.length && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
-  const pending = addChanges(document.pending, { at, ...nextHeader(document) }, edit, merged)
+  // A longer change would be split, and the revision between its parts would be unreadable.
+  const isJoined = edit.length > splitSectionsMax && dataKindOfDocument(document) !== null
+  const changes = isJoined ? between(document.text, text) : edit
+  const pending = addChanges(document.pending, { at, ...nextHeader(document) }, changes, merged)
   return ok({ ...updated, pending, text })
 }
 
@@ -89,4 +96,19 @@ export function missedSince(document: Document, version: number): readonly TextS
   const behind = document.version - version
   if (behind < 0 || behind > document.steps.length) return null
   return behind === 0 ? [] : document.steps.slice(-behind)
+}
+
+/** The edit's base is looked for among the pending revisions, and then among the recent ones. */
+export function recordOfStepConflict(
+  { note, pending }: Document,
+  { base, ours }: StepConflict,
+): MergedFrom {
+  const edits = pending.carried === undefined ? pending.commands.filter(raisesRev) : []
+  let rev = note && recentRevisionOf(note, base)
+  let text = pending.baseText
+  for (const [at, command] of edits.entries()) {
+    text = textAfter(text, [command])
+    if (text === base) rev = pending.base + at + 1
+  }
+  return conflictRecordSince(pending, isWellFormed(ours) ? rev : null, between(base, ours))
 }

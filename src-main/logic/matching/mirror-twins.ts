@@ -23,8 +23,19 @@ export class MirrorTwins {
 
   /** The same, where one of the two paths has one more folder at its start. */
   hasApartFromTop(file: NamedFile): boolean {
-    const below = (path: string) => path.slice(path.indexOf('/') + 1)
-    return this.#has(file, (path, other) => below(path) === other || below(other) === path)
+    return this.#has(file, differsByTop)
+  }
+
+  /** The records that would be the file's twins if they had its content. Those with exactly its path come first. */
+  candidatesFor(file: Pick<NamedFile, 'source' | 'path'>): readonly FileRecord[] {
+    const key = nameKey(file.path)
+    const alike = (this.#byName.get(nameKey(nameOf(file.path))) ?? []).filter(
+      ({ source }) => (source === mirrorSource) !== (file.source === mirrorSource),
+    )
+    return [
+      ...alike.filter(({ path }) => nameKey(path) === key),
+      ...alike.filter(({ path }) => nameKey(path) !== key && differsByTop(nameKey(path), key)),
+    ]
   }
 
   #has(file: NamedFile, fits: (path: string, other: string) => boolean): boolean {
@@ -40,4 +51,9 @@ export class MirrorTwins {
       alike.every(({ source, hash }) => source === twin.source || hash === file.hash)
     )
   }
+}
+
+function differsByTop(path: string, other: string): boolean {
+  const below = (whole: string): string => whole.slice(whole.indexOf('/') + 1)
+  return below(path) === other || below(other) === path
 }

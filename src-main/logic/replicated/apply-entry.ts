@@ -32,7 +32,7 @@ import {
 import { type NotesState, putFile, putMembers, putSeries, switchToFormat } from './state.ts'
 
 export type Applied =
-  /** A new leader's entry without data (paper §8). */
+  /** A new leader's entry without data (paper §8), or an entry that only switches the format. */
   | { readonly kind: 'empty' }
   /** `byRename`: no device sent the command, and it consumed no seq; it stands for the note's share of a rename. */
   | ({
@@ -73,6 +73,7 @@ export function applyEntry(
   const applied = applyDecoded(state, decoded.value, at, assembled)
   if (decoded.value.seen !== undefined && applied.kind !== 'evicted') switchToFormat(state, 2)
   if (decoded.value.kind === 'replace') switchToFormat(state, 3)
+  if (decoded.value.kind === 'data-notes') switchToFormat(state, 5)
   return applied
 }
 
@@ -82,6 +83,7 @@ function applyDecoded(
   at: LogPosition,
   assembled?: Assembled,
 ): Applied {
+  if (decoded.kind === 'data-notes') return { kind: 'empty' }
   if (decoded.kind === 'rename') return applyRename(state, decoded.command, decoded.seen, at)
   if (decoded.kind === 'part') return applyPart(state, decoded, at, assembled)
   if (decoded.kind === 'replace') return applyFiles(state, decoded.command, at.index)

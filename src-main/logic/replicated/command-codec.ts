@@ -7,7 +7,7 @@
  *
  * An entry of format 2 has six bytes after the version: the log index that its author had seen, big-endian. Then comes the same as
  * in format 1, or a rename. An entry of format 3 is the version and the tuple of a file's replacement. An entry of format 4
- * is a purge, laid out as in format 2.
+ * is a purge, laid out as in format 2. An entry of format 5 is the version and a fixed mark.
  *
  * [C1] An entry carries at most `entryBytesMax` of a command.
  * [C2] What one version writes, the same version reads back equal; a newer version is told apart from damage.
@@ -38,7 +38,7 @@ import { type Command, commandFromTuple, commandToTuple, isNoteCommand } from '.
 import { replaceFrom, replaceToTuple } from './files/codec.ts'
 
 /** The newest format that this app reads. Every member announces its own in the log (see "Formats" in README.md). */
-export const commandVersion = 4
+export const commandVersion = 5
 
 /** A slice of a long command. Parts of one series are slices of the same bytes, whoever proposed them and however often. */
 export interface CommandPart {
@@ -60,6 +60,7 @@ export type Decoded =
   | { readonly kind: 'rename'; readonly command: RenameNames; readonly seen: number }
   | { readonly kind: 'purge'; readonly command: PurgeNote; readonly seen: number }
   | { readonly kind: 'replace'; readonly command: ReplaceFile; readonly seen?: never }
+  | { readonly kind: 'data-notes'; readonly seen?: never }
 
 type InFormat1 = Extract<Decoded, { readonly kind: 'command' | 'part' }>
 
@@ -104,6 +105,11 @@ export function encodeReplace(command: ReplaceFile): Uint8Array {
   return joined([Uint8Array.of(3), writeJson(replaceToTuple(command))])
 }
 
+/** Switches the group to format 5, in which canvases and bases are notes. */
+export function dataNotesEntry(): Uint8Array {
+  return joined([Uint8Array.of(5), writeJson(dataNotesMark)])
+}
+
 export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
   const version = bytes[0] ?? 0
   if (version === 0) return malformed('no version')
@@ -113,6 +119,10 @@ export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
     const command = replaceFrom(readJson(bytes.subarray(1)))
     return command === null ? malformed('not a replacement') : ok({ kind: 'replace', command })
   }
+  if (version === 5)
+    return readJson(bytes.subarray(1)) === dataNotesMark
+      ? ok({ kind: 'data-notes' })
+      : malformed('not a switch')
   if (bytes.length <= 1 + seenBytes) return malformed('no index')
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   const seen = view.getUint16(1) * 2 ** 32 + view.getUint32(3)
@@ -156,6 +166,7 @@ export function seriesOf(long: Uint8Array): string {
 const partMark = 0x50 // "P"; a tuple begins with "["
 const newline = 0x0a
 const renameMark = 'names'
+const dataNotesMark = 'data-notes'
 const seenBytes = 6
 
 function isShort(command: Command): boolean {

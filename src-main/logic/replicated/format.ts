@@ -18,6 +18,14 @@ export function usesFormat4(state: Pick<NotesState, 'members' | 'format'>): bool
   return state.format >= 4 || (!isSoleMember(state) && membersBehind(state, 4).length === 0)
 }
 
+export const dataNotesFormat = 5
+
+/** Whether canvases and bases are notes. The leader switches the group when it meets the first one, for good. */
+export function usesDataNotes(state: Pick<NotesState, 'members' | 'format'>): boolean {
+  if (state.format >= dataNotesFormat) return true
+  return state.members.size > 0 && membersBehind(state, dataNotesFormat).length === 0
+}
+
 /** The members that have not announced that they read this format. A replacement waits for them, even once the group has switched. */
 export function membersBehind({ members }: Pick<NotesState, 'members'>, format: number) {
   return currentMembers(members).filter(({ reads = 1 }) => reads < format)

@@ -36,10 +36,10 @@ import {
 } from './state.ts'
 
 /**
- * The newest version that this app reads. The head has the group's format as its version, and from 2 on holds the renames. In
- * format 4 the record of the purged notes has version 4, and may hold their seqs. Other records have version 1.
+ * The newest version that this app reads. The head has the group's format as its version, and from 2 on holds the renames. From
+ * format 4 on the record of the purged notes has version 4, and may hold their seqs. Other records have version 1.
  */
-export const snapshotVersion = 4
+export const snapshotVersion = 5
 
 export interface KeyedRecord {
   /** "head", "members", "purged", "note/ID", "series/CLIENT" or "files/NUMBER". */
@@ -179,7 +179,7 @@ export function readRecord(
   const { header, raw } = partsOf(bytes)
   const kind = kinds[(bytes[1] as number) - 1]
   if (!isFields(header) || kind === undefined) return malformed('no header')
-  if (kind === 'head' && (version === 2 || version === 3 || version === 4)) {
+  if (kind === 'head' && (version === 2 || version === 3 || version === 4 || version === 5)) {
     const renames = listOf(header.renames, renameFromTuple)
     if (renames === null) return malformed('invalid renames')
     switchToFormat(reading.state, version)

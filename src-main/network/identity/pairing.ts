@@ -142,6 +142,8 @@ export const joinerSchema = z
     hasNotes: z.boolean(),
     /** The newest command format that it reads. Absent in release 64d3656, which also brings its notes without their versions. */
     reads: lenient(countSchema),
+    /** The phone for whose sake `reads` is lower than what the device itself reads. */
+    outdatedPhone: lenient(nameSchema),
     /** This device shows the code to admit others, so the device that typed the code is the joiner. */
     isHost: lenient(z.literal(true)),
     /** The group that it is in now; absent: none, or an older version that does not say. */

@@ -1,5 +1,5 @@
 import type { WidgetType } from '@codemirror/view'
-import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import type { FileInfo, FileText } from '../../../src-shared/ipc/files.ts'
 import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import type { FoundLink } from '../../markdown/file-links.ts'
@@ -11,9 +11,9 @@ export interface FileEmbedder {
   readonly waitsForBytes?: boolean
   /** Called on every redraw, so the widget's `eq` decides whether its DOM stays. Null: the card is drawn. */
   embed(embed: FileEmbed): WidgetType | null
-  /** What stands for the embed on paper and in an HTML file. Null: a link. */
+  /** What stands for the embed on paper and in an HTML file. Null: a link. `content`: that of an open note, which may be in Trash. */
   print?(
-    embed: Pick<FileEmbed, 'file' | 'fragment' | 'note'>,
+    embed: Pick<FileEmbed, 'file' | 'fragment' | 'note'> & { readonly content?: FileText },
     picture: PrintPicture,
     markdown: PrintMarkdown | null,
   ): Promise<Node | null>

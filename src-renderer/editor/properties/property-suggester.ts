@@ -17,7 +17,7 @@ export function propertySuggester(bridge: Pick<WindowBridge, 'call'>): Suggester
     values: (name, except) => bridge.call('links/property-values', { name, except }),
     tags: async (query) => {
       const requested = searchForm(query.replace(/^#/, ''))
-      return (await bridge.call('links/tags', null))
+      return (await bridge.call('links/tags', { dataNotes: true }))
         .filter(({ tag }) => searchForm(tag).includes(requested))
         .toSorted((a, b) => b.count - a.count)
         .slice(0, suggestionsMax)

@@ -1,5 +1,5 @@
 import { Download, ExternalLink } from 'lucide-react'
-import { type ReactNode, useEffect } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type FileInfo, isUnused } from '../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../bridge/bridge.ts'
@@ -40,8 +40,22 @@ export function FilePage({ page, before }: FilePageProps) {
     </>
   )
   const end = file?.isHere ? <FileButtons file={file} /> : null
+  // A viewer whose file becomes a note hands over by itself, because the user may be typing.
+  const wasViewed = useRef(false)
+  wasViewed.current =
+    file !== null && !file.isTrashed && (wasViewed.current || file.note === undefined)
+  const note = wasViewed.current ? undefined : file?.note
+  useEffect(() => {
+    if (note !== undefined) workspace.showAsNote(page, note)
+  }, [workspace, page, note])
   // The content arrives after the workspace has tried to focus it.
   useEffect(() => workspace.focusIfRequested())
+  if (note !== undefined || (data === null && error === null))
+    return (
+      <header className="pane-bar page-bar" aria-busy>
+        {start}
+      </header>
+    )
   if (
     viewer !== undefined &&
     file !== null &&
@@ -61,11 +75,9 @@ export function FilePage({ page, before }: FilePageProps) {
         {start}
         {end}
       </header>
-      {data === null && error === null ? null : (
-        <div className="page-scroll page-empty" role="status" tabIndex={-1} data-page-focus>
-          {data === null ? <p>{error}</p> : <Absence file={file} />}
-        </div>
-      )}
+      <div className="page-scroll page-empty" role="status" tabIndex={-1} data-page-focus>
+        {data === null ? <p>{error}</p> : <Absence file={file} />}
+      </div>
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { Download, File, Film, Image, Music, Trash2, Undo2, X } from 'lucide-react'
+import { Download, File, Film, Image, Music, Pencil, Trash2, Undo2, X } from 'lucide-react'
 import { type MouseEvent, useState } from 'react'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -9,6 +9,7 @@ import { formatSize } from '../../editor/media/file-widget.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
 import { useStore } from '../../ui/store.ts'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
@@ -49,7 +50,10 @@ export function FileTile({ file, versions }: FileTileProps) {
           { label: t('Restore'), startsGroup: true, run: () => mark('kept') },
           { label: t('Delete permanently…'), run: () => setConfirming(true) },
         ]
-      : [{ label: t('Delete'), startsGroup: true, run: () => mark('trashed') }]
+      : [
+          { label: t('Rename or move…'), startsGroup: true, run: () => attachments.rename(file) },
+          { label: t('Delete'), run: () => mark('trashed') },
+        ]
     showMenu(
       event.currentTarget,
       { x: event.clientX, y: event.clientY },
@@ -61,7 +65,7 @@ export function FileTile({ file, versions }: FileTileProps) {
     <div className={classes('file-tile', file.isTrashed && 'is-deleted')} onContextMenu={openMenu}>
       <Thumbnail file={file} />
       <SearchMark search={file.search} />
-      <b title={nameOf(file)} dir="auto">
+      <b title={escapeBidi(file.path)} dir="auto">
         {nameOf(file)}
       </b>
       <p title={info}>{info}</p>
@@ -83,9 +87,14 @@ export function FileTile({ file, versions }: FileTileProps) {
             </IconButton>
           </>
         ) : (
-          <IconButton label={t('Delete')} onClick={() => mark('trashed')}>
-            <Trash2 size={15} aria-hidden />
-          </IconButton>
+          <>
+            <IconButton label={t('Rename or move…')} onClick={() => attachments.rename(file)}>
+              <Pencil size={15} aria-hidden />
+            </IconButton>
+            <IconButton label={t('Delete')} onClick={() => mark('trashed')}>
+              <Trash2 size={15} aria-hidden />
+            </IconButton>
+          </>
         )}
       </div>
       {isConfirming ? (
@@ -137,7 +146,8 @@ function pictureUrl({ store }: NoteFiles, file: ListedFile): string | null {
 /** Enlarges a picture, opens a document, and saves what is not safe to open. */
 function show(files: NoteFiles, router: Router, file: ListedFile, where: Where): void {
   if (pictureUrl(files, file) !== null) files.enlarged.set({ file, alt: nameOf(file) })
-  else if (files.viewerOf(file) !== undefined) router.openFile(file.path, { where })
+  else if (files.viewerOf(file) !== undefined)
+    router.openFile(file.path, { note: file.note, where })
   else if (files.store.opens(file)) files.open(file)
   else files.save(file)
 }

@@ -9,10 +9,13 @@ import type { NamedBytes } from '../../bridge/upload.ts'
 import { embeddedFiles } from '../../editor/media/embedded-files.ts'
 import { createFileStore, type FilesView, nameOf } from '../../editor/media/file-store.ts'
 import { relinking } from '../../markdown/file-links.ts'
+import { nameDialog } from '../../notes/name-dialog.tsx'
+import { announceRename } from '../../notes/rename-notice.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { undoAction } from '../../ui/announce.ts'
 import { createService } from '../../ui/service.ts'
 import { createStore, type Store } from '../../ui/store.ts'
+import { wrongKindReason } from '../../workspace/command-needs.ts'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import { whereForLink } from '../../workspace/open-options.ts'
 import type { Services } from '../../workspace/services.ts'
@@ -39,11 +42,16 @@ export interface NoteFiles {
   /** Replaces the file everywhere in the open note. */
   replace(file: FileInfo, other: NamedBytes): Promise<void>
   mark(file: ListedFile, as: 'kept' | 'trashed' | 'purged'): Promise<void>
+  /** Asks for the file's new name or folder. */
+  rename(file: FileInfo): void
   /** Adds files to the open note, at a place in its text; absent: at the cursor. */
   attach(files: readonly NamedBytes[], at?: number): Promise<void>
 }
 
-type NoteFilesPorts = Pick<Services, 'bridge' | 'notices' | 'additions' | 'workspace' | 'router'>
+type NoteFilesPorts = Pick<
+  Services,
+  'bridge' | 'dialogs' | 'notices' | 'additions' | 'workspace' | 'router'
+>
 
 export const [useFiles, provideFiles] = createService<NoteFiles>()
 
@@ -107,9 +115,34 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
       notices.notify(count === 0 ? deleted : used, back)
     }
   }
+  const rename: NoteFiles['rename'] = ({ path }) => {
+    const done = async (to: string): Promise<void> => {
+      const renamed = await bridge.call('files/rename', { path, to })
+      if (!renamed.ok) return notifyError(renamed.error)
+      announceRename(
+        bridge,
+        notices,
+        null,
+        t('Renamed to “{title}”.', { title: renamed.value.path }),
+        renamed.value,
+      )
+    }
+    const dialog = nameDialog({
+      title: t('Rename or move this file'),
+      label: t('Name, or folder/name'),
+      name: path,
+      confirmLabel: 'rename',
+      clean: (typed) => typed.trim().replace(/^\/+/, ''),
+      selection: [path.lastIndexOf('/') + 1, path.replace(/\.[^./]+$/, '').length],
+      validate: () => null,
+      done: (to) => done(to).catch(notifyError),
+    })
+    ports.dialogs.open(dialog)
+  }
   const attach = async (files: readonly NamedBytes[], at?: number): Promise<void> => {
     const session = open()
     if (session === null || files.length === 0) return
+    if (!notices.report(wrongKindReason('note.attach', ports.workspace))) return
     const position = at ?? session.state.selection.main.head
     notices.report(await track(session, addFiles(session, store, { files, at: position })))
   }
@@ -125,13 +158,25 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
       show: (file, fragment, event) =>
         ports.router.openFile(file.path, {
           ...viewerOf(file)?.locationOf(fragment),
+          note: file.note,
           where: whereForLink(event),
         }),
       saveFromWeb,
       notify: notices.notify,
     }),
   ]
-  return { store, enlarged, inText, save, open: openOutside, viewerOf, replace, mark, attach }
+  return {
+    store,
+    enlarged,
+    inText,
+    save,
+    open: openOutside,
+    viewerOf,
+    replace,
+    mark,
+    rename,
+    attach,
+  }
 }
 
 function outside(file: FileInfo): OutsideFile {

@@ -7,7 +7,6 @@ export interface OpenCanvas {
   readonly board: Board
   readonly path: string
   readonly ports: CardPorts
-  /** False on a phone, which cannot replace an attachment. */
   readonly canWrite: boolean
 }
 

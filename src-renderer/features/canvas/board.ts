@@ -1,4 +1,5 @@
-/** The state of one canvas in a tab. Every change goes into the file's draft at once; only a drag is held back until it ends. */
+/** The state of one canvas in a tab. Every change goes into its text at once; only a drag is held back until it ends. */
+
 import { toHex } from '../../../src-shared/base/bytes.ts'
 import {
   type Canvas,
@@ -34,7 +35,7 @@ import {
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Size } from '../../editor/media/picture-sizes.ts'
 import { createStore } from '../../ui/store.ts'
-import type { FileDraft } from '../../workspace/text-files/file-draft.ts'
+import type { DataText } from '../../workspace/data-text/data-text.ts'
 
 export const gridStep = 20
 export const cardSizeMin = 40
@@ -47,7 +48,7 @@ export interface Part {
   readonly id: string
 }
 
-interface BoardState {
+export interface BoardState {
   readonly selection: Selection
   /** Whose text or label is being typed. */
   readonly edited: Part | null
@@ -67,31 +68,48 @@ export function only({ of, id }: Part): Selection {
   return of === 'nodes' ? selectionOf([id]) : selectionOf([], [id])
 }
 
-export function createBoard(draft: FileDraft, notify: (text: string) => void) {
+export function createBoard(source: DataText, notify: (text: string) => void) {
   const state = createStore<BoardState>({
     selection: selectionOf([]),
     edited: null,
     dragged: new Map(),
   })
   let read: { readonly text: string | null; readonly canvas: Canvas | null } | undefined
+  /** A card that was deleted elsewhere while it is typed in. It stays on the screen, and the next key brings it back. */
+  let kept: Item | undefined
 
-  /** Null: the file is not there, or is no canvas. */
+  /** Null: the text is not there, or is no canvas. */
   const stored = (): Canvas | null => {
-    const { file } = draft.get()
-    const text = file?.kind === 'text' ? file.text : null
-    if (read?.text !== text) read = { text, canvas: text === null ? null : readCanvas(text) }
+    const text = source.get()
+    const { edited } = state.get()
+    const isEdited = ({ id }: Item): boolean => edited?.of === 'nodes' && edited.id === id
+    if (read?.text === text && (kept === undefined || isEdited(kept))) {
+      // Equal strings are compared at once only if they are the same one.
+      read = { text, canvas: read.canvas }
+      return read.canvas
+    }
+    const fresh = text === null ? null : readCanvas(text)
+    kept = fresh?.nodes.some(isEdited) ? undefined : read?.canvas?.nodes.find(isEdited)
+    read = { text, canvas: fresh && kept ? adding([kept])(fresh) : fresh }
     return read.canvas
   }
   const canvas = (): Canvas => stored() ?? emptyCanvas
   const change = (edit: Change, gesture: object = {}): boolean => {
     const before = stored()
     if (before === null) return false
-    const text = writeCanvas(edit(before))
-    const isTooLarge = text.length > canvasLengthMax
-    if (isTooLarge) notify(t('This change would make the canvas too large.'))
+    const after = edit(before)
     // A gesture without effect must not rewrite a file that has another layout.
-    else if (text !== writeCanvas(before)) draft.extend(text, gesture)
-    return !isTooLarge
+    if (isWrittenAlike(before.nodes, after.nodes) && isWrittenAlike(before.edges, after.edges))
+      return true
+    const text = writeCanvas(after)
+    // A merge may have taken it beyond the limit, and the user must be able to shorten it.
+    if (text.length > Math.max(canvasLengthMax, source.get()?.length ?? 0)) {
+      notify(t('This change would make the canvas too large.'))
+      return false
+    }
+    read = { text, canvas: after }
+    source.write(text, gesture)
+    return true
   }
   const selected = (of: keyof Selection): readonly Item[] =>
     canvas()[of].filter(({ id }) => state.get().selection[of].has(id))
@@ -113,7 +131,7 @@ export function createBoard(draft: FileDraft, notify: (text: string) => void) {
   }
   return {
     state,
-    draft,
+    source,
     stored,
     canvas,
     change,
@@ -165,6 +183,15 @@ export function createBoard(draft: FileDraft, notify: (text: string) => void) {
       state.merge({ dragged: new Map() })
     },
   }
+}
+
+function isWrittenAlike(one: readonly Item[], other: readonly Item[]): boolean {
+  return (
+    one.length === other.length &&
+    one.every(
+      (item, at) => item === other[at] || JSON.stringify(item) === JSON.stringify(other[at]),
+    )
+  )
 }
 
 function newId(): string {

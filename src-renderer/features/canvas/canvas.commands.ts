@@ -1,19 +1,39 @@
+import { emptyCanvas, writeCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { attempt } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { nameDialog } from '../../notes/name-dialog.tsx'
 import { titleProblem } from '../../notes/name-problems.ts'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import type { Services } from '../../workspace/services.ts'
 
-export function commands({ bridge, dialogs, layout, notices, router }: Services): CommandTable {
-  const create = async (name: string): Promise<void> => {
-    const created = await attempt(bridge.call('files/new-canvas', { name }))
-    if (!created.ok) return notices.notify(created.error)
+export function commands({
+  bridge,
+  browse,
+  dialogs,
+  layout,
+  notices,
+  router,
+}: Services): CommandTable {
+  const create = async (name: string): Promise<boolean> => {
+    const { filter } = browse.get()
+    const created = await attempt(
+      bridge.call('files/new-text', {
+        kind: 'canvas',
+        name,
+        text: writeCanvas(emptyCanvas),
+        notebook: filter.kind === 'notebook' ? filter.notebook : null,
+        // A phone could not edit an attachment.
+        noteOnly: bridge.shell === 'phone',
+      }),
+    )
+    if (!created.ok) return notices.report(created.error)
+    if (filter.kind === 'trash' || filter.kind === 'archive') browse.show({ kind: 'all' })
     layout.showNotes('main')
-    router.openFile(created.value, { focus: true })
+    router.openFile(created.value.path, { note: created.value.note ?? undefined, focus: true })
+    return true
   }
   return {
-    // An attachment cannot be renamed, so the name comes first.
     'canvas.new': () =>
       dialogs.open(
         nameDialog({
@@ -23,7 +43,7 @@ export function commands({ bridge, dialogs, layout, notices, router }: Services)
           confirmLabel: 'create',
           clean: (typed) => typed.trim().replace(/\.canvas$/i, ''),
           validate: titleProblem,
-          done: (name) => void create(name),
+          done: (name) => keysWaitFor(create(name)),
         }),
       ),
   }

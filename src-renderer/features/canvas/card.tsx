@@ -11,7 +11,7 @@ import { type Item, textOf } from '../../../src-shared/canvas/canvas.ts'
 import { colorOf, kindOf, markdownOf, noteNameOf } from '../../../src-shared/canvas/cards.ts'
 import { readableZoomMin } from '../../../src-shared/canvas/geometry.ts'
 import { classes } from '../../ui/button.tsx'
-import { useSelected } from '../../ui/store.ts'
+import { createStore, useSelected, useStore } from '../../ui/store.ts'
 import { cardSizeMin } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { cardContent } from './card-content.ts'
@@ -19,12 +19,29 @@ import { Field } from './field.tsx'
 
 export type CardNode = Node<Item, 'card'>
 
+/** A card that is farther outside the window is not painted, in CSS pixels. */
+const paintedMargin = 400
+/** Below this zoom a letter is about one pixel high, and a text card is only a box. */
+const textZoomMin = 0.08
+
+const windowSize = createStore({ width: innerWidth, height: innerHeight })
+addEventListener('resize', () => windowSize.set({ width: innerWidth, height: innerHeight }))
+
 export function colorStyle(item: Item): CSSProperties {
   return { '--card-color': colorOf(item) } as CSSProperties
 }
 
 /** A node of any kind. */
-export const Card = memo(function Card({ id, data: node, selected }: NodeProps<CardNode>) {
+export const Card = memo(function Card(props: NodeProps<CardNode>) {
+  const {
+    id,
+    data: node,
+    selected,
+    positionAbsoluteX: x,
+    positionAbsoluteY: y,
+    width = 0,
+    height = 0,
+  } = props
   const { board, canWrite } = useOpenCanvas()
   const isEdited = useSelected(
     board.state,
@@ -34,17 +51,26 @@ export const Card = memo(function Card({ id, data: node, selected }: NodeProps<C
   const label = textOf(node, 'label')
   const isFar = useViewportStore(({ transform: [, , zoom] }) => zoom < readableZoomMin)
   const name = isFar ? noteNameOf(node) : null
+  const room = useStore(windowSize)
+  // Each painted card adds to the cost of every frame, and so of every key.
+  const isNear = useViewportStore(
+    ({ transform: [left, top, zoom] }) =>
+      overlaps(left + x * zoom, width * zoom, room.width) &&
+      overlaps(top + y * zoom, height * zoom, room.height),
+  )
+  const isTiny = useViewportStore(({ transform: [, , zoom] }) => zoom < textZoomMin)
+  const isPainted = isNear || selected || isEdited
   return (
     <>
-      <div className={`canvas-card is-${kind}`} style={colorStyle(node)}>
+      <div className={`canvas-card is-${kind}`} style={colorStyle(node)} hidden={!isPainted}>
         {isEdited && kind === 'text' ? (
           <Field of="nodes" id={id} name="text" />
         ) : name !== null ? (
           <div className="canvas-name">
             <span dir="auto">{name}</span>
           </div>
-        ) : (
-          <Content markdown={markdownOf(node)} isSelected={selected} />
+        ) : isTiny && kind === 'text' ? null : (
+          <Content markdown={markdownOf(node)} isSelected={selected} isShown={isPainted} />
         )}
         {kind === 'group' && (canWrite || label !== '') ? (
           <div className="canvas-group-label" dir="auto">
@@ -69,25 +95,23 @@ export const Card = memo(function Card({ id, data: node, selected }: NodeProps<C
   )
 })
 
+function overlaps(start: number, length: number, room: number): boolean {
+  return start + length > -paintedMargin && start < room + paintedMargin
+}
+
 interface ContentProps {
+  readonly isShown: boolean
   readonly markdown: string
   readonly isSelected: boolean
 }
 
-function Content({ markdown, isSelected }: ContentProps) {
+function Content({ markdown, isSelected, isShown }: ContentProps) {
   const { path, ports } = useOpenCanvas()
   const box = useRef<HTMLDivElement>(null)
   const [overflows, setOverflows] = useState(false)
   // A large canvas draws only the cards that have come into view.
-  const [isSeen, setSeen] = useState(isSelected)
-  useEffect(() => {
-    if (isSeen || box.current === null) return
-    const observer = new IntersectionObserver((entries) =>
-      setSeen(entries.some(({ isIntersecting }) => isIntersecting)),
-    )
-    observer.observe(box.current)
-    return () => observer.disconnect()
-  }, [isSeen])
+  const [isSeen, setSeen] = useState(isShown)
+  if (isShown && !isSeen) setSeen(true)
   useEffect(() => {
     if (!isSeen) return
     const content = cardContent(markdown, path, 'tab', ports)

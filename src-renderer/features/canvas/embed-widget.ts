@@ -53,7 +53,7 @@ export class CanvasWidget extends WidgetType {
     const box = element('span', 'canvas-embed-box')
     for (const target of [open, box])
       target.addEventListener('click', (event) =>
-        router.openFile(path, { where: whereForLink(event) }),
+        router.openFile(path, { note: file.note, where: whereForLink(event) }),
       )
     if (found.from < found.to) enterOnClick(view, bar, () => 2)
     if (customElements.get(tagName) === undefined) customElements.define(tagName, EmbedHost)

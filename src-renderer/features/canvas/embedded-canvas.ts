@@ -23,11 +23,11 @@ interface Embedded {
 export function drawCanvas(
   { path, file }: Embedded,
   box: HTMLElement,
-  view: EditorView,
+  view: EditorView | null,
   ports: CardPorts,
 ): () => void {
   const canvas = file.kind === 'text' ? readCanvas(file.text) : null
-  if (canvas === null || canvas.nodes.length === 0 || isInEmbed(view)) {
+  if (canvas === null || canvas.nodes.length === 0 || (view !== null && isInEmbed(view))) {
     const remark = canvas?.nodes.length === 0 ? t('This canvas is empty.') : ''
     box.replaceChildren(element('span', '', canvas === null ? absences[file.kind] : remark))
     return () => undefined

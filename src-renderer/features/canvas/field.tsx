@@ -1,7 +1,9 @@
+import { ChangeSet, Text } from '@codemirror/state'
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
 import { textOf } from '../../../src-shared/canvas/canvas.ts'
 import { setting } from '../../../src-shared/canvas/edits.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import { useFieldDrafts } from '../../session/drafts/field-draft.ts'
 import { when } from '../../ui/store.ts'
 import { gridStep, only, type Part } from './board.ts'
@@ -16,7 +18,7 @@ interface FieldProps extends Part {
   readonly name: 'text' | 'label'
 }
 
-/** Edits a card's Markdown, or a label. Each key goes into the file's draft. That is saved only after a pause, so the field's draft keeps the text until then. */
+/** Edits a card's Markdown, or a label. Each key goes into the canvas's text. */
 export function Field({ of, id, name }: FieldProps) {
   const { board } = useOpenCanvas()
   const drafts = useFieldDrafts()
@@ -26,41 +28,57 @@ export function Field({ of, id, name }: FieldProps) {
   useEffect(() => {
     const area = field.current
     if (area === null) return
-    // Also takes what another device has changed meanwhile.
-    const follow = (): void => {
+    /** The field's value before the current key. */
+    let shown = ''
+    let isComposing = false
+    const stored = (): string => {
       const item = board.canvas()[of].find((each) => each.id === id)
-      const text = textOf(item ?? {}, name).replace(/\r\n?/g, '\n')
-      const { value, selectionStart: caret } = area
-      if (text === value) return
-      area.value = text
-      const isChangedBehind = value !== '' && text.startsWith(value.slice(0, caret))
-      const at = isChangedBehind ? caret : Math.max(0, text.length - value.length + caret)
-      area.setSelectionRange(at, at)
+      return textOf(item ?? {}, name).replace(/\r\n?/g, '\n')
+    }
+    // A new value would end a composition, so another device's change waits for that.
+    const follow = (): void => {
+      if (!isComposing) showKeepingSelection(area, stored())
+      shown = area.value
     }
     const write = (): void => {
-      const value = name === 'label' && area.value === '' ? undefined : area.value
+      const text = withKey(shown, area.value, stored())
+      const value = name === 'label' && text === '' ? undefined : text
       const fields = { [name]: value, ...(isGrowing && grown(area)) }
-      if (!board.change(setting(only({ of, id }), fields), area)) follow()
+      board.change(setting(only({ of, id }), fields), area)
+      follow()
+      keepDraft()
+    }
+    // An attachment is saved only after a pause.
+    const keepDraft = (): void => {
+      const { attached } = board.source
+      if (attached === null) return
       const isFirst = !drafts.get().has(key)
       drafts.type(key, { note: null, field: { kind: 'other', label } }, area.value)
       if (isFirst)
         when(
-          board.draft,
-          () => !board.draft.get().isUnsaved,
+          attached,
+          () => attached.get().unsaved === null,
           () => drafts.discard(key),
         )
     }
+    const onComposition = ({ type }: CompositionEvent): void => {
+      isComposing = type === 'compositionstart'
+      // Some browsers send the last input after the end.
+      if (area.value === shown) follow()
+    }
     follow()
+    area.setSelectionRange(shown.length, shown.length)
     // A card that is too small for its text already was made so on purpose.
     const isGrowing = name === 'text' && area.scrollHeight <= area.clientHeight
     area.focus({ preventScroll: true })
-    area.addEventListener('input', write)
-    const unsubscribe = board.draft.subscribe(follow)
-    const release = board.draft.hold()
+    const listening = new AbortController()
+    area.addEventListener('input', write, listening)
+    area.addEventListener('compositionstart', onComposition, listening)
+    area.addEventListener('compositionend', onComposition, listening)
+    const unsubscribe = board.source.subscribe(follow)
     return () => {
-      area.removeEventListener('input', write)
+      listening.abort()
       unsubscribe()
-      release()
     }
   }, [board, of, id, name, drafts, key, label])
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
@@ -89,6 +107,26 @@ export function Field({ of, id, name }: FieldProps) {
       {name === 'text' ? <LinkSuggestions field={field} /> : null}
     </>
   )
+}
+
+function changesOf(before: string, after: string): ChangeSet {
+  return ChangeSet.fromJSON(diff(before, after))
+}
+
+/** The card's `stored` text with the change from `shown` to `typed`. */
+function withKey(shown: string, typed: string, stored: string): string {
+  if (stored === shown) return typed
+  const key = changesOf(shown, typed).map(changesOf(shown, stored), true)
+  return key.apply(Text.of(stored.split('\n'))).toString()
+}
+
+function showKeepingSelection(area: HTMLTextAreaElement, text: string): void {
+  const { value, selectionStart, selectionEnd, selectionDirection } = area
+  if (text === value) return
+  const changes = changesOf(value, text)
+  const start = changes.mapPos(selectionStart, selectionStart < selectionEnd ? 1 : -1)
+  area.value = text
+  area.setSelectionRange(start, changes.mapPos(selectionEnd), selectionDirection)
 }
 
 /** The height that the card around `area` needs, if that is more than it has. */

@@ -26,6 +26,7 @@ export function actionFor(
   const target = event.target as Element
   const { nodes } = board.canvas()
   const { selection } = board.state.get()
+  const { attached } = board.source
   const part = selectedPart(board)
   const visit = (by: number) => (): void => {
     const at = nodes.findIndex(({ id }) => selection.nodes.has(id))
@@ -51,7 +52,7 @@ export function actionFor(
     Delete: actions.remove,
     Backspace: actions.remove,
     'CmdOrCtrl+A': () => board.select(selectionOf(nodes.map(({ id }) => id))),
-    'CmdOrCtrl+S': () => void board.draft.flush(),
+    ...(attached && { 'CmdOrCtrl+S': () => void attached.flush() }),
     'CmdOrCtrl+Z': actions.undo,
     'CmdOrCtrl+Shift+Z': actions.redo,
     'CmdOrCtrl+Y': actions.redo,

@@ -36,7 +36,11 @@ interface ListProps {
 
 function List({ field, typed, onClose }: ListProps) {
   const id = useId()
-  const { data, isAnswered } = useCall('links/names', { query: typed, limit: suggestionsMax })
+  const { data, isAnswered } = useCall('links/names', {
+    query: typed,
+    limit: suggestionsMax,
+    dataNotes: true,
+  })
   const matches = (data ?? []).filter(({ title }) => title !== '')
   const [chosen, setChosen] = useState({ typed, at: 0 })
   const at = chosen.typed === typed ? chosen.at : 0

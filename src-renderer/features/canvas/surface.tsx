@@ -4,6 +4,8 @@ import {
   type FocusEvent,
   type KeyboardEvent,
   type MouseEvent,
+  memo,
+  type PointerEvent,
   useEffect,
   useRef,
   useState,
@@ -15,7 +17,7 @@ import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts
 import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
 import { showMenu } from '../../ui/show-menu.tsx'
 import { useLinkActions } from '../../workspace/link-actions.ts'
-import { gridStep, only } from './board.ts'
+import { gridStep, only, type Part } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { Card } from './card.tsx'
 import { Connection } from './connection.tsx'
@@ -42,12 +44,14 @@ const ariaLabels = {
 const viewports = new Map<string, Viewport>()
 
 /** The plane with the cards. `find`: the words that a search has found on it. */
-export function Surface({ find }: { readonly find: string | undefined }) {
+export const Surface = memo(function Surface({ find }: { readonly find: string | undefined }) {
   const open = useOpenCanvas()
   const { board, path, canWrite } = open
   const flow = useReactFlow()
   const links = useLinkActions()
   const surface = useRef<HTMLDivElement>(null)
+  /** A second tap on a card does what a double click does. */
+  const tapped = useRef<Part | null>(null)
   const actions = useActions(surface)
   const graph = useGraph(board)
   const [start] = useState(() => {
@@ -91,8 +95,15 @@ export function Surface({ find }: { readonly find: string | undefined }) {
     const items = menuItems(board, actions, pointOf(event))
     showMenu(event.currentTarget, { x: event.clientX, y: event.clientY }, items)
   }
-  // The library's credit is a link, which must not leave the app unasked.
+  const onPointerDown = ({ target, pointerType }: PointerEvent): void => {
+    const part = pointerType === 'touch' ? partAt(target) : null
+    tapped.current = part && board.state.get().selection[part.of].has(part.id) ? part : null
+  }
   const onClick = (event: MouseEvent): void => {
+    const isOnControl =
+      isInControl(event) || (event.target as Element).closest('a, button, [role=link]')
+    if (tapped.current !== null && !isOnControl) actions.enter(tapped.current, event.nativeEvent)
+    // The library's credit is a link, which must not leave the app unasked.
     const credit = (event.target as Element).closest<HTMLAnchorElement>(
       '.react-flow__attribution a',
     )
@@ -125,6 +136,7 @@ export function Surface({ find }: { readonly find: string | undefined }) {
       data-takes-pictures={canWrite ? '' : undefined}
       onKeyDownCapture={onKeyDown}
       onFocus={onFocus}
+      onPointerDownCapture={onPointerDown}
       onClick={onClick}
       onDoubleClick={onDoubleClick}
       onContextMenu={onContextMenu}
@@ -169,7 +181,7 @@ export function Surface({ find }: { readonly find: string | undefined }) {
       )}
     </div>
   )
-}
+})
 
 /** Selects the cards that have the words, and shows them. */
 function useFound(find: string | undefined): void {

@@ -1,23 +1,26 @@
 /** The board as React Flow's nodes and edges, and their changes back. */
-import type { OnConnectEnd, OnEdgesChange, OnNodesChange, SelectionChange } from '@xyflow/react'
-import { useReactFlow } from '@xyflow/react'
+
+import {
+  type OnConnectEnd,
+  type OnEdgesChange,
+  type OnNodesChange,
+  type SelectionChange,
+  useReactFlow,
+} from '@xyflow/react'
 import { useMemo } from 'react'
-import { type Canvas, endsOf } from '../../../src-shared/canvas/canvas.ts'
+import type { Canvas } from '../../../src-shared/canvas/canvas.ts'
 import { kindOf } from '../../../src-shared/canvas/cards.ts'
 import { type Selection, shifted } from '../../../src-shared/canvas/edits.ts'
-import { boxOf, contains, routeOf, sides } from '../../../src-shared/canvas/geometry.ts'
-import { t } from '../../../src-shared/i18n/translate.ts'
-import { useSelected, useStore } from '../../ui/store.ts'
-import type { Board } from './board.ts'
+import { boxOf, contains, sides } from '../../../src-shared/canvas/geometry.ts'
+import { type Readable, useStore } from '../../ui/store.ts'
+import type { Board, BoardState } from './board.ts'
 import type { CardNode } from './card.tsx'
 import type { ConnectionEdge } from './connection.tsx'
-import { cardName } from './parts.ts'
+import { type Graph, graphOf } from './graph.ts'
 
 export function useGraph(board: Board) {
   const flow = useReactFlow()
-  const canvas = useSelected(board.draft, board.canvas)
-  const state = useStore(board.state)
-  const graph = useMemo(() => graphOf(canvas, state), [canvas, state])
+  const graph = useStore(useMemo(() => followGraph(board), [board]))
   const handlers = useMemo(() => {
     const select = (of: keyof Selection, changes: readonly SelectionChange[]): void => {
       if (changes.length === 0) return
@@ -61,45 +64,22 @@ export function useGraph(board: Board) {
   return { ...graph, ...handlers }
 }
 
-/** Only its label takes the pointer, so that the canvas can be moved and clicked inside it. */
-const unselectedGroup = { pointerEvents: 'none' } as const
-
-function graphOf(canvas: Canvas, { selection, dragged }: ReturnType<Board['state']['get']>) {
-  const nodes = canvas.nodes.map((node): CardNode => {
-    const { x, y, width, height } = { ...boxOf(node), ...dragged.get(node.id) }
-    const selected = selection.nodes.has(node.id)
-    const isGroup = kindOf(node) === 'group'
-    return {
-      id: node.id,
-      type: 'card',
-      data: node,
-      position: { x, y },
-      width,
-      height,
-      measured: { width, height },
-      selected,
-      zIndex: isGroup ? -1 : Number(selected),
-      ariaLabel: cardName(node),
-      ...(isGroup && !selected && { style: unselectedGroup }),
-    }
-  })
-  const byId = new Map(nodes.map((node) => [node.id, node]))
-  const placeOf = ({ data, id }: CardNode) => ({ ...boxOf(data), ...dragged.get(id) })
-  const edges = canvas.edges.flatMap((edge): ConnectionEdge[] => {
-    const [from, to] = endsOf(edge).map((id) => byId.get(id))
-    if (from === undefined || to === undefined) return []
-    const names = { from: cardName(from.data), to: cardName(to.data) }
-    return [
-      {
-        id: edge.id,
-        type: 'connection',
-        source: from.id,
-        target: to.id,
-        data: { edge, route: routeOf(edge, placeOf(from), placeOf(to)) },
-        selected: selection.edges.has(edge.id),
-        ariaLabel: t('Connection from “{from}” to “{to}”', names),
-      },
-    ]
-  })
-  return { nodes, edges }
+function followGraph(board: Board): Readable<Graph> {
+  let graph: Graph = { nodes: [], edges: [] }
+  let drawn: { readonly canvas: Canvas; readonly state: BoardState } | undefined
+  return {
+    get: () => {
+      const canvas = board.canvas()
+      const state = board.state.get()
+      if (drawn?.canvas !== canvas || drawn.state !== state) graph = graphOf(canvas, state, graph)
+      drawn = { canvas, state }
+      return graph
+    },
+    subscribe: (listener) => {
+      const stops = [board.source.subscribe(listener), board.state.subscribe(listener)]
+      return () => {
+        for (const stop of stops) stop()
+      }
+    },
+  }
 }

@@ -63,6 +63,9 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                   })}
                 </p>
               )}
+              {status?.awaitedUpdate === undefined ? null : (
+                <p className="devices-lead">{fieldText(status, 'awaitedUpdate')}</p>
+              )}
               <ul className="member-cards">
                 {listedMembers(status).map((member) => (
                   <MemberCard key={member.id} member={member} />

@@ -9,10 +9,10 @@ import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import { attempt, errorMessage } from '../../bridge/bridge.ts'
 import { pastedPictureName, upload } from '../../editor/media/file-store.ts'
 import type { NoteSession } from '../../session/session.ts'
+import { replacingText } from '../../session/text-change.ts'
 import type { DrawingPorts } from './drawing-ports.ts'
 import { backgroundOf, restored } from './library/elements.ts'
 import { SceneDraft, type Screen } from './scene-draft.ts'
-import { replacingText } from './text-change.ts'
 
 /** A change is saved after so long, or when the gesture ends. The badge allows an edit a second before it says "Not saved yet". */
 const saveAfterMs = 500

@@ -54,7 +54,7 @@ export class SceneDraft {
     this.#loaded = now
     if (ours === base) return ok(text)
     if (text === base) return ok(ours)
-    return readable(text) === null ? fail(ours) : ok(merge(base, text, ours).text)
+    return readable(text) === null ? fail(ours) : ok(merge(base, text, ours, null).text)
   }
 
   /**

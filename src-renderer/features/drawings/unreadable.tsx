@@ -2,10 +2,10 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { attempt, useBridge, type WindowBridge } from '../../bridge/bridge.ts'
 import { useCommands } from '../../commands/commands.ts'
 import type { NoteSession } from '../../session/session.ts'
+import { replacingText } from '../../session/text-change.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { readable } from './scene-draft.ts'
-import { replacingText } from './text-change.ts'
 
 interface UnreadableProps {
   readonly session: NoteSession

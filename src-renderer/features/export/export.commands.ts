@@ -9,6 +9,7 @@ import { titleOf } from '../../notes/browse.ts'
 import { listed } from '../../ui/number-format.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
 import type { Services } from '../../workspace/services.ts'
+import { activePage } from '../../workspace/tabs.ts'
 import type { PaperFormat } from './paper.ts'
 
 export function commands(services: Services): CommandTable {
@@ -31,9 +32,14 @@ export function commands(services: Services): CommandTable {
     const note = router.current()
     if (session === null || note === undefined) return
     const source = { id: note.id, text: session.state.doc.toString() }
-    import('./paper.ts')
-      .then(({ putOnPaper }) =>
-        putOnPaper(source, note.title || t('Untitled'), format, {
+    const page = activePage(workspace.get())
+    const view = page.kind === 'note' ? page.view : undefined
+    Promise.all([
+      import('./paper.ts'),
+      note.dataKind && bridge.call('files/of-note', { id: note.id }),
+    ])
+      .then(([{ putOnPaper }, data]) =>
+        putOnPaper({ ...source, file: data?.file, view }, note.title || t('Untitled'), format, {
           bridge,
           notices,
           embedderOf: (file) => embedderOf(session.state, file),
@@ -45,7 +51,10 @@ export function commands(services: Services): CommandTable {
   }
   return {
     'files.export': () => void exportNotes(services, null),
-    'note.export': () => void exportChosen(),
+    'note.export': {
+      run: () => void exportChosen(),
+      label: () => (router.current()?.dataKind ? t('Export…') : t('Export as Markdown…')),
+    },
     'list.export': {
       run: () => void exportList(),
       disabledReason: () => (selection.someListed(() => true) ? null : t('This list is empty.')),

@@ -3,6 +3,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { originOfFile } from '../../../src-shared/ipc/link-origin.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
 import {
@@ -21,6 +22,9 @@ import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
 export interface NoteText {
   readonly id: NoteId
   readonly text: string
+  /** The file that a canvas or a base is, and the base's view. */
+  readonly file?: FileInfo | null | undefined
+  readonly view?: string | undefined
 }
 
 export interface PagePorts {
@@ -127,6 +131,23 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     return rendered.element
   }
 
+  if (note.file) {
+    const { file, text, view = '' } = note
+    const printed = await ports.embedderOf(file)?.print?.(
+      {
+        file,
+        fragment: view,
+        note: originOfFile(file.path),
+        content: { kind: 'text', text, hash: file.hash },
+      },
+      pictureAt,
+      (part, from) => render({ id: from, text: part }, [text], true),
+    )
+    return {
+      element: element('div', 'rendered', [element('h1', '', title), printed ?? '']),
+      missing,
+    }
+  }
   const drawing = await drawingOf(note)
   if (drawing !== null)
     return { element: element('div', 'rendered', [element('h1', '', title), drawing]), missing }

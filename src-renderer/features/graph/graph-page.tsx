@@ -36,7 +36,7 @@ export function GraphPage({ around, before }: GraphPageProps) {
   const filter = useDeferredValue(typed)
   const { data } = useCall(
     'links/graph',
-    { id: around, depth: around === null ? 1 : Number(steps) },
+    { id: around, depth: around === null ? 1 : Number(steps), dataNotes: true },
     { follows: { event: 'links', gapMs: around === null ? wholeGapMs : linksGapMs } },
   )
   const model = useMemo(() => modelOf(data ?? { nodes: [], edges: [] }, around), [data, around])

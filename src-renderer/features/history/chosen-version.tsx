@@ -125,6 +125,7 @@ function WholeText({ note, session, version, isRendered }: WholeTextProps) {
   const context = useMemo(
     (): VersionContext => ({
       note,
+      kind: session.summary.get()?.dataKind,
       ownTitle: () => ownTitleOf(session.state) ?? null,
       pictureUrl: (link) => pictureUrl(session.state, link),
     }),
@@ -161,12 +162,12 @@ function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
   const now = session.text
   if (now === then.value)
     return <p className="history-hint">{t('This is the same as the current version.')}</p>
+  // A part of JSON or YAML may not be valid alone.
+  const hasParts = blocked === null && session.summary.get()?.dataKind === undefined
   // Others may have written since the text was shown.
   const restorePart = (visible: Text, part: ChangeSet) =>
     session.change((state) => asUndoGroup(state, part.map(difference(visible, state.doc))))
-  return (
-    <VersionText before={then.value} after={now} onPart={blocked === null ? restorePart : null} />
-  )
+  return <VersionText before={then.value} after={now} onPart={hasParts ? restorePart : null} />
 }
 
 /** The text at a revision, or an error message. Null before the first result. */

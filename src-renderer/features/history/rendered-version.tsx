@@ -1,4 +1,5 @@
-import { useLayoutEffect, useRef } from 'react'
+import { Suspense, useLayoutEffect, useRef } from 'react'
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
@@ -7,8 +8,10 @@ import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
 import { element } from '../../markdown/element.ts'
 import type { Embed } from '../../markdown/rendering.ts'
+import { Contained } from '../../ui/contained.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { usePaintDrawing } from '../../workspace/drawing-mode.ts'
+import { Slot } from '../../workspace/feature.tsx'
 import { withTitleHeading } from './title-heading.ts'
 import { VersionText } from './version-text.tsx'
 
@@ -18,6 +21,7 @@ export const renderedLengthMax = 100_000
 /** What a version needs of its note. */
 export interface VersionContext {
   readonly note: NoteId
+  readonly kind: DataKind | undefined
   /** Null: the text's first line is the title. */
   ownTitle(): string | null
   /** Null: the link names no picture that can be shown. */
@@ -32,6 +36,18 @@ interface RenderedVersionProps {
 /** A version as in the reading view, but only to look at: its boxes and links do nothing. */
 export function RenderedVersion({ context, text }: RenderedVersionProps) {
   if (text.trim() === '') return <p className="history-hint">{t('This version is empty.')}</p>
+  if (context.kind !== undefined) {
+    return (
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which needs the keyboard too.
+      <section className="version-text is-rendered" aria-label={t('Preview')} tabIndex={0}>
+        <Contained fallback={t('This view couldn’t be shown.')}>
+          <Suspense>
+            <Slot name="dataVersion" kind={context.kind} note={context.note} text={text} />
+          </Suspense>
+        </Contained>
+      </section>
+    )
+  }
   if (text.length <= renderedLengthMax || isDrawing(text))
     return <Page context={context} text={text} />
   return (

@@ -20,6 +20,8 @@ export type ResolvedAs = Calls['notes/resolve']['params']['as']
 export interface ReviewDialogProps extends DialogProps {
   readonly note: NoteId
   readonly review: Review
+  /** The edits may have been made while both devices were online. */
+  readonly mayBeLive: boolean
   /** The conflict that the user asked for, which gets the focus; null: none in particular. */
   readonly place: number | null
   /** Number of pending reviews, including this one. */
@@ -33,7 +35,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
   const { note, review, place, left, onEdit, onClose } = props
   const blocked = useReadOnlyReason()
   const now = useNow()
-  const labels = labelsOf(review, useNameOf(), now)
+  const labels = labelsOf(review, useNameOf(), now, props.mayBeLive)
   const conflicts = review.kind === 'title' ? null : review.places
   const isVisible = review.kind === 'title' || conflicts !== null
   const [choices, setChoices] = useState<readonly ConflictChoice[]>(() =>

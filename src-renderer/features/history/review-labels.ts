@@ -23,7 +23,12 @@ export interface ReviewLabels {
   readonly inUse: 'mine' | 'theirs' | null
 }
 
-export function labelsOf(review: Review, nameOf: NameOf, now: number): ReviewLabels {
+export function labelsOf(
+  review: Review,
+  nameOf: NameOf,
+  now: number,
+  mayBeLive = false,
+): ReviewLabels {
   if (review.kind === 'text' && review.isRemoval) {
     return {
       summary: t(
@@ -52,7 +57,7 @@ export function labelsOf(review: Review, nameOf: NameOf, now: number): ReviewLab
   const used = review.kind === 'text' ? (review.places ?? []).map(sideInUse) : []
   const action = used.some((side) => side !== null) ? t('Keep current text') : t('Keep both')
   return {
-    summary: `${summary} ${timingSentence(review, nameOf, now)}`,
+    summary: `${summary} ${timingSentence(review, nameOf, now, mayBeLive)}`,
     mine,
     theirs,
     current: { name: t('Both (current text)'), action },
@@ -60,13 +65,18 @@ export function labelsOf(review: Review, nameOf: NameOf, now: number): ReviewLab
   }
 }
 
-/** When the merged edit was written, and what is known about the time of the merge. */
-export function timingSentence(review: Review, nameOf: NameOf, now: number): string {
+/** When the merged edit was written, and what is known about the time of the merge. In a data note, live edits conflict too. */
+export function timingSentence(
+  review: Review,
+  nameOf: NameOf,
+  now: number,
+  mayBeLive = false,
+): string {
   const written = timePhrase(review.at, now)
   const othersAt = review.kind === 'text' ? review.othersAt : undefined
   const after =
     othersAt !== undefined && isEarlier(review.at, othersAt) ? shortTime(othersAt, now) : null
-  if (review.kind === 'text' && review.others.length === 0) {
+  if (review.kind === 'text' && (mayBeLive || review.others.length === 0)) {
     return after === null
       ? t('One edit was written {written} and merged afterward.', { written })
       : t('One edit was written {written} and merged after {after}.', { written, after })

@@ -58,7 +58,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     },
     [notices],
   )
-  useConflictMarks(session, reviews, carried, show)
+  useConflictMarks(note.dataKind === undefined ? session : null, reviews, carried, show)
   const isRequested = useStore(pane.request) === 'note.review'
   useEffect(() => {
     if (!isRequested || isUndecided) return
@@ -100,6 +100,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
       const run = (): void => void session.retitle(review.title ?? '')
       return as === 'theirs' ? { label: t('Undo'), run } : null
     }
+    if (note.dataKind !== undefined) return null
     const before = session.state.doc
     const all = as === 'done' ? 'both' : as
     const after = resolvedText(before, review.places ?? [], (at) => choices?.[at] ?? all)
@@ -111,12 +112,16 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     choices?: readonly ConflictChoice[],
   ): Promise<ErrorMessage> => {
     const request = { id: note.id, review: review.id, as, ...(choices && { places: choices }) }
-    const undo = undoOf(as, choices)
+    const before = session?.state.doc
+    let undo = undoOf(as, choices)
     if (reviews.length === 1 || opened === null) {
       flushSync(close)
       router.focusText()
     }
     const failure = await errorMessageOf(bridge.call('notes/resolve', request))
+    // Only the device knows what a choice makes of a data note. Its step arrives before the response.
+    if (note.dataKind !== undefined && session && before && !session.state.doc.eq(before))
+      undo = takeBack(sessions, session, before, session.state.doc)
     const count = review.kind === 'text' ? Math.max(1, review.places?.length ?? 1) : 1
     notices.notify(
       failure ?? t('{count, plural, one {Conflict} other {# conflicts}} resolved.', { count }),
@@ -133,7 +138,10 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
           {isByHand ? t('Edit the text, then choose Done.') : reviewSentence(reviews)}
           {carried.length === 0 || isByHand ? null : ` ${carriedSentence(carried.length, true)}`}
           {isMerge && !isByHand ? (
-            <span className="conflict-timing"> {timingSentence(review, nameOf, now)}</span>
+            <span className="conflict-timing">
+              {' '}
+              {timingSentence(review, nameOf, now, note.dataKind !== undefined)}
+            </span>
           ) : null}
         </p>
         {isByHand ? (
@@ -148,6 +156,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
       {opened !== null ? (
         <ReviewDialog
           review={review}
+          mayBeLive={note.dataKind !== undefined}
           place={place}
           left={reviews.length}
           onClose={close}

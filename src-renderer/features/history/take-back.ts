@@ -1,6 +1,7 @@
 import type { Text } from '@codemirror/state'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { difference } from '../../session/difference.ts'
+import { dataKindOfState } from '../../session/note-of.ts'
 import type { NoteSession } from '../../session/session.ts'
 import type { Sessions } from '../../session/sessions.ts'
 import { asUndoGroup, merged } from '../../session/undo-groups.ts'
@@ -18,7 +19,9 @@ export function takeBack(
 ): NoticeAction {
   const run = (): void =>
     void sessions.change(session, (state) => {
-      const target = state.doc.eq(after) ? before : merged(after, state.doc, before)
+      const target = state.doc.eq(after)
+        ? before
+        : merged(after, state.doc, before, dataKindOfState(state))
       return asUndoGroup(state, difference(state.doc, target))
     })
   return { label: t('Undo'), run }

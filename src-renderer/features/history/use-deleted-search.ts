@@ -20,12 +20,12 @@ export function useDeletedSearch(request: { readonly query: string }): Search & 
     if (query === '') return
     let isLeft = false
     const follow = async (): Promise<void> => {
-      await bridge.call('history/search', { query })
+      await bridge.call('history/search', { query, dataNotes: true })
       while (!isLeft) {
         const progress = await bridge.call('history/search-progress', null)
         if (isLeft) return
         // A device that was restarted knows nothing of the search.
-        if (progress === null) await bridge.call('history/search', { query })
+        if (progress === null) await bridge.call('history/search', { query, dataNotes: true })
         else setSearch({ progress, problem: null })
         await new Promise((resume) => setTimeout(resume, pollMs[progress?.state ?? 'running']))
       }

@@ -1,6 +1,6 @@
 import { createRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { noteEndings } from '../../../src-shared/notes/file-names.ts'
+import { noteEndings } from '../../../src-shared/markdown/paths.ts'
 import { FilePicker, type FilePickerHandle } from '../../bridge/file-picker.tsx'
 import type { PickedEntry } from '../../bridge/picked-files.ts'
 import type { Feature } from '../../workspace/feature.tsx'

@@ -23,7 +23,7 @@ const mentionsGapMs = 3_000
 
 function useBacklinks(id: NoteId, limit: number) {
   const follows = { event: 'links', ignoring: id, gapMs: linksGapMs } as const
-  return useCall('links/backlinks', { id, limit }, { follows }).data
+  return useCall('links/backlinks', { id, limit, dataNotes: true }, { follows }).data
 }
 
 /** The footer's buttons: the number of backlinks, which opens their panel, and the note's graph. */
@@ -83,7 +83,11 @@ function Mentions({ id }: { readonly id: NoteId }) {
   const [limit, setLimit] = useState(pageSize)
   const { refresh } = useQueries()
   const follows = { event: 'links', ignoring: id, gapMs: mentionsGapMs } as const
-  const { data } = useCall('links/mentions', { id, limit }, { follows, enabled: isOpen })
+  const { data } = useCall(
+    'links/mentions',
+    { id, limit, dataNotes: true },
+    { follows, enabled: isOpen },
+  )
   const link = async (note: NoteId, { from, to, match }: LinkContext): Promise<void> => {
     const request = { id, note, from, to, match }
     notices.report(await errorMessageOf(bridge.call('links/link-mention', request)))

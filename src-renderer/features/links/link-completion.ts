@@ -49,8 +49,11 @@ export function linkCompletion(ports: Ports): Extension {
       return null
     return (await completeLink(ports, context)) ?? completeTag(ports, context)
   }
-  const autocomplete = async (context: CompletionContext) =>
-    (await complete(context).catch(unlessLost)) ?? null
+  const autocomplete = async (context: CompletionContext): Promise<CompletionResult | null> => {
+    // Each key cancels the query. If an outdated one found nothing, CodeMirror would not start another.
+    context.addEventListener('abort', () => undefined, { onDocChange: true })
+    return (await complete(context).catch(unlessLost)) ?? null
+  }
   const data = [{ autocomplete }]
   // A source that is always there would cost every key a second update.
   const source = EditorState.languageData.of((state, at) =>
@@ -220,7 +223,7 @@ async function completeTag({ bridge }: Ports, context: CompletionContext) {
   // A number sign alone at the start of a line is about to become a heading.
   if (typed === '' && !context.explicit && /^[\s>]*#$/.test(before)) return null
   if (typed !== '' && !isInlineTag(`${typed}x`)) return null
-  const tags = await bridge.call('links/tags', null)
+  const tags = await bridge.call('links/tags', { dataNotes: true })
   const options = tags
     // The index may have read the unfinished word as a tag.
     .filter(({ tag, count }) => isInlineTag(tag) && (tag !== typed || count > 1))

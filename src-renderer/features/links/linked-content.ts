@@ -2,7 +2,9 @@
 
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
 import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
@@ -39,6 +41,7 @@ export interface ContentPorts {
   readonly store: LinkStore
   readonly following: Following
   showTag(tag: string): void
+  summary(id: NoteId): NoteSummary | undefined
 }
 
 export interface EmbedTarget {
@@ -72,7 +75,9 @@ export function linkedContent(
   const chain = [...outer, keyOf(target.id, anchor)]
   let visible: string | null | undefined
   let inner: Inner | null = null
-  const unfollow = ports.store.followText(target.id, (text) => {
+  const unfollow = ports.store.followText(target.id, (stored) => {
+    // A link by id may lead to a canvas or a base.
+    const text = stored && asMarkdown(ports.summary(target.id)?.dataKind ?? null, stored)
     const paint = text !== null && meansDrawing(text, anchor) && view.state.facet(drawingPainter)
     const part = text === null || paint ? text : partOf(text, { target, anchor })
     if (part === visible) return

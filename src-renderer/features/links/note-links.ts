@@ -41,7 +41,7 @@ export function noteLinks(
   const { notices, summary } = ports
   const store = createLinkStore(bridge)
   const following = createFollowing(bridge, store, ports)
-  const content = { store, following, showTag: ports.showTag }
+  const content = { store, following, summary, showTag: ports.showTag }
 
   const titleLeft = async (id: NoteId, isPartOfStep: boolean): Promise<void> => {
     await sent(ports.sessions, id)
@@ -55,7 +55,7 @@ export function noteLinks(
   }
   /** What stands for the note between `[[` and `]]`. */
   const nameOf = async (id: NoteId, from: NoteId | null): Promise<string | undefined> => {
-    const request = { query: summary(id)?.title ?? '', limit: nameMatchesMax }
+    const request = { query: summary(id)?.title ?? '', limit: nameMatchesMax, dataNotes: true }
     const matches = await bridge.call('links/names', from === null ? request : { ...request, from })
     return matches.find((match) => match.id === id)?.link
   }

@@ -13,7 +13,7 @@ import { copyTitle, withTitleLine } from './copy-title.ts'
 /** Creates a copy of the note and opens it; false if it could not. The copy has a title of its own, so that links keep going to the original. */
 export async function duplicate(
   { bridge, store, browse, workspace, router, layout, notices }: Services,
-  { id, title, tags, notebook, icon }: NoteSummary,
+  { id, title, tags, notebook, icon, dataKind }: NoteSummary,
 ): Promise<boolean> {
   // The open note may have keystrokes that the device has yet to get.
   const session = workspace.editors.session.get()
@@ -22,10 +22,12 @@ export async function duplicate(
   if (text === null) return notices.report(t('Couldn’t duplicate the note. It was deleted.'))
   const titles = Array.from(store.get().byId.values(), (note) => note.title)
   const name = copyTitle(title || displayTitle(title), titles)
-  const body = withTitleLine(await bridge.call('files/relink', { note: id, text }), title, name)
-  const inText = propertyTagsOf(body)
+  const relinked = await bridge.call('files/relink', { note: id, text })
+  const body = dataKind ? relinked : withTitleLine(relinked, title, name)
+  const inText = dataKind ? [] : propertyTagsOf(body)
   const created = await bridge.call('notes/create', {
-    ...(derivedTitle(body) === name ? {} : { title: name }),
+    ...(!dataKind && derivedTitle(body) === name ? {} : { title: name }),
+    ...(dataKind && { dataKind }),
     body,
     tags: tags.filter((tag) => !hasName(inText, tag)),
     notebook,

@@ -1,4 +1,4 @@
-import { Archive, GitMerge, PencilLine, Pin } from 'lucide-react'
+import { Archive, GitMerge, LayoutDashboard, PencilLine, Pin, Table2 } from 'lucide-react'
 import { type DragEvent, type MouseEvent, memo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -58,7 +58,8 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
   const drag = (event: DragEvent): void => {
     dragNotes(event.dataTransfer, isPicked ? selection.chosen() : [note.id])
     const session = pane.session.get()
-    if (session?.id === note.id) dragOut(event.dataTransfer, note.title, session.text)
+    if (session?.id === note.id)
+      dragOut(event.dataTransfer, note.title, session.text, note.dataKind)
   }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
@@ -85,6 +86,12 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       }}
     >
       <span className="note-row-head">
+        {note.dataKind === 'canvas' ? (
+          <LayoutDashboard size={14} aria-label={t('Canvas')} className="note-row-kind" />
+        ) : null}
+        {note.dataKind === 'base' ? (
+          <Table2 size={14} aria-label={t('Base')} className="note-row-kind" />
+        ) : null}
         <span className="note-row-title" dir="auto">
           {note.icon === null ? null : <bdi>{note.icon}</bdi>}
           {note.icon === null ? null : ' '}

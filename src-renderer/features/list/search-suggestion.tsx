@@ -8,7 +8,7 @@ import { useStore } from '../../ui/store.ts'
 export function SearchSuggestion() {
   const browse = useBrowse()
   const { resultQuery: query, filter: within } = useStore(browse)
-  const { data: near } = useCall('notes/suggest', { query, within })
+  const { data: near } = useCall('notes/suggest', { query, within, dataNotes: true })
   return near === null ? null : (
     <Button variant="quiet" onClick={() => browse.search(near)}>
       {t('Did you mean “{query}”?', { query: near })}

@@ -8,7 +8,7 @@ import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import { NoteDetails, type NoteHeadingProps } from './note-heading.tsx'
 import { useRename } from './use-rename.ts'
 
-/** A drawing's title and details in one row, which leaves the room to the drawing. */
+/** The title and details in one row, which leaves the room to a drawing, a canvas or a base. */
 export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) {
   const rename = useRename()
   const workspace = useWorkspace()
@@ -25,7 +25,11 @@ export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) 
   const draft = useFieldDraft({
     target: () => ({ note: session.id, field: { kind: 'title', line: null } }),
     original: escapeBidi(title),
-    save: ({ text }) => (text.trim() === title ? null : rename(session, title, text.trim())),
+    save: ({ text }) => {
+      // A canvas or a base has no first line to take a title from.
+      const name = text.trim() || (note?.dataKind === undefined ? '' : title)
+      return name === title ? null : rename(session, title, name)
+    },
   })
   return (
     <div className="drawing-heading">

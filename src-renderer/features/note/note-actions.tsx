@@ -11,6 +11,7 @@ import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
+import { isMarkdownOnly } from '../../workspace/command-needs.ts'
 import { useDrawingMode } from '../../workspace/drawing-mode.ts'
 import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
 import { usePane } from '../../workspace/workspace.ts'
@@ -62,10 +63,12 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
   const isTight = useSelected(useLayout(), isHandheld)
   const cannotWrite = useIsReading() ? t('Leave the reading view to edit this note.') : blocked
   const mode = useDrawingMode(useStore(usePane().session))
+  const isData = note.dataKind !== undefined
+  const showsText = !isData && mode !== 'drawing'
   const itemsOf = (groups: Groups): readonly MenuItem[] =>
     groups.flatMap((group, at) =>
       group
-        .filter(has)
+        .filter((id) => has(id) && !(isData && isMarkdownOnly(id)))
         .map(menuItem)
         .map((item, row) => ({
           ...item,
@@ -77,7 +80,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
   return (
     <div className="note-actions">
       <SavedButton key={note.id} note={note} />
-      {note.trashed || isTight || mode === 'drawing' ? null : (
+      {note.trashed || isTight || !showsText ? null : (
         <>
           <MenuButton label={t('Format')} blocked={cannotWrite} items={() => itemsOf(formats)}>
             <Type size={17} aria-hidden />
@@ -92,7 +95,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
           </IconButton>
         </>
       )}
-      {mode === 'drawing' ? null : <ModeButton keys={keysOf('view.reading')} />}
+      {showsText ? <ModeButton keys={keysOf('view.reading')} /> : null}
       {mode === 'text' ? null : (
         <IconButton
           label={t('Show Markdown')}

@@ -1,5 +1,5 @@
 import { RotateCcw } from 'lucide-react'
-import { Fragment } from 'react'
+import { Fragment, Suspense } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
@@ -8,9 +8,11 @@ import { useCommands } from '../../commands/commands.ts'
 import { NotSavedBadge, useNotSaved } from '../../notes/badge.tsx'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { useOrganize } from '../../notes/organize.ts'
+import { copyOfSession } from '../../session/edit-recovery.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button, classes } from '../../ui/button.tsx'
+import { Contained } from '../../ui/contained.tsx'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { useDrawingMode } from '../../workspace/drawing-mode.ts'
@@ -27,19 +29,26 @@ import './note-pane.css'
 type NotePaneProps = Pick<PageProps, 'before'>
 
 /** A pane's open note, or an empty state. */
-export function NotePane({ before }: NotePaneProps) {
+export function NotePane({ before, page }: PageProps) {
   const session = useStore(usePane().session)
   if (session === null) return <NoNote message={t('No note selected')} before={before} />
-  return <OpenNote before={before} session={session} />
+  return <OpenNote page={page} before={before} session={session} />
 }
 
-function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteSession }) {
+function OpenNote({ before, page, session }: PageProps & { readonly session: NoteSession }) {
   const readOnlyReason = useReadOnlyReason()
   const current = useSelected(useWorkspace(), () => session.id)
   const note = useSelected(useNoteStore(), ({ byId }) => byId.get(current ?? ''))
   const phase = useSelected(session.status, (status) => status.phase)
   const isEarly = useSelected(session.status, (status) => status.isEarly)
   const isDrawing = useDrawingMode(session) === 'drawing'
+  const opened = useStore(session.summary)
+  // At the start, only the rows of the previous run know it.
+  const earlyKind = useSelected(
+    useNoteStore(),
+    ({ first }) => first.find(({ id }) => id === current)?.dataKind,
+  )
+  const kind = (note ?? opened)?.dataKind ?? earlyKind
   if (phase === 'missing') {
     return <NoNote message={t('This note was deleted on another device.')} before={before} />
   }
@@ -52,7 +61,32 @@ function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteS
         {note === undefined ? <Unlisted session={session} /> : <NoteActions note={note} />}
       </header>
       <NoteStrip session={session} note={note} />
-      {isDrawing ? (
+      {kind !== undefined ? (
+        <Fragment key={session.author}>
+          <DrawingHeading session={session} note={note} isWritable={isWritable} />
+          <div className="data-pane" data-session={session.author}>
+            <Contained
+              fallback={
+                <p className="no-note" tabIndex={-1} data-page-focus>
+                  {t('This view couldn’t be shown.')}
+                </p>
+              }
+            >
+              <Suspense>
+                {phase === 'opening' || isEarly || page.kind !== 'note' ? null : (
+                  <Slot
+                    name="dataNote"
+                    kind={kind}
+                    session={session}
+                    page={page}
+                    isWritable={isWritable}
+                  />
+                )}
+              </Suspense>
+            </Contained>
+          </div>
+        </Fragment>
+      ) : isDrawing ? (
         <Fragment key={session.author}>
           <DrawingHeading session={session} note={note} isWritable={isWritable} />
           <Slot name="drawing" session={session} isWritable={isWritable} />
@@ -70,7 +104,7 @@ function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteS
           {note === undefined ? null : <Slot key={note.id} name="footerStart" note={note} />}
         </div>
         <div className="note-footer-end">
-          <Slot name="footerEnd" />
+          {kind === undefined ? <Slot name="footerEnd" /> : null}
         </div>
       </div>
       <Slot name="belowFooter" />
@@ -104,7 +138,7 @@ function NoteStrip({ session, note }: SessionProps) {
   const problem = useSelected(session.status, (status) => status.problem)
   const { has, run } = useCommands()
   const saveCopy = async (): Promise<boolean> => {
-    const created = await attempt(bridge.call('notes/create', { body: session.text }))
+    const created = await attempt(bridge.call('notes/create', copyOfSession(session)))
     if (created.ok) router.open(created.value.id, 'text')
     else notices.notify(created.error)
     return created.ok

@@ -28,15 +28,15 @@ const kept = { gcTime: Number.POSITIVE_INFINITY }
 
 /** Whether a note or a file that has the typed name may be yet to come. */
 export function useIsLoading(): boolean {
-  const aliases = useCall('links/aliases', null, kept)
-  const files = useCall('files/openable', null, kept)
+  const aliases = useCall('links/aliases', { dataNotes: true }, kept)
+  const files = useCall('files/openable', { dataNotes: true }, kept)
   const { phase } = useStore(useNoteStore())
   return phase === 'loading' || !aliases.isAnswered || !files.isAnswered
 }
 
 /** Those of the last time that a picker opened stand in until the current ones arrive. */
 function useAliases(): Aliases {
-  const { data } = useCall('links/aliases', null, kept)
+  const { data } = useCall('links/aliases', { dataNotes: true }, kept)
   return useMemo(() => new Map(data?.map(({ id, names }) => [id, names])), [data])
 }
 
@@ -53,7 +53,7 @@ export function useNoteChoices(
   return (typed, files = []) => {
     const { found, closeCount } = matches(byId, aliases, typed, max)
     const notes = found.map(({ note, alias }): PickerItem => {
-      const title = displayTitle(note.title)
+      const title = displayTitle(note.title) + (note.dataKind ? `.${note.dataKind}` : '')
       const details = [
         ...(note.archived ? [t('Archived')] : []),
         ...(note.notebook === null ? [] : [escapeBidi(note.notebook)]),
@@ -93,11 +93,11 @@ function matches(
 
 const filesMax = 8
 
-/** The bases, canvases and PDFs whose name has the typed words, the shortest name first. */
+/** The attachments that open in a tab and whose name has the typed words, the shortest name first. */
 function useFileChoices(): (typed: string) => readonly PickerItem[] {
   const layout = useLayout()
   const router = useRouter()
-  const { data } = useCall('files/openable', null, kept)
+  const { data } = useCall('files/openable', { dataNotes: true }, kept)
   const files = useMemo(
     () =>
       (data ?? [])

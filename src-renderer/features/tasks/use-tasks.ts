@@ -27,7 +27,8 @@ export function useTasks(request: TasksRequest): Tasks {
   const notices = useNotices()
   // Archiving changes no text, so no event for links tells of it.
   const archived = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).archive)
-  const { data } = useCall('tasks/list', request, {
+  const withCards = { ...request, dataNotes: true }
+  const { data } = useCall('tasks/list', withCards, {
     follows: { event: 'links', gapMs: linksGapMs },
     version: archived,
   })

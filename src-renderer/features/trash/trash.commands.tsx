@@ -115,8 +115,12 @@ function useOrphanedFiles(ids: readonly NoteId[]) {
   const notices = useNotices()
   const [isChosen, choose] = useState(false)
   const deleted = new Set(ids)
-  const files = (useCall('files/list', null, { version: ids }).data ?? []).filter(
-    (file) => file.notes.length > 0 && !file.canvases && file.notes.every((id) => deleted.has(id)),
+  const files = (useCall('files/list', { dataNotes: true }, { version: ids }).data ?? []).filter(
+    (file) =>
+      file.note === undefined &&
+      file.notes.length > 0 &&
+      !file.canvases &&
+      file.notes.every((id) => deleted.has(id)),
   )
   const names = listed(
     files.map((file) => `“${nameOf(file)}”`),

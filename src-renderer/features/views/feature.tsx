@@ -16,21 +16,31 @@ import { baseFences, ViewWidget } from './hosts/view-widget.ts'
 import { Overlays } from './overlays.tsx'
 
 const Portals = lazy(async () => ({ default: (await import('./hosts/portals.tsx')).Portals }))
-const BasePage = lazy(async () => ({ default: (await import('./hosts/base-page.tsx')).BasePage }))
+const loadPages = () => import('./hosts/base-page.tsx')
+const BasePage = lazy(async () => ({ default: (await loadPages()).BasePage }))
+const BaseNote = lazy(async () => ({ default: (await loadPages()).BaseNote }))
+const BaseVersion = lazy(async () => ({ default: (await loadPages()).BaseVersion }))
 const loadPrinting = () => import('./printed-view.ts')
 
 /** `.base` files, embedded and in a tab. */
 export const baseViewer = ({ bridge }: Services): FileViewer => ({
   shows: isBase,
   waitsForBytes: true,
-  embed: ({ file: { path }, found, fragment, note }) =>
+  embed: ({ file: { path, note: dataNote, isHere }, found, fragment, note }) =>
     new ViewWidget({
-      origin: { kind: 'file', path, view: fragment.trim(), hasLink: found.from < found.to },
+      origin: {
+        kind: 'file',
+        path,
+        dataNote,
+        isHere,
+        view: fragment.trim(),
+        hasLink: found.from < found.to,
+      },
       note,
     }),
   locationOf: (fragment) => (fragment === '' ? {} : { view: fragment }),
-  print: async ({ file: { path }, fragment, note }, picture) => {
-    const file = await bridge.call('files/text', { path })
+  print: async ({ file: { path }, fragment, note, content }, picture) => {
+    const file = content ?? (await bridge.call('files/text', { path }))
     if (file.kind !== 'text') return null
     const view = fragment.trim() || undefined
     return (await loadPrinting()).printedView(bridge, { source: file.text, view, note }, picture)
@@ -80,7 +90,11 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
         },
       ]),
     ],
-    slots: { window: InWindow },
+    slots: {
+      window: InWindow,
+      dataNote: (props) => props.kind === 'base' && <BaseNote {...props} />,
+      dataVersion: (props) => props.kind === 'base' && <BaseVersion {...props} />,
+    },
   }
 }
 

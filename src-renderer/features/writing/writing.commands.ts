@@ -23,7 +23,7 @@ import { sortRows } from '../../editor/tables/table-edits.ts'
 import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import { isTouch } from '../../ui/touch.ts'
-import { isInDrawing, isInPdf } from '../../workspace/command-needs.ts'
+import { isInDataNote, isInDrawing, isInPdf } from '../../workspace/command-needs.ts'
 import { drawingModeOf, toggleDrawing } from '../../workspace/drawing-mode.ts'
 import type { Services } from '../../workspace/services.ts'
 
@@ -44,7 +44,8 @@ export function commands({ workspace, notices }: Services): CommandTable {
   const alsoInField = (name: 'undo' | 'redo', command: (view: EditorView) => unknown): Command => ({
     run: () => {
       if (isInField()) document.execCommand(name)
-      else if (isInDrawing(workspace)) workspace.request.set(`edit.${name}`)
+      else if (isInDrawing(workspace) || isInDataNote(workspace))
+        workspace.request.set(`edit.${name}`)
       else inEditor(command)()
     },
     needsNothing: isInField,

@@ -1,6 +1,7 @@
 /** Lezer shows an inline parser only its paragraph, with a space for each CR. This lets it ask about the whole text as written. */
 import type { PartialParse, Tree, TreeFragment } from '@lezer/common'
 import type { Read } from '../span.ts'
+import { WrappedParse } from './wrapped-parse.ts'
 
 export interface WholeText {
   readonly read: Read
@@ -61,27 +62,4 @@ export function parseWhole(
       current = outer
     }
   })
-}
-
-/** A class, because V8 keeps the getters of an object literal, and through them the whole tree, until its next full collection. */
-class WrappedParse implements PartialParse {
-  readonly #parse: PartialParse
-  readonly advance: () => Tree | null
-
-  constructor(parse: PartialParse, advance: () => Tree | null) {
-    this.#parse = parse
-    this.advance = advance
-  }
-
-  stopAt(position: number): void {
-    this.#parse.stopAt(position)
-  }
-
-  get parsedPos(): number {
-    return this.#parse.parsedPos
-  }
-
-  get stoppedAt(): number | null {
-    return this.#parse.stoppedAt
-  }
 }

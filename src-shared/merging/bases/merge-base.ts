@@ -47,8 +47,11 @@ const containers = new Set([
 ])
 
 /** The lines include the fences. Null if a version is too long, or no valid mapping. */
-export function mergeBase(fences: Three<readonly string[]>): MergedLines | null {
-  if (fences.some((lines) => lines.join('\n').length > fenceLengthMax)) return null
+export function mergeBase(
+  fences: Three<readonly string[]>,
+  lengthMax = fenceLengthMax,
+): MergedLines | null {
+  if (fences.some((lines) => lines.join('\n').length > lengthMax)) return null
   const [base, committed, ours] = mapThree(fences, (lines) => readBlock(lines.slice(1, -1), 1))
   if (!base || !committed || !ours) return null
   const roots = [base, committed, ours] as const

@@ -103,6 +103,20 @@ export function readBlock(lines: readonly string[], start: number): Collection |
   return { kind: isMap(node) ? 'map' : 'list', indent, head, tail, parts }
 }
 
+/** A valid mapping without braces around it, or the marks of a document. The same array if `readBlock` reads it as it is. */
+export function inBlockStyle(lines: readonly string[]): readonly string[] {
+  if (readBlock(lines, 0) !== null) return lines
+  const unmarked = lines.filter((line) => !/^(?:---|\.\.\.)\s*$/.test(line))
+  if (readBlock(unmarked, 0) !== null) return unmarked
+  const document = parseDocument(unmarked.join('\n'), { logLevel: 'silent' })
+  if (document.errors.length > 0) return lines
+  const written = document.toString({ collectionStyle: 'block', lineWidth: 0 })
+  return written
+    .trimEnd()
+    .split('\n')
+    .filter((line) => line !== '{}')
+}
+
 function isRemark(line: string): boolean {
   return /^\s*(?:#|$)/.test(line)
 }

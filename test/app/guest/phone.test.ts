@@ -2,10 +2,12 @@
 
 import { Readable } from 'node:stream'
 import { afterEach, expect, onTestFinished, test } from 'vitest'
+import { addText } from '../../../src-main/core/attachments/text-files.ts'
 import type { DialPorts } from '../../../src-main/features/guests/host-socket.ts'
 import { readingRequests } from '../../../src-main/features/guests/protocol.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { adding, namesIn, pluginFile, shape, stroke } from '../../shared/drawings/scenes.ts'
+import { addDataNote, lettered, saveLettered, settledCanvases } from '../../support/data-notes.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import {
   confirmPhone,
@@ -79,6 +81,67 @@ test('what a phone draws without a network merges with its host’s strokes', as
   await restart('online')
   await until('the merge', async () => ![null, body].includes(await textOf(host, id)))
   expect(namesIn(await textOf(host, id))).toEqual(['box', 'host', 'phone'])
+})
+
+async function editCards(each: TestPhone, id: string, letters: string): Promise<void> {
+  await until('the phone has it', async () => (await each.call('notes/open', { id })).ok)
+  const { text, version } = value(await each.call('notes/open', { id }))
+  const steps = [{ author: 'pane', changes: diff(text, lettered(letters)) }]
+  value(await each.call('notes/push', { id, version, steps }))
+}
+
+test('a phone edits a canvas with and without a network, and saves it unsent as its file', async () => {
+  const { host, phone, restart } = await paired()
+  const id = await addDataNote(host, 'Plan.canvas', lettered('ab'))
+  await editCards(phone, id, 'abc')
+  await until('the host has it', async () => (await textOf(host, id)) === lettered('abc'))
+  const offline = await restart('offline')
+  await editCards(offline, id, 'acy')
+  expect(await offline.unsent()).toEqual({
+    'Plan.canvas': lettered('acy'),
+    'quire.json': expect.any(String),
+  })
+  await saveLettered(host, 'Plan.canvas', 'bcx')
+  await restart('online')
+  await until('the merge', async () => (await textOf(host, id))?.includes('"text":"y"'))
+  expect(await settledCanvases(host)).toEqual({ 'Plan.canvas': 'cxy' })
+})
+
+test('a phone’s unsent cards follow its host into a group that has the canvas as another note', async () => {
+  const { host, phone, restart } = await paired()
+  const home = await house.start('Home')
+  const plan = { kind: 'canvas', name: 'Plan', text: lettered('abc') } as const
+  const { note: other } = value(await addText(await home.member(), plan))
+  const id = await addDataNote(host, 'Plan.canvas', lettered('ab'))
+  await editCards(phone, id, 'abc')
+  await until('the host has it', async () => (await textOf(host, id)) === lettered('abc'))
+  await editCards(await restart('offline'), id, 'acy')
+  await saveLettered(home, 'Plan.canvas', 'bcx')
+  await house.pair(home, host, true)
+  await restart('online')
+  await until('the merge', async () => (await textOf(home, other))?.includes('"text":"y"'))
+  expect(await settledCanvases(home)).toEqual({ 'Plan.canvas': 'cxy' })
+})
+
+test('a phone’s zip brings its unsent cards into their canvas, once [V17]', async () => {
+  const { host, phone } = await paired()
+  const id = await addDataNote(host, 'Plan.canvas', lettered('a'))
+  await editCards(phone, id, 'abc')
+  await until('the host has it', async () => (await textOf(host, id)) === lettered('abc'))
+  await phone.shows('that it is synced', isSynced)
+  await host.phones.turnOff()
+  await editCards(phone, id, 'acy')
+  const { name, bytes } = await phone.call('guest/unsent', null)
+  const importing = await host.transfer.importing()
+  for (const [before, after] of [
+    ['abx', 'axy'],
+    ['ax', 'ax'],
+  ]) {
+    await saveLettered(host, 'Plan.canvas', before)
+    const from = { source: name, name, isConfirmed: true }
+    value(await importing.upload(Readable.from([Buffer.from(bytes)]), from))
+    expect(await settledCanvases(host)).toEqual({ 'Plan.canvas': after })
+  }
 })
 
 test('a phone lists the renames of its only computer, and never passes off a partial list as that one', async () => {

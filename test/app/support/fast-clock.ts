@@ -1,7 +1,10 @@
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
-/** A real-time clock that a test can speed up at any moment, also for timers that are already running. */
+/**
+ * A real-time clock that a test can speed up at any moment, also for timers that are already running. Deadlines shrink too: add
+ * attachments at the real speed, or one slow fsync gives them a suffix.
+ */
 export class FastClock implements Clock {
   #speed = 1
   #ahead = 0

@@ -60,6 +60,7 @@ export class ImportBench {
       logged: () => machine.index,
       memberIds: () => ['7'],
       isLed: () => true,
+      catchUp: async () => true,
       isCutOff: () => false,
       propose: (entry) => ok(void desk.sent.push(entry)),
       changed: () => undefined,

@@ -7,12 +7,23 @@ import { canvasLengthMax } from '../../../src-shared/canvas/canvas.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, run } from '../../app/support/operations.ts'
 import { canvasText, card, edge, fileCard, nodeValues } from '../../support/canvases.ts'
+import { addDataNote, holdDataNotes } from '../../support/data-notes.ts'
 
 const household = new Household()
 afterEach(() => household.close())
 
 const path = 'Board.canvas'
 const board = (...ids: string[]) => canvasText(ids.map((id) => card(id)))
+
+const forms = ['attachment', 'note']
+
+/** A device whose canvas has this form. */
+async function start(form: string): Promise<Device> {
+  const device = await household.start('Laptop')
+  if (form === 'note') await addDataNote(device, path, '{ }')
+  else await holdDataNotes(device)
+  return device
+}
 
 async function put(device: Device, path: string, text: string): Promise<string> {
   return value(await device.files.put(path, [Buffer.from(text)], wait, true)).info.hash
@@ -34,20 +45,23 @@ async function activePaths(device: Device, unused: boolean | null = null) {
 
 const isCommitted = async (device: Device) => (await device.member()).attachments.isCommitted(path)
 
-test('a save from an older content is merged, and its writer can go on from its own text', async () => {
-  const device = await household.start('Laptop')
-  const base = await put(device, path, board('a'))
-  await save(device, board('a', 'b'), base)
-  const late = await save(device, board('a', 'c'), base)
-  expect(late.isConflict).toBe(false)
-  await save(device, board('c', 'd'), late.hash)
-  expect(nodeValues(await textAt(device))).toEqual(['b', 'c', 'd'])
-  await until('it is committed', () => isCommitted(device))
-  expect(await activePaths(device)).toEqual([path])
-})
+test.each(forms)(
+  '%s: a save from an older content is merged, and its writer can go on from its own text',
+  async (form) => {
+    const device = await start(form)
+    const base = await put(device, path, board('a'))
+    await save(device, board('a', 'b'), base)
+    const late = await save(device, board('a', 'c'), base)
+    expect(late.isConflict).toBe(false)
+    await save(device, board('c', 'd'), late.hash)
+    expect(nodeValues(await textAt(device))).toEqual(['b', 'c', 'd'])
+    await until('it is committed', () => isCommitted(device))
+    expect(await activePaths(device)).toEqual([path])
+  },
+)
 
 test('a content that is no canvas stays as a conflict copy', async () => {
-  const device = await household.start('Laptop')
+  const device = await start('attachment')
   const base = await put(device, path, board('a'))
   await put(device, path, '{"nodes":[')
   expect((await save(device, board('a', 'b'), base)).isConflict).toBe(true)
@@ -60,8 +74,8 @@ test('a content that is no canvas stays as a conflict copy', async () => {
   ])
 })
 
-test('a canvas is read and saved up to the limit', async () => {
-  const device = await household.start('Laptop')
+test.each(forms)('%s: a canvas is read and saved up to the limit', async (form) => {
+  const device = await start(form)
   const longest = '{}'.padEnd(canvasLengthMax)
   const { hash: baseHash } = await save(device, longest, await put(device, path, '{}'))
   expect(await textAt(device)).toHaveLength(canvasLengthMax)
@@ -70,8 +84,8 @@ test('a canvas is read and saved up to the limit', async () => {
   expect(await readText(await device.member(), path)).toEqual({ kind: 'too-large' })
 })
 
-test('an edit in the mirror’s folder merges with one in Quire', async () => {
-  const device = await household.start('Laptop')
+test.each(forms)('%s: an edit in the mirror’s folder merges with one in Quire', async (form) => {
+  const device = await start(form)
   const folder = await household.newDir()
   const mirrored = () => readFile(join(folder, path), 'utf8').catch(() => '')
   const spaced = JSON.stringify({ nodes: [card('a')] }, null, 4)
@@ -85,8 +99,8 @@ test('an edit in the mirror’s folder merges with one in Quire', async () => {
   expect(await activePaths(device)).toEqual([path])
 })
 
-test('a file on a canvas is used, until it is taken off', async () => {
-  const device = await household.start('Laptop')
+test.each(forms)('%s: a file on a canvas is used, until it is taken off', async (form) => {
+  const device = await start(form)
   for (const name of ['pics/a.png', 'b.png', 'c.png', 'd.png']) await put(device, name, name)
   const group = { id: 'g', type: 'group', background: 'c.png' }
   await put(
@@ -101,34 +115,37 @@ test('a file on a canvas is used, until it is taken off', async () => {
   expect(await activePaths(device, false)).toEqual(['c.png'])
 })
 
-test('renames and moves follow into cards, and so does their undo', async () => {
-  const device = await household.start('Laptop')
-  const note = { title: 'Rome', body: 'Forum', notebook: 'Trip' }
-  const { id } = applied(await device.notes.create(note, wait))
-  const withRome = (file: string, name: string) =>
-    canvasText([
-      fileCard('a', file, { subpath: '#Day 1', own: 1 }),
-      card('b', { text: `See [[${name}]], not \`[[Rome]]\`.` }),
-      fileCard('c', 'Gone.md'),
-    ])
-  await put(device, path, withRome('Trip/Rome.md', 'Rome'))
-  await put(device, 'Other.canvas', '{ "nodes": [] }')
-  const { undo } = value(await linksOn(device).rename(id, 'Roma'))
-  expect(await textAt(device)).toBe(withRome('Trip/Roma.md', 'Roma'))
-  value(await linksOn(device).undo(undo))
-  expect(await textAt(device)).toBe(withRome('Trip/Rome.md', 'Rome'))
-  value(await run(device, 'names/rename', { what: 'notebook', from: 'Trip', to: 'Italy/2026' }))
-  expect(await textAt(device)).toBe(withRome('Italy/2026/Rome.md', 'Rome'))
-  // Another note has the path that this one is about to get.
-  const twin = { title: 'Rome', body: '[[Italy/2026/Rome]]', notebook: 'Italy/Old/2026' }
-  applied(await device.notes.create(twin, wait))
-  value(await run(device, 'names/rename', { what: 'notebook', from: 'Italy', to: 'Italy/Old' }))
-  expect(await textAt(device)).toBe(withRome('Italy/Old/2026/Rome.md', 'Rome'))
-  expect(await textAt(device, 'Other.canvas')).toBe('{ "nodes": [] }')
-})
+test.each(forms)(
+  '%s: renames and moves follow into cards, and so does their undo',
+  async (form) => {
+    const device = await start(form)
+    const note = { title: 'Rome', body: 'Forum', notebook: 'Trip' }
+    const { id } = applied(await device.notes.create(note, wait))
+    const withRome = (file: string, name: string) =>
+      canvasText([
+        fileCard('a', file, { subpath: '#Day 1', own: 1 }),
+        card('b', { text: `See [[${name}]], not \`[[Rome]]\`.` }),
+        fileCard('c', 'Gone.md'),
+      ])
+    await put(device, path, withRome('Trip/Rome.md', 'Rome'))
+    await put(device, 'Other.canvas', '{ "nodes": [] }')
+    const { undo } = value(await linksOn(device).rename(id, 'Roma'))
+    expect(await textAt(device)).toBe(withRome('Trip/Roma.md', 'Roma'))
+    value(await linksOn(device).undo(undo))
+    expect(await textAt(device)).toBe(withRome('Trip/Rome.md', 'Rome'))
+    value(await run(device, 'names/rename', { what: 'notebook', from: 'Trip', to: 'Italy/2026' }))
+    expect(await textAt(device)).toBe(withRome('Italy/2026/Rome.md', 'Rome'))
+    // Another note has the path that this one is about to get.
+    const twin = { title: 'Rome', body: '[[Italy/2026/Rome]]', notebook: 'Italy/Old/2026' }
+    applied(await device.notes.create(twin, wait))
+    value(await run(device, 'names/rename', { what: 'notebook', from: 'Italy', to: 'Italy/Old' }))
+    expect(await textAt(device)).toBe(withRome('Italy/Old/2026/Rome.md', 'Rome'))
+    expect(await textAt(device, 'Other.canvas')).toBe('{ "nodes": [] }')
+  },
+)
 
-test('the rename of a heading follows into cards', async () => {
-  const device = await household.start('Laptop')
+test.each(forms)('%s: the rename of a heading follows into cards', async (form) => {
+  const device = await start(form)
   const { id } = applied(await device.notes.create({ title: 'Rome', body: 'Hi\n\n## Day 1' }, wait))
   const withDay = (day: string) =>
     canvasText([
@@ -141,16 +158,20 @@ test('the rename of a heading follows into cards', async () => {
   expect(await textAt(device)).toBe(withDay('Monday'))
 })
 
-test('a search finds the words of cards and labels, and not the data', async () => {
-  const device = await household.start('Laptop')
-  const nodes = [card('a', { text: 'Buy **ripe** plums' }), card('b')]
-  await put(device, path, canvasText(nodes, [edge('a', 'b', { label: 'afterwards' })]))
-  const search = (query: string) => run(device, 'GET /v1/search', { query, limit: 9, files: true })
-  const hit = { path, page: 1, excerpt: expect.stringContaining('Buy ripe plums') }
-  expect((await search('"ripe plums"')).unlinkedFiles).toMatchObject([hit])
-  expect((await search('afterwards')).unlinkedFiles).toHaveLength(1)
-  for (const query of ['width', 'plums -ripe'])
-    expect((await search(query)).unlinkedFiles).toEqual([])
-  const { id } = applied(await device.notes.create({ body: `Market\n\n![[${path}]]` }, wait))
-  expect((await search('market plums')).notes).toMatchObject([{ id, files: [hit] }])
-})
+test.each(forms)(
+  '%s: a search finds the words of cards and labels, and not the data',
+  async (form) => {
+    const device = await start(form)
+    const nodes = [card('a', { text: 'Buy **ripe** plums' }), card('b')]
+    await put(device, path, canvasText(nodes, [edge('a', 'b', { label: 'afterwards' })]))
+    const search = (query: string) =>
+      run(device, 'GET /v1/search', { query, limit: 9, files: true })
+    const hit = { path, page: 1, excerpt: expect.stringContaining('Buy ripe plums') }
+    expect((await search('"ripe plums"')).unlinkedFiles).toMatchObject([hit])
+    expect((await search('afterwards')).unlinkedFiles).toHaveLength(1)
+    for (const query of ['width', 'plums -ripe'])
+      expect((await search(query)).unlinkedFiles).toEqual([])
+    const { id } = applied(await device.notes.create({ body: `Market\n\n![[${path}]]` }, wait))
+    expect((await search('market plums')).notes).toMatchObject([{ id, files: [hit] }])
+  },
+)

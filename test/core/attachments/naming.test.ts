@@ -5,6 +5,7 @@ import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/fi
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { quiet } from '../../support/replica-world.ts'
+import { fileOf, World } from './carried/world.ts'
 
 const soup: NamedFile = {
   source: '',
@@ -109,4 +110,43 @@ test('a content that was replaced right after its addition gets no second name',
   naming.tick()
   await new Promise(setImmediate)
   expect(naming.pending).toEqual([])
+})
+
+test.each(['before', 'after'])(
+  'a file arrives once if the majority is lost unnoticed, just %s the device has checked for it',
+  async (when) => {
+    const world = await World.of(3)
+    const [device, other] = world.devices
+    device.isLed = true
+    world.hasMajority = when === 'after'
+    world.uncommitted = []
+    const attaching = device.attach('soup.png', 'Soup')
+    await world.run([device], 5)
+    const name = await attaching
+    // The leader's log still has the proposals when the others return.
+    for (const entry of world.uncommitted) world.commit(entry)
+    world.uncommitted = null
+    world.hasMajority = true
+    await world.reachGroup([device, other])
+    expect([device.paths, other.paths]).toEqual([[name], [name]])
+    expect(await device.shows(name)).toBe('Soup')
+    if (when === 'before') expect(world.added).toHaveLength(1)
+  },
+)
+
+test('new content that was saved offline follows a rename', async () => {
+  const world = await World.of(2)
+  const [away] = world.devices
+  for (const { members } of [world.state, away.state])
+    for (const member of members.values()) member.reads = 4
+  world.add(fileOf('a.png', 'Map'))
+  away.catchUp()
+  await away.attachments.replace('a.png', [Buffer.from('New map')])
+  const renamed = fileOf('b.png', 'Map')
+  for (const file of [renamed, away.attachments.renames.paths.markerFor('a.png', renamed)])
+    world.add(file)
+  away.catchUp()
+  await world.reachGroup([away])
+  expect(away.paths).toEqual([expect.stringContaining('b (replaced'), 'b.png'])
+  expect(await away.shows('b.png')).toBe('New map')
 })

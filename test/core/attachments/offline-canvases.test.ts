@@ -4,6 +4,7 @@ import { addText, readText, replaceText } from '../../../src-main/core/attachmen
 import { Household, until, value, wait } from '../../app/support/devices.ts'
 import { membersOn } from '../../app/support/operations.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
+import { holdDataNotes } from '../../support/data-notes.ts'
 import { unassignedPort } from '../../support/tcp-proxy.ts'
 
 const household = new Household()
@@ -26,6 +27,7 @@ async function groupWithBoard() {
   const group = [await startDesktop(), await startThinkPad(), await startLaptop()]
   for (const other of group.slice(1)) await household.pair(group[0], other)
   await household.settled(group)
+  await holdDataNotes(group[0])
   value(await group[0].files.put(path, [Buffer.from(board('a'))], wait))
   return { group, startDesktop, startThinkPad, startLaptop }
 }
@@ -84,7 +86,7 @@ test('a removed device warns of its changed and new canvases, and brings them in
   for (const device of group.slice(0, 2)) await household.stop(device)
   await until('nobody leads', async () => (await laptop.status()).cluster.leaderId === null)
   await save(laptop, 'a', 'ab')
-  value(await addText(await laptop.member(), 'New.canvas', board('')))
+  value(await addText(await laptop.member(), { kind: 'canvas', name: 'New', text: board('') }))
   const { device } = await laptop.status()
   await household.stop(laptop)
 

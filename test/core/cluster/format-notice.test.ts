@@ -1,12 +1,17 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { FormatNotice, formatRetryMs } from '../../../src-main/core/cluster/format-notice.ts'
+import { tooOld } from '../../../src-main/features/pairing/inviting.ts'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
+import { usesDataNotes } from '../../../src-main/logic/replicated/format.ts'
 import { applyMemberChange } from '../../../src-main/logic/replicated/members/table.ts'
 import { newState } from '../../../src-main/logic/replicated/state.ts'
-import { Household, until } from '../../app/support/devices.ts'
+import { errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
 import { at } from '../../logic/replicated/commands.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
+import { allowDataNotes, holdDataNotes, noteAt } from '../../support/data-notes.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -27,6 +32,7 @@ test('a device announces its format version until the log has it, and again afte
     selfId: '7',
     clock,
     selfEntry: () => state.members.get('7'),
+    reads: () => commandVersion,
     isLed: () => isLed,
     propose: (entry) => proposed.push(entry),
   })
@@ -75,4 +81,54 @@ test('a joining device announces its format version', async () => {
       return (await formats(device))?.split(', ').sort().join() === all.join()
     })
   }
+})
+
+test('a host keeps canvases as attachments until its phone reads data notes, also after a restart', async () => {
+  const dir = await house.newDir()
+  let host = await house.start('Laptop', dir)
+  await holdDataNotes(host)
+  await house.stop(host)
+  host = await house.start('Laptop', dir)
+  expect((await host.status()).awaitedUpdate).toBeUndefined()
+  value(await host.files.put('Plan.canvas', [Buffer.from('{}')], wait))
+  expect((await host.status()).awaitedUpdate).toContain('updated on Old phone.')
+  expect(usesDataNotes((await host.member()).machine.state)).toBe(false)
+  await allowDataNotes(host)
+  await noteAt(host, 'Plan.canvas')
+  expect((await host.status()).awaitedUpdate).toBeUndefined()
+
+  const joiner = await house.start('Desktop')
+  await holdDataNotes(joiner)
+  const { code, address } = value(await joiner.pairing.open())
+  const added = await host.pairing.add({ ref: null, address, code, bring: false })
+  expect(errorOf(added).message).toContain('Old phone')
+})
+
+test('a list of phones of version 1 holds back format 5 from the founder’s record on', async () => {
+  const dir = await house.newDir()
+  const phone = { tokenHash: '', isRevoked: false, lastContact: at, brought: {} }
+  const guests = [
+    { ...phone, id: '41', name: 'In use' },
+    { ...phone, id: '42', name: 'Never connected', lastContact: null },
+  ]
+  mkdirSync(join(dir, 'phones'))
+  writeFileSync(
+    join(dir, 'phones/phones.json'),
+    JSON.stringify({ version: 1, listener: null, guests }),
+  )
+  const host = await house.start('Laptop', dir)
+  expect(host.guests.outdated()).toEqual([{ name: 'In use', reads: 4 }])
+  expect((await host.member()).machine.state.members.get(host.id).reads).toBe(4)
+})
+
+test('an earlier release cannot join once there is a data note, even before the switch', () => {
+  const group = (size: number) => ({
+    machine: { state: newState() },
+    attachments: { dataFiles: { size } },
+  })
+  expect(tooOld(group(0), { name: 'Desktop', reads: 4 })).toBeNull()
+  expect(tooOld(group(1), { name: 'Desktop', reads: 4 }).message).toContain(
+    'Update Quire on Desktop',
+  )
+  expect(tooOld(group(1), { name: 'Desktop', reads: 5 })).toBeNull()
 })

@@ -88,6 +88,7 @@ export class Shelf {
     }
     const offload = { ...noOffload, lengthMin: 0, run }
     this.cache = new DerivedCache({
+      dataKind: () => null,
       disk,
       dir,
       clock,

@@ -150,11 +150,12 @@ test('text in a conflict’s review is offered when a stray click closes it, and
   await expect.poll(() => device.text(-1)).toBe('At ten')
 })
 
-test('a canvas card’s text is stored as a draft until the canvas is saved', async ({
+test('a card’s text is stored as a draft until a canvas that is an attachment is saved', async ({
   page,
   device,
 }) => {
   const card = { id: 'a', type: 'text', text: 'Tent', x: 0, y: 0, width: 200, height: 100 }
+  await device.setOlderPhone(true)
   await device.attach('Ideas.canvas', JSON.stringify({ nodes: [card], edges: [] }))
   await device.add({ body: 'Trip\n\n[[Ideas.canvas]]\n\nThe end.' })
   await page.goto(device.open)

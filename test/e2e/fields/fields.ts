@@ -1,11 +1,15 @@
 /** Every way to type into a note. A new field adds one row to `fields`, and then meets every mishap in every shell. */
+
 import { expect, type Page } from '@playwright/test'
+import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import { canvasText, card } from '../../support/canvases.ts'
 import { drawingText } from '../../support/drawing-samples.ts'
 
 export interface Field {
   readonly name: string
   /** The text of the note in which the field is. Its views list a note with this tag. Null: the desktop's quick note. */
   readonly body: ((tag: string) => string) | null
+  readonly dataKind?: DataKind
   /** Puts the cursor into the field. */
   enter(page: Page): Promise<void>
   /** What exactly one note holds once the words are saved, in the form of `describeNote`. */
@@ -96,6 +100,17 @@ export const fields: readonly Field[] = [
       }).toPass()
     },
     saved: (words) => `\n${words} ^`,
+    isText: true,
+  },
+  {
+    name: 'canvas card',
+    body: () => canvasText([card('Pack:')]),
+    dataKind: 'canvas',
+    enter: async (page) => {
+      await page.locator('.react-flow__node').dblclick()
+      await expect(page.getByLabel('Card text')).toBeFocused()
+    },
+    saved: (words) => `"text":"Pack:${words}"`,
     isText: true,
   },
   {

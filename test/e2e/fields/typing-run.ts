@@ -9,7 +9,7 @@ import type { Field } from './fields.ts'
 
 /** A device, as far as these tests need one. */
 export interface Notes {
-  add(note: NewNote): Promise<string>
+  add(note: NewNote & Pick<Field, 'dataKind'>): Promise<string>
   /** Each by `describeNote`. */
   all(): Promise<readonly string[]>
 }
@@ -46,7 +46,10 @@ export async function addCases(notes: Notes, fields: readonly Field[]): Promise<
     const body = field.body?.(tag)
     if (body?.includes(tag))
       await notes.add({ body: `---\ntags: [${tag}]\nstatus: open\n---\nFix the sink.` })
-    const note = body === undefined ? null : await notes.add({ title: `My ${field.name}`, body })
+    const note =
+      body === undefined
+        ? null
+        : await notes.add({ title: `My ${field.name}`, body, dataKind: field.dataKind })
     const words = field.isNumber ? number : `${word()}-${number.slice(0, 3)}`
     cases.splice(random.below(cases.length + 1), 0, { field, note, words })
   }

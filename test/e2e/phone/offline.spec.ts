@@ -1,7 +1,11 @@
 /** A day with the phone: offline, with the app closed in mid-sentence, while the same note changes at home. */
+
 import { expect, type Locator } from '@playwright/test'
 import { Resvg } from '@resvg/resvg-js'
+import { canvasText, card, nodeValues } from '../../support/canvases.ts'
+import { fileText } from '../../support/data-notes.ts'
 import { svgPicture } from '../support/editor-page.ts'
+import { runCommand } from '../support/open-note.ts'
 import type { TestDevice } from '../support/test-device.ts'
 import type { BrowserPhone } from './support/browser-phone.ts'
 import { makeBuild } from './support/next-build.ts'
@@ -230,4 +234,28 @@ test('after a restart without a network, notes are made, found, linked, checked 
   await expect.poll(async () => (await host.note(anna))?.trashed).toBe(true)
   await expect.poll(() => host.text(3)).toBe('Boat\nAsk Anna about the lake #home and the boat')
   await expect.poll(() => host.text(4)).toContain('Rain, rain, rain')
+})
+
+test('a canvas is edited and made offline, and keeps its plain name', async ({ host, phone }) => {
+  await host.attach('Ideas.canvas', canvasText([card('Tent')]))
+  await phone.pair()
+  await expect(phone.row('Ideas')).toBeVisible()
+  await phone.goOffline()
+  await phone.row('Ideas').click()
+  const { page } = phone
+  await page.locator('.react-flow__node').tap()
+  await page.locator('.react-flow__node.selected').tap()
+  await expect(page.getByLabel('Card text')).toBeFocused()
+  await phone.type(' pegs')
+  await runCommand(page, 'New canvas')
+  await page.getByRole('textbox', { name: 'Name' }).fill('Train ideas')
+  await page.keyboard.press('Enter')
+  await expect(page.getByLabel('Title', { exact: true })).toHaveValue('Train ideas')
+  await page.getByRole('button', { name: 'Add a card' }).tap()
+  await expect(page.getByLabel('Card text')).toBeFocused()
+  await phone.type('Bern')
+  await phone.goOnline()
+  const cardsOf = async (path: string) => nodeValues((await fileText(host.api, path)) ?? '', 'text')
+  await expect.poll(() => cardsOf('Ideas.canvas')).toEqual(['Tent pegs'])
+  await expect.poll(() => cardsOf('Train ideas.canvas')).toEqual(['Bern'])
 })

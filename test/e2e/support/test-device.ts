@@ -1,23 +1,30 @@
 import { randomBytes } from 'node:crypto'
 import { ChangeSet, Text } from '@codemirror/state'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
+import {
+  decodeData,
+  isReadableFile,
+} from '../../../src-main/core/attachments/data-notes/file-identity.ts'
 import { handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { type ApiServer, startServer } from '../../../src-main/entry/serve/server.ts'
-import type { ReaderOptions } from '../../../src-main/features/import/reader/reader-process.ts'
-import { startNodeProcess } from '../../../src-main/features/import/reader/start-process.ts'
+import { dataNotesFormat, usesDataNotes } from '../../../src-main/logic/replicated/format.ts'
 import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { type DataKind, dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import type { CallName } from '../../../src-shared/ipc/calls.ts'
 import type { NewNote, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
-import { builtImportReader, windowUnderTest } from './build.ts'
+import { builtReader } from '../../support/built-reader.ts'
+import { noteAt } from '../../support/data-notes.ts'
+import { windowUnderTest } from './build.ts'
 import { WindowProxy } from './window-proxy.ts'
 
 export interface SampleNote extends NewNote {
   /** Minutes since it was last changed. */
   readonly age?: number
+  readonly dataKind?: DataKind
   readonly trashed?: boolean
 }
 
@@ -25,10 +32,6 @@ export const minutesAgo = (minutes: number) => new Date(Date.now() - minutes * 6
 
 /** Notes that are created at once. */
 const batchMax = 250
-
-const importing: ReaderOptions = {
-  start: (_source, args, events) => startNodeProcess(builtImportReader(), args, events),
-}
 
 /** A real device with a data directory of its own. It runs in the test's process, where it starts much faster than a program. */
 export class TestDevice {
@@ -152,9 +155,9 @@ export class TestDevice {
     return ids
   }
 
-  /** All notes, also those in the trash: first the test's in the order of adding, then the others from the oldest on. */
+  /** All notes, also canvases, bases and those in the trash: first the test's in the order of adding, then the others from the oldest on. */
   readonly notes = async (): Promise<NoteSummary[]> => {
-    const all = await this.api.notes.all()
+    const all = await this.api.notes.all({ dataNotes: true })
     const others = all.filter(({ id }) => !this.#added.includes(id))
     return [
       ...this.#added.flatMap((added) => all.filter(({ id }) => id === added)),
@@ -193,13 +196,33 @@ export class TestDevice {
     windows.close(id, 'elsewhere')
   }
 
-  /** Adds an attachment under this path. One at a time: a window's next upload replaces its last. */
+  /** With a phone of an earlier release, canvases and bases stay attachments. Call it before the first one is added. */
+  async setOlderPhone(isOlder: boolean): Promise<void> {
+    const { machine } = await this.api.member()
+    this.api.guests.outdated = () =>
+      isOlder ? [{ name: 'Phone', reads: dataNotesFormat - 1 }] : []
+    await until('the format is announced', () => usesDataNotes(machine.state) !== isOlder)
+  }
+
+  /**
+   * Adds an attachment under this path. One at a time: a window's next upload replaces its last. If it becomes a note, this waits for
+   * that. The note is a day old, so that a window does not start with it.
+   */
   async attach(path: string, content: string | Buffer): Promise<void> {
     this.#hasAttached = true
+    const { wallTime } = this
+    const kind = dataKindOfPath(path)
+    const becomesNote =
+      kind !== null &&
+      isReadableFile(path, decodeData(kind, Buffer.from(content))) &&
+      usesDataNotes((await this.api.member()).machine.state)
+    if (becomesNote) this.wallTime = minutesAgo(24 * 60)
     const chunk = { from: 0, bytes: Buffer.from(content).toString('base64'), isLast: true }
     value(
       await handlers(this.api)['files/attach']({ run: path, source: '', path, ...chunk }, 'test'),
     )
+    if (becomesNote) await noteAt(this.api, path)
+    this.wallTime = wallTime
   }
 
   async trash(id: string): Promise<void> {
@@ -222,7 +245,12 @@ export class TestDevice {
       const listener = await import('../../../src-main/entry/serve/phones/phone-listener.ts')
       return listener.startPhoneListener({ assets: this.phoneAssets }, request)
     }
-    const options = { clock: this.#clock, offload: noOffload, importing, startPhoneListener }
+    const options = {
+      clock: this.#clock,
+      offload: noOffload,
+      importing: builtReader,
+      startPhoneListener,
+    }
     const device = await this.#household.start(this.name, this.#dataDir, options)
     this.api = device
     this.#isRunning = true

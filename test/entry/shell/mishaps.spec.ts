@@ -39,8 +39,13 @@ async function start(machine: Machine): Promise<Running> {
     return describeNote(note, note.draft ?? note.body)
   }
   const notes: Notes = {
-    add: async (note) => (await api.call('POST /v1/notes', {}, note)).id,
-    all: async () => Promise.all((await api.call('GET /v1/notes')).notes.map(describe)),
+    add: async (note) => {
+      if (note.dataKind === undefined) return (await api.call('POST /v1/notes', {}, note)).id
+      return (await main.evaluate((note) => globalThis.quire.call('notes/create', note), note))
+        .value.id
+    },
+    all: async () =>
+      Promise.all((await api.call('GET /v1/notes', { dataNotes: true })).notes.map(describe)),
   }
   return { shell, main, notes }
 }

@@ -111,8 +111,16 @@ test('details are copied, spell checking starts after consent, and the tray show
   })
   const page = await shell.opened()
   await shell.choose('app', 'status.details')
-  await page.getByRole('button', { name: 'Copy all' }).click()
-  await page.getByRole('button', { name: 'Copied' }).waitFor()
+  const copy = page.getByRole('button', { name: 'Copy all' })
+  // It says "Copied" for two seconds only, so the page records its labels.
+  const labels = await copy.evaluateHandle((button) => {
+    const seen: (string | null)[] = []
+    const options = { subtree: true, childList: true, characterData: true }
+    new MutationObserver(() => seen.push(button.textContent)).observe(button, options)
+    return seen
+  })
+  await copy.click()
+  await expect.poll(() => labels.jsonValue()).toContain('Copied')
   const { device } = await (await shell.app.api()).call('GET /v1/status')
   expect(await shell.run(({ electron }) => electron.clipboard.readText())).toContain(device.id)
   await page.keyboard.press('Escape')

@@ -1,7 +1,7 @@
 /** What a review shows of a merge, and how a choice changes the text. */
 import { expect, test } from 'vitest'
 import { reviewedElsewhere } from '../../../src-main/core/notes/writes/write-requests.ts'
-import { withMerges } from '../../../src-main/features/history/remerge.ts'
+import { withMerges } from '../../../src-main/features/history/recorded-merges.ts'
 import { reviewsOf, withChoice } from '../../../src-main/features/history/reviews.ts'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
 import { noOffload, type Offload } from '../../../src-main/logic/scheduling/offload.ts'

@@ -1,15 +1,20 @@
 /** Importing a vault again after its canvases and bases were changed in Quire. */
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readText, replaceText } from '../../../src-main/core/attachments/text-files.ts'
 import { until, value } from '../../app/support/devices.ts'
+import { linksOn } from '../../app/support/operations.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
+import { allowDataNotes, holdDataNotes, noteAt } from '../../support/data-notes.ts'
 import { filesOn, household, importVault } from './vault.ts'
 
+const forms = ['attachment', 'note']
 const board = (ids: Iterable<string>) => canvasText([...ids].map((id) => card(id)))
 
-async function opened(context: Parameters<typeof household>[0]) {
+async function opened(context: Parameters<typeof household>[0], form = 'attachment') {
   const device = await household(context).start('Laptop')
+  if (form === 'attachment') await holdDataNotes(device)
   const member = await device.member()
   const read = async (name: string) => {
     const file = await readText(member, `Vault/${name}`)
@@ -27,6 +32,7 @@ async function opened(context: Parameters<typeof household>[0]) {
     async bring(name: string, text: string) {
       const report = await importVault(device, { 'Soup.md': 'Tomatoes', [name]: text })
       expect(report.refused).toEqual([])
+      if (form === 'note') await noteAt(device, `Vault/${name}`)
       return report.warnings.map(({ reason }) => reason).join()
     },
     async emptyTrash() {
@@ -37,19 +43,22 @@ async function opened(context: Parameters<typeof household>[0]) {
   }
 }
 
-test('a canvas that has changed on both sides is merged, and a card stays where Quire has it', async (context) => {
-  const { device, read, save, bring } = await opened(context)
-  const name = 'Board.canvas'
-  await bring(name, board('a'))
-  await save(name, canvasText([card('a', { x: 100 }), card('b')]))
-  const changed = canvasText([card('a', { x: 200 }), card('c')])
-  expect(await bring(name, changed)).toContain('were merged')
-  expect(await bring(name, changed)).toContain('keeps its newer version')
-  const { text } = await read(name)
-  expect(nodeValues(text)?.toSorted()).toEqual(['a', 'b', 'c'])
-  expect(nodeValues(text, 'x')).toContain(100)
-  await until('only the canvas is listed', async () => (await filesOn(device)).length === 1)
-})
+test.for(forms)(
+  '%s: a canvas that has changed on both sides is merged, and a card stays where Quire has it',
+  async (form, context) => {
+    const { device, read, save, bring } = await opened(context, form)
+    const name = 'Board.canvas'
+    await bring(name, board('a'))
+    await save(name, canvasText([card('a', { x: 100 }), card('b')]))
+    const changed = canvasText([card('a', { x: 200 }), card('c')])
+    expect(await bring(name, changed)).toContain('were merged')
+    expect(await bring(name, changed)).toContain('keeps its newer version')
+    const { text } = await read(name)
+    expect(nodeValues(text)?.toSorted()).toEqual(['a', 'b', 'c'])
+    expect(nodeValues(text, 'x')).toContain(100)
+    await until('only the canvas is listed', async () => (await filesOn(device)).length === 1)
+  },
+)
 
 test.for([
   ['Board.canvas', board('a'), board('ab'), 'no canvas'],
@@ -71,36 +80,83 @@ test.for([
   },
 )
 
-test('a base that has changed only in the vault is replaced each time', async (context) => {
-  const { read, bring } = await opened(context)
-  await bring('Books.base', 'filters: a')
-  for (const text of ['filters: b', 'filters: c']) {
-    expect(await bring('Books.base', text)).toContain('replaced the attachment')
-    expect((await read('Books.base')).text).toBe(text)
-  }
+test.for(forms)(
+  '%s: a base that has changed only in the vault is replaced each time',
+  async (form, context) => {
+    const { read, bring } = await opened(context, form)
+    await bring('Books.base', 'filters: a')
+    for (const text of ['filters: b', 'filters: c']) {
+      expect(await bring('Books.base', text)).toContain('replaced the attachment')
+      expect((await read('Books.base')).text).toBe(text)
+    }
+  },
+)
+
+test.for(forms)(
+  '%s: repeated imports lose no card of either side, and bring no deleted one back',
+  async (form, context) => {
+    const { read, save, bring } = await opened(context, form)
+    const step = fc.record({ isInQuire: fc.boolean(), deletes: fc.boolean() })
+    const histories = fc.sample(fc.array(step, { minLength: 5, maxLength: 5 }), {
+      seed: Number(process.env.SEED ?? 1),
+      numRuns: Number(process.env.RUNS ?? 2),
+    })
+    for (const [run, steps] of histories.entries()) {
+      const name = `Board ${run}.canvas`
+      const inVault = new Set(['first'])
+      const expected = new Set(inVault)
+      await bring(name, board(inVault))
+      for (const [at, { isInQuire, deletes }] of steps.entries()) {
+        const side = isInQuire ? expected : inVault
+        const deleted = deletes ? [...side].at(-1) : undefined
+        for (const cards of [side, expected]) {
+          if (deleted !== undefined) cards.delete(deleted)
+          cards.add(`card ${at}`)
+        }
+        await (isInQuire ? save : bring)(name, board(side))
+        expect(new Set(nodeValues((await read(name)).text))).toEqual(expected)
+      }
+    }
+  },
+)
+
+test('a canvas that was edited as an attachment and renamed as a note merges from the first import', async (context) => {
+  const { device, read, save, bring } = await opened(context)
+  const name = 'Board.canvas'
+  await bring(name, board('ab'))
+  await save(name, board('abc'))
+  await allowDataNotes(device)
+  value(await linksOn(device).rename(await noteAt(device, `Vault/${name}`), 'Plan'))
+  expect(await bring(name, board('ab'))).toContain('keeps its newer version')
+  expect(await bring(name, board('bd'))).toContain('were merged')
+  expect(nodeValues((await read(name)).text).toSorted()).toEqual(['b', 'c', 'd'])
+  expect(await filesOn(device)).toEqual(['Vault/Plan.canvas'])
 })
 
-test('repeated imports lose no card of either side, and bring no deleted one back', async (context) => {
-  const { read, save, bring } = await opened(context)
-  const step = fc.record({ isInQuire: fc.boolean(), deletes: fc.boolean() })
-  const histories = fc.sample(fc.array(step, { minLength: 5, maxLength: 5 }), {
-    seed: Number(process.env.SEED ?? 1),
-    numRuns: Number(process.env.RUNS ?? 2),
+test('a note lists a conflict with its file, and an unreadable file is put beside it', async (context) => {
+  const { device, read, save, bring } = await opened(context, 'note')
+  const name = 'Board.canvas'
+  const dose = (mg: number) => canvasText([card('a', { text: `Dose ${mg} mg` })])
+  await bring(name, dose(5))
+  await save(name, dose(50))
+  await bring(name, dose(15))
+  const { text } = await read(name)
+  expect(text).toMatch(/Dose 50 mg.*Dose 15 mg/)
+  expect((await device.member()).view.summary(await noteAt(device, `Vault/${name}`)).reviews).toBe(
+    1,
+  )
+  expect(await bring(name, '{"nodes":[')).toContain('“conflict” in its name')
+  expect((await read(name)).text).toBe(text)
+})
+
+test('a canvas that has moved in the vault is there once, and an undo brings its note back', async (context) => {
+  const { device, bring } = await opened(context, 'note')
+  await bring('Board.canvas', board('a'))
+  const { id } = await importVault(device, {
+    'Soup.md': 'Tomatoes',
+    'Work/Board.canvas': board('a'),
   })
-  for (const [run, steps] of histories.entries()) {
-    const name = `Board ${run}.canvas`
-    const inVault = new Set(['first'])
-    const expected = new Set(inVault)
-    await bring(name, board(inVault))
-    for (const [at, { isInQuire, deletes }] of steps.entries()) {
-      const side = isInQuire ? expected : inVault
-      const deleted = deletes ? [...side].at(-1) : undefined
-      for (const cards of [side, expected]) {
-        if (deleted !== undefined) cards.delete(deleted)
-        cards.add(`card ${at}`)
-      }
-      await (isInQuire ? save : bring)(name, board(side))
-      expect(new Set(nodeValues((await read(name)).text))).toEqual(expected)
-    }
-  }
+  expect(await filesOn(device)).toEqual(['Vault/Work/Board.canvas'])
+  value(await (await device.transfer.importing()).undo(id))
+  expect(await filesOn(device)).toContain('Vault/Board.canvas')
 })

@@ -104,8 +104,9 @@ async function mirroringDevice(context: TestContext): Promise<[Device, string]> 
   const house = household(context)
   const clock = new FastClock()
   const device = await house.start('Laptop', undefined, { clock })
+  const folder = await mirror(house, device)
   clock.hurry(8)
-  return [device, await mirror(house, device)]
+  return [device, folder]
 }
 
 test.for([

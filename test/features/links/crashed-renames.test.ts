@@ -48,7 +48,8 @@ class World extends Home {
 
   async notes() {
     const { notes } = (await this.computer()).links
-    const read = Array.from(notes.ids(), async (id) => {
+    const markdown = [...notes.ids()].filter((id) => !notes.note(id).fields.dataKind)
+    const read = markdown.map(async (id) => {
       const { title, fields, tags } = notes.note(id)
       return { title, notebook: fields.notebook ?? null, tags, body: await notes.text(id) }
     })
@@ -56,20 +57,21 @@ class World extends Home {
   }
 }
 
-const before = { ...names, heading: 'C', first: 'Trip' }
+const before = { ...names, heading: 'C', first: 'Trip', file: 'map.png', board: 'A' }
 type Names = typeof before
 
-const base = ({ note, notebook, tag }: Names) =>
-  `filters: file.inFolder("${notebook}") || file.hasTag("${tag}") || file.hasLink("${notebook}/${note}")\n`
+const base = ({ note, notebook, tag, board }: Names) =>
+  `filters: file.inFolder("${notebook}") || file.hasTag("${tag}") || file.hasLink("${notebook}/${note}") || file.hasLink("${board}.canvas")\n`
 
 function vaultWith(given: Names) {
-  const { note, notebook, tag, heading, first } = given
+  const { note, notebook, tag, heading, first, file, board } = given
   const dice = new Dice(seed)
   const lines = [
     `- [ ] Read [[${notebook}/${note}#${heading}]] and [[${note}#C++]]`,
     `See [${heading}](${notebook}/${note}.md#${heading}) at 9.`,
     `Pack for [${first}](${first}.md#${first.toLowerCase()}), [[${first}#${first}]].`,
     `Book it #${tag} #${tag}/old #${tag}/old/old`,
+    `![Map](${file}) and ![[${board}.canvas]]`,
     '`[[Plan#C]] #trip` #trips',
     `\`\`\`base\n${base(given)}\`\`\``,
   ]
@@ -87,8 +89,18 @@ function vaultWith(given: Names) {
     })),
   ]
   const card = { id: 'a', type: 'file', file: `${notebook}/${note}.md`, subpath: `#${heading}` }
-  const canvas = { nodes: [{ ...card, x: 0, y: 0, width: 90, height: 90 }], edges: [] }
-  return { notes: new Set(notes), base: base(given), canvas }
+  const text = `[[${note}#${heading}]] #${tag} #${tag}/old ![](${file})`
+  const nodes = [card, { id: 'b', type: 'text', text }, { id: 'c', type: 'file', file }]
+  const canvas = {
+    nodes: nodes.map((node) => ({ ...node, x: 0, y: 0, width: 90, height: 90 })),
+    edges: [],
+  }
+  return {
+    notes: new Set(notes),
+    base: base(given),
+    canvas,
+    paths: new Set(['A.base', `${board}.canvas`, file]),
+  }
 }
 
 async function vaultOf(world: World) {
@@ -96,6 +108,7 @@ async function vaultOf(world: World) {
     (await world.done(run(world.host.device, 'files/text', { path }))).text
   return {
     notes: await world.notes(),
+    paths: new Set(Array.from((await world.computer()).attachments.records(), ({ path }) => path)),
     base: await read('A.base'),
     canvas: JSON.parse(await read('A.canvas')),
   }
@@ -113,11 +126,14 @@ async function prepare() {
   }
   const { attachments } = await world.computer()
   for (const [path, text] of [
+    [before.file, 'A picture'],
     ['A.base', vault.base],
     ['A.canvas', JSON.stringify(vault.canvas)],
   ]) {
     value(await world.done(attachments.put({ source: '', path }, [Buffer.from(text)])))
   }
+  await world.waitFor(() => attachments.dataFiles.size === 2)
+  await world.run(1_000)
   await world.settle()
   const alone = [world.host.disk.copy()]
   await world.join(world.host, await world.addComputer())
@@ -141,6 +157,9 @@ test.each([
   ['first', 'Tour', 'links/rename-heading', headingOf(ids[1], 'Trip', 'Tour')],
   ['notebook', 'Work/Old', 'names/rename', { what: 'notebook', from: 'Work', to: 'Work/Old' }],
   ['tag', 'trip/old', 'names/rename', { what: 'tag', from: 'trip', to: 'trip/old' }],
+  ['file', 'Maps/rome.png', 'files/rename', { path: 'map.png', to: 'Maps/rome.png' }],
+  ['file', 'Map.png', 'files/rename', { path: 'map.png', to: 'Map.png' }],
+  ['board', 'B', 'files/rename', { path: 'A.canvas', to: 'B.canvas' }],
 ])('a stored rename is made exactly once: %s to %s', async (kind, name, call, request) => {
   const dice = new Dice(seed)
   const after = vaultWith({ ...before, [kind]: name })

@@ -60,12 +60,14 @@ test('the conflict of an untouched stale buffer shows the removed line, and brin
 })
 
 test('attachments keep their names, and stay in a folder that is moved', async () => {
-  const device = await alone()
+  const clock = new FastClock()
+  const device = await house.start('Laptop', undefined, { clock })
   const dir = await house.newDir()
   const text = '![map](./map.png)\n'
   write(dir, 'Trip/a.md', text)
   for (const name of ['map.png', 'Why?.pdf']) write(dir, `Trip/${name}`, name)
   await mirrored(device, dir)
+  clock.hurry(8)
   fs.renameSync(join(dir, 'Trip'), join(dir, 'Japan'))
   await soon(async () => (await device.notes.all()).map(({ notebook }) => notebook)).toEqual([
     'Japan',

@@ -1,10 +1,12 @@
 /** The rows of views follow the notes and attachments of a device. */
+
 import { Readable } from 'node:stream'
 import { afterEach, expect, test } from 'vitest'
 import { restorableMax } from '../../../src-main/features/views/base-renames.ts'
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn, run } from '../../app/support/operations.ts'
+import { allowDataNotes, holdDataNotes } from '../../support/data-notes.ts'
 
 const house = new Household()
 afterEach(() => house.close())
@@ -121,8 +123,9 @@ test('the pages of a view add up to its rows, and change with a note', async () 
   expect(await names({ source: 'filters: rank == 9' })).toEqual(['rank', 'rare', 'other'])
 })
 
-async function withBases(filters: string) {
+async function withBases(filters: string, isHeld = false) {
   const started = await start()
+  if (isHeld) await holdDataNotes(started.device)
   const { device, create } = started
   const member = await device.member()
   const yaml = (now: string) => `# Mine\nfilters: ${now} # why\nviews:\n  - name: Work\n`
@@ -163,6 +166,18 @@ test('only the latest renames can be taken back in bases', async () => {
   for (const step of steps) value(await run(device, 'names/rename', step))
   for (const step of steps.toReversed()) await run(device, 'names/restore-in-views', step)
   await expectFilters('file.hasTag("t1")')
+})
+
+test('renames before and during the conversion of a base are made, and taken back', async () => {
+  const { device, member, expectFilters } = await withBases('file.hasTag("t0")', true)
+  const steps = [0, 1].map((at) => ({ what: 'tag', from: `t${at}`, to: `t${at + 1}` }))
+  value(await run(device, 'names/rename', steps[0]))
+  await allowDataNotes(device)
+  value(await run(device, 'names/rename', steps[1]))
+  expect(member.attachments.dataFiles.size).toBe(1)
+  await expectFilters('file.hasTag("t2")')
+  for (const step of steps.toReversed()) await run(device, 'names/restore-in-views', step)
+  await expectFilters('file.hasTag("t0")')
 })
 
 test('a base keeps a renamed note, also when another takes its old name', async () => {

@@ -9,6 +9,7 @@ import {
   shape,
   stroke,
 } from '../../shared/drawings/scenes.ts'
+import { canvasText, card, nodeValues } from '../../support/canvases.ts'
 import { Authority, openView, type View } from './session-scene.ts'
 
 const base = pluginFile([shape('box')])
@@ -47,4 +48,24 @@ test('strokes that were drawn while the device restarted merge with its text', a
   await authority.settle()
   expect(namesIn(view.text)).toEqual(['box', 'theirs', 'ours'])
   expect(authority.text.toString()).toBe(view.text)
+})
+
+test('two windows on one canvas merge by card, and the later push reports the conflict', async () => {
+  const board = (text: string, x: number, ...more) => canvasText([card('a', { text, x }), ...more])
+  const authority = new Authority(board('Dose 5 mg', 5))
+  authority.dataKind = 'canvas'
+  const first = await openView(authority, 'a')
+  const second = await openView(authority, 'b')
+  const ours = board('Dose 15 mg', 15, card('c', { y: 900 }))
+  write(first, board('Dose 50 mg', 50, card('b', { y: 500 })))
+  write(second, board('Dose 15 mg', 15))
+  write(second, ours)
+  await authority.settle()
+  const text = authority.text.toString()
+  expect([first.text, second.text]).toEqual([text, text])
+  expect(nodeValues(text, 'text')).toEqual(['Dose 50 mg\nDose 15 mg', 'b', 'c'])
+  expect(nodeValues(text, 'x')).toEqual([15, 0, 0])
+  expect(authority.pushes.flatMap(({ conflict }) => conflict ?? [])).toEqual([
+    { base: board('Dose 5 mg', 5), ours },
+  ])
 })

@@ -14,6 +14,7 @@ export const id = 'a'.repeat(32)
 /** The main process's side of one note. The test controls every response and event. */
 export class Authority {
   text = Text.of([''])
+  dataKind?: 'canvas' | 'base'
   since: number
   /** Of its life. */
   epoch = 'first'
@@ -78,7 +79,7 @@ export class Authority {
         return this.text.toString()
       case 'notes/open':
         return ok({
-          summary: { id },
+          summary: { id, dataKind: this.dataKind },
           epoch: this.epoch,
           version: this.version,
           text: this.text.toString(),

@@ -66,18 +66,20 @@ test('tabs of version 1 are read whole, with every kind of page that it had', ()
     { active: 0, tabs: [beside] },
   ]
   const read = parseTabs(JSON.stringify({ version: 1, active: 1, panes }))
-  expect(JSON.parse(serializeTabs(read))).toEqual({ version: 3, active: 1, panes })
+  expect(JSON.parse(serializeTabs(read))).toEqual({ version: 4, active: 1, panes })
 })
 
-test('tabs of version 2 are read whole, and version 3 also keeps the calendar', () => {
+test('tabs of versions 2 and 3 are read whole, and version 4 also keeps the view of a base', () => {
   const stored = (version: number, ...pages: object[]) => {
     const tabs = pages.map((page) => ({ back: [], page, forward: [] }))
     return { version, active: 0, panes: [{ active: 0, tabs }] }
   }
   const reread = (tabs: object) => JSON.parse(serializeTabs(parseTabs(JSON.stringify(tabs))))
   const pages = [{ kind: 'files' }, { kind: 'activity' }, { kind: 'file', path: 'a.pdf', page: 2 }]
-  expect(reread(stored(2, ...pages))).toEqual(stored(3, ...pages))
-  expect(reread(stored(3, { kind: 'calendar' }))).toEqual(stored(3, { kind: 'calendar' }))
+  expect(reread(stored(2, ...pages))).toEqual(stored(4, ...pages))
+  expect(reread(stored(3, { kind: 'calendar' }))).toEqual(stored(4, { kind: 'calendar' }))
+  const base = { kind: 'note', id: 'a'.repeat(32), view: 'Read' }
+  expect(reread(stored(4, base))).toEqual(stored(4, base))
 })
 
 test('the tab of a file is stored with its page, zoom and view, and bad values are dropped', () => {

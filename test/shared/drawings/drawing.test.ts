@@ -256,3 +256,12 @@ test('any text that is typed is read back, and leaves the others alone', () => {
     { numRuns: Number(process.env.RUNS ?? 300) },
   )
 })
+
+test('a new drawing names a version of the plug-in that wraps labels as Excalidraw does, and keeps it', () => {
+  const source =
+    '"source":"https://github.com/zsviczian/obsidian-excalidraw-plugin/releases/tag/2.0.0"'
+  expect(newDrawingText()).toContain(source)
+  expect(adding(newDrawingText(), label('day', 'Monday'))).toContain(source)
+  const older = newDrawingText().replace('2.0.0', '1.8.10')
+  expect(adding(older, label('day', 'Monday'))).toContain('/tag/1.8.10"')
+})

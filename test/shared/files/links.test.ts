@@ -6,14 +6,19 @@ import {
   linksIn,
   linkTo,
   pathIn,
-  relinked,
+  relinkingEdits,
 } from '../../../src-shared/files/links.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { joinedPath } from '../../../src-shared/markdown/paths.ts'
 
 function record(source: string, path: string): FileRecord {
   const named = { source, path, hash: 'a'.repeat(64), size: 1, type: 'image/png' }
   const added = { client: '1', at: '2026-05-01T10:00:00.000Z', changedAt: 1 }
   return { ...named, ...added, state: 'active' }
+}
+
+function relinked(...args: Parameters<typeof relinkingEdits>): string {
+  return applyEdits(args[0], relinkingEdits(...args))
 }
 
 test('links are found in every supported syntax', () => {

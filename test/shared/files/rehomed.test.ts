@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
-import { FileNames, rehomed } from '../../../src-shared/files/links.ts'
+import { FileNames, rehomingEdits } from '../../../src-shared/files/links.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 
 const paths = ['Rome/assets/my view.png', 'Oslo/assets/my view.png', 'Rome/map.pdf', 'A/map.pdf']
@@ -10,6 +11,10 @@ const names = new FileNames(
 )
 const rome = { source: 'Trips', folder: 'Rome' }
 const none = { source: '', folder: '' }
+
+function rehomed(...args: Parameters<typeof rehomingEdits>): string {
+  return applyEdits(args[0], rehomingEdits(...args))
+}
 
 test('only links that would reach another file are rewritten', () => {
   const text = '![a](assets/my%20view.png) ![[map.pdf#page=2]] ![](only.png) `![](map.pdf)`'

@@ -1,5 +1,7 @@
 /** The simulated phones fetch 64 bytes of pictures unasked, and keep 32 bytes of what was opened. */
+
 import { expect, test } from 'vitest'
+import { prefetchedFiles } from '../../../src-main/features/guests/file-budget.ts'
 import { Home } from './home.ts'
 import type { Member } from './writing.ts'
 
@@ -60,4 +62,11 @@ test('a start drops opened files beyond the budget, but none that was added on t
 
   await home.restartPhone({ isPowerCut: false })
   expect(heldBy(home.guest.current)).toEqual(['b.txt', 'c.txt', 'sent.txt', 'unsent.txt'])
+})
+
+test('data notes take none of a guest’s budget for files', () => {
+  const picture = { path: 'map.png', type: 'image/png', hash: 'a', size: 10, state: 'active' }
+  const canvas = { ...picture, path: 'Plan.canvas', type: 'text/plain', hash: 'b', note: 'id' }
+  const budget = { prefetchedBytesMax: 10, openedBytesMax: 0 }
+  expect(prefetchedFiles([canvas, picture], budget)).toEqual([picture])
 })

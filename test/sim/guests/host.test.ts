@@ -192,3 +192,17 @@ test('only so many requests are answered at one time', () => {
   expect(seen.asked).toBe(requestsInFlightMax)
   expect(seen.sent).toMatchObject([{ response: { error: { kind: 'too-many' } } }])
 })
+
+test('a guest whose greeting names no format holds back format 5, until it is updated or revoked', async () => {
+  const home = await Home.withNote('- tea\n')
+  expect(home.guests.outdated()).toEqual([])
+  await home.leave()
+  const { ask, greet } = home.wire()
+  await greet()
+  expect(home.guests.outdated()).toMatchObject([{ reads: 4 }])
+  await ask('guest/hello', { follows: home.host.device.id, reads: 5 })
+  expect(home.guests.outdated()).toEqual([])
+  await greet()
+  await home.guests.revoke(home.guests.online()[0])
+  expect(home.guests.outdated()).toEqual([])
+})

@@ -3,6 +3,7 @@ import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { Arrivals } from '../../../core/cluster/arrivals.ts'
 import type { ChosenVoters } from '../../../core/cluster/chosen-voters.ts'
+import type { OutdatedGuest } from '../../../core/cluster/format-notice.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
 import type { OutdatedMembers } from '../../../core/cluster/outdated-members.ts'
 import type { ConfirmedMemory } from '../../../core/cluster/replication/confirmed-memory.ts'
@@ -35,14 +36,15 @@ export interface StatusParts {
   readonly chosenVoters: Pick<ChosenVoters, 'chosenAt'>
   readonly replication: Pick<ReplicationStatus, 'held'>
   readonly progress: Pick<ProgressReports, 'holdsAll' | 'heldOnlyHere'>
-  readonly byIndex: Pick<NotesByIndex, 'total' | 'heldAt'>
+  readonly byIndex: Pick<NotesByIndex, 'heldAt' | 'dataNotesHeldAt'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
   readonly comparison: Pick<StateComparison, 'last'>
   readonly proposer: Pick<Proposer, 'sizes' | 'pending'>
   readonly debounced: Pick<DebouncedStatus, 'waiting' | 'index'>
   readonly renames: { readonly stamp: string }
   readonly keptNotes: Pick<KeptNotes, 'all'>
-  readonly view: Pick<NotesView, 'total'>
+  readonly view: Pick<NotesView, 'total' | 'uncreatedDataNotes'>
   readonly attachments: Attachments
+  outdatedGuests(): readonly OutdatedGuest[]
   notices(): readonly string[]
 }

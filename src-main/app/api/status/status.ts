@@ -22,6 +22,7 @@ import {
   voterLimitOf,
 } from '../../../logic/replicated/members/table.ts'
 import { cleanName } from '../../../network/identity/name.ts'
+import { awaitedUpdate } from './awaited-update.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
 import { carriedOf, sharingIds } from './sharing.ts'
 import type { StatusParts } from './status-parts.ts'
@@ -63,19 +64,19 @@ export function createReports(member: StatusParts): Reports {
         leaderId: member.self.leaderId,
         heldNowhereElse: id === member.selfId ? member.progress.heldOnlyHere() : 0,
         pending: id === member.selfId ? pending() - carriedOf(member) : 0,
-        filesNowhereElse: member.attachments.onlyOn(id),
+        filesNowhereElse: member.attachments.whereabouts.onlyOn(id),
       }),
   }
 }
 
 /** What the user is told of: a changed attachment counts as one edit. */
 function pendingOf({ proposer, attachments }: StatusParts): number {
-  return proposer.sizes.commands + attachments.unsentCount
+  return proposer.sizes.commands + attachments.whereabouts.unsentCount
 }
 
 /** With a leader, the sentence reports attachments by itself, and a count would flicker at each save. */
 function waitingFilesOf({ self, attachments }: StatusParts): number {
-  return self.leaderId === null || self.isRemoved ? attachments.unsentCount : 0
+  return self.leaderId === null || self.isRemoved ? attachments.whereabouts.unsentCount : 0
 }
 
 /** The group's status for a window. Unknown numbers are null, never estimated. */
@@ -89,9 +90,11 @@ function statusOf(input: StatusInput): Status {
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.proposer.sizes
   const carried = carriedOf(member)
-  const files = member.attachments.unsentCount
+  const files = member.attachments.whereabouts.unsentCount
+  const dataNotes = member.byIndex.dataNotesHeldAt() + member.view.uncreatedDataNotes
   const failure = failureText(member.self.failure)
   const diagnostics = diagnosticsOf(member)
+  const update = awaitedUpdate(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
   return {
     device: { id: member.selfId, name, role: roleOf(member) },
@@ -104,7 +107,8 @@ function statusOf(input: StatusInput): Status {
     },
     members: memberStatuses(input),
     voting: votingStatus(member),
-    notes: { total: member.view.total },
+    notes: { total: member.view.total - dataNotes },
+    ...(dataNotes > 0 && { dataNotes }),
     outbox: {
       pending: commands,
       ...(carried > 0 && { carried }),
@@ -118,6 +122,7 @@ function statusOf(input: StatusInput): Status {
     ...(waiting.length > 0 && {
       replacements: waiting.map(({ path, reason }) => ({ path, ...textField('reason', reason) })),
     }),
+    ...(update === null ? {} : textField('awaitedUpdate', update)),
     keptNotes: member.keptNotes.all,
     renamesStamp: member.renames.stamp,
     ...textField('sentence', sentence(groupView(input, commands + waitingFilesOf(member)))),
@@ -224,7 +229,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       role: learners.has(id) ? 'learner' : 'voter',
       online: removedAt === null ? roster.isOnline(id) : null,
       matchIndex: removedAt === null ? matchIndex : null,
-      holds: removedAt === null ? heldNotesOf(member, isSelf, matchIndex) : null,
+      ...(removedAt === null ? heldNotesOf(member, isSelf, matchIndex) : { holds: null }),
       isLeader: id === leaderId,
       isSelf,
       removed: removedAt !== null,
@@ -242,9 +247,11 @@ function heldNotesOf(
   member: StatusParts,
   isSelf: boolean,
   matchIndex: number | null,
-): number | null {
-  if (isSelf) return member.byIndex.total
-  return matchIndex === null ? null : member.byIndex.heldAt(matchIndex)
+): Pick<MemberStatus, 'holds' | 'dataNotes'> {
+  const index = isSelf ? Number.POSITIVE_INFINITY : matchIndex
+  if (index === null) return { holds: null }
+  const dataNotes = member.byIndex.dataNotesHeldAt(index)
+  return { holds: member.byIndex.heldAt(index) - dataNotes, ...(dataNotes > 0 && { dataNotes }) }
 }
 
 /** The command format that each member reads; shows which member holds back a newer one. */

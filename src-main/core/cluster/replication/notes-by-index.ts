@@ -1,5 +1,7 @@
 import { assert } from '../../../../src-shared/base/assert.ts'
+import { type DataKind, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { FieldMap } from '../../../../src-shared/notes/replicated/field-map.ts'
 
 /** Stale entries allowed before compaction, as a multiple of the number of notes. */
 const outdatedRatioMax = 2
@@ -8,6 +10,7 @@ const outdatedMin = 1_024
 interface IndexedNote {
   readonly id: NoteId
   readonly index: number
+  readonly fields?: FieldMap
 }
 
 /**
@@ -16,6 +19,7 @@ interface IndexedNote {
  */
 export class NotesByIndex {
   readonly #index = new Map<NoteId, number>()
+  readonly #dataKinds = new Map<NoteId, DataKind>()
   #entries: IndexedNote[] = []
 
   get total(): number {
@@ -27,24 +31,35 @@ export class NotesByIndex {
     return this.#index.get(id) ?? 0
   }
 
-  touch(id: NoteId, index: number): void {
+  dataKindOf(id: NoteId): DataKind | null {
+    return this.#dataKinds.get(id) ?? null
+  }
+
+  touch(id: NoteId, index: number, fields?: FieldMap): void {
     const last = this.#entries.at(-1)
     assert(last === undefined || index >= last.index, 'a note is touched by a later entry only')
     if (this.#index.get(id) === index) return
     this.#index.set(id, index)
+    this.#setKind(id, fields)
     this.#entries.push({ id, index })
     this.#tidy()
   }
 
   remove(id: NoteId): void {
     this.#index.delete(id)
+    this.#dataKinds.delete(id)
     this.#tidy()
   }
 
   /** `notes` may be in any order. */
   reset(notes: Iterable<IndexedNote>): void {
     // Copy only id and index, so that replaced notes can be garbage-collected.
-    const entries = Array.from(notes, ({ id, index }) => ({ id, index }))
+    const entries: IndexedNote[] = []
+    this.#dataKinds.clear()
+    for (const { id, index, fields } of notes) {
+      entries.push({ id, index })
+      this.#setKind(id, fields)
+    }
     this.#entries = entries.sort((a, b) => a.index - b.index)
     this.#index.clear()
     for (const { id, index } of this.#entries) this.#index.set(id, index)
@@ -73,6 +88,16 @@ export class NotesByIndex {
   /** How many notes are up to date on a member that holds the log up to `index`. */
   heldAt(index: number): number {
     return this.total - this.between(index, Number.POSITIVE_INFINITY).length
+  }
+
+  /** The data notes among `heldAt`; without an index, among `total`. */
+  dataNotesHeldAt(index = Number.POSITIVE_INFINITY): number {
+    return [...this.#dataKinds.keys()].filter((id) => this.indexOf(id) <= index).length
+  }
+
+  #setKind(id: NoteId, fields: FieldMap | undefined): void {
+    const kind = dataKindOf(fields)
+    if (kind !== null) this.#dataKinds.set(id, kind)
   }
 
   #isCurrent(entry: IndexedNote): boolean {

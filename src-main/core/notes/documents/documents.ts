@@ -18,7 +18,12 @@ import { type Creation, createDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { withSeen } from '../../../logic/edits/preconditions.ts'
 import { bury, hasUnreachedText } from '../../../logic/edits/rejected-commands.ts'
-import { missedSince, type PushError, push } from '../../../logic/edits/window-steps.ts'
+import {
+  missedSince,
+  type PushError,
+  push,
+  recordOfStepConflict,
+} from '../../../logic/edits/window-steps.ts'
 import { CarriedNotes } from '../carrying/carried-notes.ts'
 import { LogFollower } from './log-follower.ts'
 import { lastSeqOf, type OpenNote } from './open-note.ts'
@@ -137,7 +142,9 @@ export class Documents {
   ): Outcome<{ readonly version: number }, PushError | { readonly kind: 'no-note' }> {
     const open = this.find(request.id)
     if (open === null) return fail({ kind: 'no-note' })
-    const pushed = push(open.document, request.version, request.steps, this.#ports.clock.wall())
+    const { version, steps, conflict } = request
+    const merged = conflict && recordOfStepConflict(open.document, conflict)
+    const pushed = push(open.document, version, steps, this.#ports.clock.wall(), merged)
     if (!pushed.ok) {
       this.#notes.release(open)
       return pushed

@@ -1,5 +1,6 @@
 /** Requests for notes, and their responses. */
 
+import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { NoteSummary } from '../../../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
@@ -9,7 +10,7 @@ import type { SearchRegex } from '../../../../src-shared/notes/search-matches.ts
 import type { ApiError } from '../../requests/errors.ts'
 import { readCursor } from './page-cursor.ts'
 
-export interface ListNotes {
+export interface ListNotes extends DataNotesOption {
   readonly query: string | null
   /** The query as a regular expression. */
   readonly regex?: SearchRegex | null

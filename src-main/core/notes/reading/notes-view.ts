@@ -1,6 +1,13 @@
 /** The notes as this device shows them: the applied state with the pending commands on top. */
 
 import type { Clock } from '../../../../src-shared/base/clock.ts'
+import {
+  type DataKind,
+  type DataNotesOption,
+  dataKindIn,
+  dataKindOf,
+  isIncluded,
+} from '../../../../src-shared/base/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
@@ -24,7 +31,11 @@ import { hasTag, isInNotebook, tagsOf, tagUnion } from '../../../../src-shared/n
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { headOf } from '../../../../src-shared/notes/title.ts'
 import { hasCarriedConflicts } from '../../../logic/edits/carried-conflicts.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import {
+  type Document,
+  dataKindOfDocument,
+  draftOfDocument,
+} from '../../../logic/edits/document.ts'
 import type { NoteDraft } from '../../../logic/edits/draft.ts'
 import { isDraftEditedInTrash, pendingEditCount } from '../../../logic/edits/trash-draft.ts'
 import { loadedNote, type NotesState } from '../../../logic/replicated/state.ts'
@@ -114,6 +125,11 @@ export class NotesView {
     return total
   }
 
+  /** The data notes among `total` that the group does not have yet. */
+  get uncreatedDataNotes(): number {
+    return [...this.#ports.documents.uncreated()].filter(dataKindOfDocument).length
+  }
+
   /** Null: there is no such note (any more). */
   summary(id: NoteId, group = this.#ports.group()): NoteSummary | null {
     const note = this.#ports.state().notes.get(id) ?? null
@@ -132,6 +148,16 @@ export class NotesView {
     if (document === null) return this.#ports.state().notes.get(id) ?? null
     const draft = draftOfDocument(document)
     return draft?.purged ? null : draft
+  }
+
+  /** Null also if there is no such note. */
+  dataKind(id: NoteId): DataKind | null {
+    return dataKindOf((this.#ports.state().notes.get(id) ?? this.metadata(id))?.fields)
+  }
+
+  /** Those of the notes that a request with this option is told of. */
+  included(ids: Iterable<NoteId>, option: DataNotesOption | null): NoteId[] {
+    return [...ids].filter((id) => isIncluded(this.dataKind(id), option))
   }
 
   /** As a window shows it. */
@@ -155,9 +181,9 @@ export class NotesView {
   }
 
   /** The top of the list as a window shows it first: pinned ones, then the newest. */
-  first(): FirstRow[] {
+  first(option: DataNotesOption | null): FirstRow[] {
     const group = this.#ports.group()
-    return topOf(this.#listKeys()).flatMap(({ id }) => {
+    return topOf(this.#listKeys(this.included(this.#ids(), option))).flatMap(({ id }) => {
       const { durability: _, inlineTags: _tags, ...row } = this.summary(id, group) ?? {}
       return 'id' in row ? [row] : []
     })
@@ -181,6 +207,7 @@ export class NotesView {
     const { tag, notebook = null, regex = null } = request
     const matches = (key: Pick<ListKey, 'id' | 'trashed' | 'tags' | 'notebook'>) =>
       key.trashed === (request.trashed ?? false) &&
+      isIncluded(this.dataKind(key.id), request) &&
       (tag === null ||
         hasTag(
           { tags: this.#tags(key.id, key.tags), inlineTags: this.#ports.inlineTags(key.id) },
@@ -220,7 +247,7 @@ export class NotesView {
   }
 
   async search(request: SearchRequest): Promise<SearchResult> {
-    return search(await this.searchIndex.candidates(), request, this.#ports.clock)
+    return search(await this.searchIndex.candidates(request), request, this.#ports.clock)
   }
 
   *#ids(): Iterable<NoteId> {
@@ -258,6 +285,7 @@ export class NotesView {
       ...metadata,
       ...head,
       titleDerived: title === null,
+      ...dataKindIn(fields),
       ...(note.origin?.path ? { hasFileName: true } : {}),
       ...(isHeldEditedInTrash(note) && { editedInTrash: true }),
       pending: 0,
@@ -267,6 +295,7 @@ export class NotesView {
 
   /** With those of the `tags` property. */
   #tags(id: NoteId, own: readonly string[]): readonly string[] {
+    if (this.dataKind(id) !== null) return own
     const draft = this.#ports.documents.pending(id)?.text
     if (draft !== undefined) return tagUnion(own, propertyTagsOf(draft).map(copyString))
     const note = this.#ports.state().notes.get(id)
@@ -282,7 +311,7 @@ export class NotesView {
     const draft = draftOfDocument(document)
     if (draft === null || draft.purged) return null
     const { noteId: id, note, pending: queue, text } = document
-    const head = headOf({ title: draft.title, body: text, origin: draft.origin })
+    const head = headOf({ ...draft, body: text })
     const { title, tags, trashed, fields, createdAt, updatedAt } = draft
     const pending = pendingEditCount(queue)
     const index = note?.index ?? 0
@@ -296,6 +325,7 @@ export class NotesView {
       id,
       ...head,
       titleDerived: title === null,
+      ...dataKindIn(fields),
       ...(draft.origin?.path ? { hasFileName: true } : {}),
       rev: note?.rev ?? 0,
       index,

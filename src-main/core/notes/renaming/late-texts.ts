@@ -1,5 +1,7 @@
+import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
+import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import {
   isInlineTag,
   renamedTag,
@@ -8,8 +10,13 @@ import {
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import type { NameChange, Rename } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
-import { draftOfDocument } from '../../../logic/edits/document.ts'
+import {
+  type Document,
+  dataKindOfDocument,
+  draftOfDocument,
+} from '../../../logic/edits/document.ts'
 import type { Edit } from '../writes/planned-edit.ts'
+import { lineEdits } from '../writes/replacements.ts'
 import { isStepMade, withRewrites } from '../writes/rewrites.ts'
 import type { LateArrivalsPorts } from './late-arrivals.ts'
 
@@ -17,7 +24,8 @@ export type LateTextsPorts = Pick<LateArrivalsPorts, 'selfId' | 'documents' | 'w
 
 /**
  * The device that renames a tag rewrites the texts that it has. When the rename is applied, this rewrites the texts that it could not
- * have seen: on the renaming device, what others committed while the rename waited; on the others, their pending edits.
+ * have seen: on the renaming device, what others committed while the rename waited; on the others, their pending edits. Bases that are notes
+ * follow the rename of a notebook too.
  */
 export class LateTexts {
   readonly #ports: LateTextsPorts
@@ -40,6 +48,8 @@ export class LateTexts {
       if (rename.index <= this.#last) continue
       this.#last = rename.index
       const ids = this.#missed(rename)
+      const bases = this.#missedBases(rename)
+      if (bases.size > 0) void this.#followInBases(rename, bases)
       this.#madeAt.delete(rename.id)
       // If the write is refused, the note keeps the old name beside the new one, which loses nothing.
       queueMicrotask(() => {
@@ -65,10 +75,56 @@ export class LateTexts {
 
   /** Where the base has the tag too, the renaming device rewrites it, and the merge carries that over to the pending edits. */
   #held(rename: Rename): readonly NoteId[] {
-    const hasTag = (text: string) => editsFor(text, rename, true).length > 0
-    return [...this.#ports.documents.withPending()]
-      .filter(({ text, pending }) => hasTag(text) && !hasTag(pending.baseText))
-      .map(({ noteId }) => noteId)
+    const isMissed = (document: Document): boolean => {
+      const kind = dataKindOfDocument(document)
+      const countIn = (text: string): number =>
+        editsFor(asMarkdown(kind, text), rename, true).length
+      const count = countIn(document.text)
+      if (count === 0) return false
+      const before = countIn(document.pending.baseText)
+      // Cards merge one by one, so nothing carries a rewrite over to a new card.
+      return kind === null ? before === 0 : count > before
+    }
+    return [...this.#ports.documents.withPending()].filter(isMissed).map(({ noteId }) => noteId)
+  }
+
+  /** Each with the text of it that the renaming device may have had. */
+  #missedBases(rename: Rename): ReadonlyMap<NoteId, string> {
+    const { selfId, state, documents } = this.#ports
+    if (rename.client === selfId) {
+      const isBase = (id: NoteId): boolean => dataKindOf(state().notes.get(id)?.fields) === 'base'
+      return new Map(
+        this.#arrived(rename)
+          .filter(isBase)
+          .map((id) => [id, '']),
+      )
+    }
+    const held = [...documents.withPending()].filter(
+      (document) => dataKindOfDocument(document) === 'base',
+    )
+    return new Map(held.map(({ noteId, pending }) => [noteId, pending.baseText]))
+  }
+
+  async #followInBases(rename: Rename, bases: ReadonlyMap<NoteId, string>): Promise<void> {
+    const { renamedInBase } = await import('../../../logic/evaluator/renamed-names.ts')
+    const rewrite = (yaml: string) => {
+      let count = 0
+      const text = renamedInBase(yaml, rename.what, (name) => {
+        const renamed = renamedOnce(name, rename)
+        if (renamed !== name) count++
+        return renamed
+      })
+      return { text, count }
+    }
+    for (const [id, known] of bases) {
+      const edit: Edit = (document, at) => {
+        const { text, count } = rewrite(document.text)
+        return count > rewrite(known).count
+          ? withRewrites(document, lineEdits(document.text, text), at)
+          : ok(document)
+      }
+      void this.#ports.writes.change(id, edit, { ms: 0 })
+    }
   }
 }
 
@@ -76,7 +132,9 @@ function following(rename: Rename): Edit {
   return (document, at) => {
     const draft = draftOfDocument(document)
     if (draft === null || draft.purged) return ok(document)
-    const edits = editsFor(document.text, rename, !draft.trashed)
+    const kind = dataKindOf(draft.fields)
+    const inMarkdown = editsFor(asMarkdown(kind, document.text), rename, !draft.trashed)
+    const edits = sourceEdits(kind, document.text, inMarkdown)
     // The job may not have reached this note yet, and must not rename the result again.
     const step = `${rename.id} tag`
     const renamed = (tag: string) => renamedOnce(tag, rename)

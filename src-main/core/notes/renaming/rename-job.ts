@@ -48,6 +48,7 @@ const earlier = z.object({
 const subject = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('notes') }),
   z.object({ kind: z.literal('heading'), id, heading, words: z.string() }),
+  z.object({ kind: z.literal('file'), address: z.string(), path: z.string() }),
   names.extend({ kind: z.enum(['notebook', 'tag']) }),
   earlier.extend({ kind: z.literal('earlier') }),
 ])
@@ -64,7 +65,7 @@ const pathChange = z.object({
 /** What changes in a note's text. It holds no offsets, so it still fits after an edit. A plan has at most one of each kind for a note. */
 const repair = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(['links', 'tag-undo']), id, rewrites }),
-  z.object({ kind: z.enum(['heading', 'bases']), id, replacements }),
+  z.object({ kind: z.enum(['heading', 'bases', 'files', 'cards']), id, replacements }),
   names.extend({ kind: z.literal('tag'), id }),
   names.extend({ kind: z.literal('earlier-tag'), id, rewrites }),
 ])
@@ -72,7 +73,7 @@ const repair = z.discriminatedUnion('kind', [
 const plan = z.object({
   changes: z.array(pathChange).readonly(),
   repairs: z.array(repair).readonly(),
-  /** The new contents of bases and canvases. */
+  /** The new contents of the bases and canvases that are attachments. */
   files: z.array(z.object({ path: z.string(), baseHash: z.string(), text: z.string() })).readonly(),
 })
 
@@ -117,6 +118,7 @@ export type RenameEntry = Readonly<z.infer<typeof renameEntrySchema>>
 export type RenamePlan = Readonly<z.infer<typeof plan>>
 export type Subject = Readonly<z.infer<typeof subject>>
 export type PathChange = Readonly<z.infer<typeof pathChange>>
+export type Replacements = z.infer<typeof replacements>
 export type Repair = Readonly<z.infer<typeof repair>>
 
 export const emptyPlan: RenamePlan = { changes: [], repairs: [], files: [] }

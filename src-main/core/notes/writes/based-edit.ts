@@ -20,11 +20,13 @@ import {
   replacing,
   weightOf,
 } from '../../../../src-shared/notes/replicated/splice.ts'
-import { type Document, rewritesOf } from '../../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
+import { revAfter } from '../../../logic/edits/queue.ts'
 import { type Rebased, rebased, type SinceBase } from '../../../logic/edits/rebase.ts'
 import { spliceAll } from '../../../logic/edits/text.ts'
 import { push } from '../../../logic/edits/window-steps.ts'
 import { type ApiError, failWith } from '../../requests/errors.ts'
+import { validateData, validateNewData } from './data-checks.ts'
 import { doesNotFit } from './metadata-edit.ts'
 import type { Edited, PlannedEdit } from './planned-edit.ts'
 
@@ -82,7 +84,11 @@ export function planChanges(
   const mapped = since === null ? [] : [changes, ...since.changes]
   const weight = mapped.reduce((sum, each) => sum + weightOf(each), 0)
   const isMerged =
-    since !== null && (since.kind === 'apart' || since.rewrites.length > 0 || isDrawing(base))
+    since !== null &&
+    (since.kind === 'apart' ||
+      since.dataKind !== null ||
+      since.rewrites.length > 0 ||
+      isDrawing(base))
   const length = isMerged ? weight + base.length : weight
   return ok({ work: rebased, args: [document.text, changes, since], length, finish: pushed })
 }
@@ -93,7 +99,7 @@ export function planText(
   request: { readonly baseRev: number | null; readonly body: string; readonly isLive: IsLive },
 ): Planned {
   const { baseRev, body, isLive } = request
-  const error = validateBody(body)
+  const error = validateBody(body) ?? validateNewData(document, body)
   if (error !== null) return fail(error)
   let since: SinceBase | null = null
   if (baseRev !== null) {
@@ -130,16 +136,28 @@ function sinceBase(
   if (first === undefined) return null
   const isOffline = committed.some((each) => each.client !== client && !isLive(each.rev))
   const isLocal = committed.length === 0 && pending.commands.length > 0
+  const dataKind = dataKindOfDocument(document)
+  // A data note is merged with pending edits too.
+  const lastRev = dataKind === null ? (note?.rev ?? 0) : revAfter(pending)
   return {
     base,
+    dataKind,
     changes: [first, ...rest],
     kind: isOffline ? 'apart' : isLocal ? 'own' : 'live',
-    revs: { base: baseRev, over: [baseRev + 1, note?.rev ?? 0] },
+    revs: { base: baseRev, over: [baseRev + 1, lastRev] },
     rewrites: rewritesOf(document),
   }
 }
 
 export function pushed(document: Document, edit: Rebased, at: string): Edited {
+  const after = pushUnchecked(document, edit, at)
+  const error =
+    after.ok && after.value !== document ? validateData(document, after.value.text) : null
+  return error === null ? after : fail(error)
+}
+
+/** May leave a data note unreadable. */
+export function pushUnchecked(document: Document, edit: Rebased, at: string): Edited {
   const { changes, merged } = edit
   if (isIdle(changes)) return ok(document)
   const after = push(document, document.version, [{ author: scriptAuthor, changes }], at, merged)

@@ -1,5 +1,5 @@
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
-import { type Document, rewritesOf } from '../../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { revAfter } from '../../../logic/edits/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../logic/edits/rebase.ts'
 import { settingEdit, withMetadataEdits } from './metadata-edit.ts'
@@ -32,7 +32,12 @@ export function planFile(
   const committed = note?.body === screen ? undefined : note?.body
   return {
     work: rebasedFile,
-    args: [screen, { base: base ?? '', text }, rewritesOf(planned), committed],
+    args: [
+      screen,
+      { base: base ?? '', text, kind: dataKindOfDocument(planned) },
+      rewritesOf(planned),
+      committed,
+    ],
     length: Math.max(text.length, screen.length),
     finish(document, edit, at) {
       const after = pushingMerge(baseRev)(document, edit, at)

@@ -1,14 +1,16 @@
 /** Sets one property of a note, whether or not a window has it open. */
+
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
 import { explainPropertyError } from '../../../../src-shared/properties/property-errors.ts'
 import { setProperty } from '../../../../src-shared/properties/set-property.ts'
-import { neverMapped } from '../../../logic/edits/document.ts'
+import { dataKindOfDocument, neverMapped } from '../../../logic/edits/document.ts'
 import { failWith, type Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import { pushed } from './based-edit.ts'
+import { notMarkdown } from './data-checks.ts'
 import type { Edit } from './planned-edit.ts'
 import type { Written } from './write-requests.ts'
 import type { Writes } from './writes.ts'
@@ -28,6 +30,7 @@ export async function writeProperty(
   let undo = change
   let isUnchanged = false
   const edit: Edit = (document, at) => {
+    if (dataKindOfDocument(document) !== null) return fail(notMarkdown)
     const set = setProperty(document.text, name, change)
     if (!set.ok) return failWith('does-not-fit', explainPropertyError(set.error, name))
     undo = set.value.undo

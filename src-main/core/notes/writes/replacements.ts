@@ -1,7 +1,9 @@
 import { ok } from '../../../../src-shared/base/outcome.ts'
+import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import { disjointEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
+import { diffLines } from '../../../../src-shared/merging/diff.ts'
 import { normalize, type Section } from '../../../../src-shared/notes/replicated/splice.ts'
-import type { Document } from '../../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument } from '../../../logic/edits/document.ts'
 import { pushed } from './based-edit.ts'
 import type { Edited } from './planned-edit.ts'
 
@@ -16,4 +18,31 @@ export function withTextEdits(document: Document, edits: readonly TextEdit[], at
   }
   const changes = normalize([...sections, document.text.length - end])
   return pushed(document, { changes }, at)
+}
+
+/** The document's text, or a data note's cards. */
+export function markdownOfDocument(document: Document): string {
+  return asMarkdown(dataKindOfDocument(document), document.text)
+}
+
+/** Like `withTextEdits`, for edits of `markdownOfDocument`. */
+export function withMarkdownEdits(
+  document: Document,
+  edits: readonly TextEdit[],
+  at: string,
+): Edited {
+  return withTextEdits(
+    document,
+    sourceEdits(dataKindOfDocument(document), document.text, edits),
+    at,
+  )
+}
+
+/** The edits that turn one text into the other, by whole lines. */
+export function lineEdits(before: string, after: string): readonly TextEdit[] {
+  return diffLines(before, after).map(({ from, to, otherFrom, otherTo }) => ({
+    from,
+    to,
+    insert: after.slice(otherFrom, otherTo),
+  }))
 }

@@ -1,10 +1,15 @@
 /** Keeps a note's own tags and its `tags` property in sync. The device that makes an edit is responsible for that. */
+
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import {
+  type Document,
+  dataKindOfDocument,
+  draftOfDocument,
+} from '../../../logic/edits/document.ts'
 import {
   metadataEditsOf,
   settingEdit,
@@ -23,7 +28,7 @@ export function withNoteEdit(
   request: EditNote,
   at: string,
 ): Edited {
-  if (request.tags === undefined || request.keepsText) {
+  if (request.tags === undefined || request.keepsText || dataKindOfDocument(document) !== null) {
     return withMetadataEdits(document, metadataEditsOf(seen, request), at)
   }
   const before = () => tagUnion(draftOfDocument(seen)?.tags ?? [], propertyTagsOf(seen.text))
@@ -58,6 +63,7 @@ export function withPropertyTags(text: string, tags: readonly string[]): string 
 
 /** A tag that an edit took out of the property leaves the note's own tags too. Deleting all front matter untags nothing. */
 export function droppedTags(before: Document, after: Document): readonly string[] {
+  if (dataKindOfDocument(before) !== null) return []
   const end = frontMatterOf(before.text)?.end ?? 0
   if (after.text.startsWith(before.text.slice(0, end)) || frontMatterOf(after.text) === null)
     return []

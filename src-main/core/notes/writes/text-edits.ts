@@ -1,14 +1,17 @@
 /** Edits that name no revision, and so also work on a note with pending edits or after many changes. */
+
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { validateText } from '../../../../src-shared/notes/replicated/command-check.ts'
+import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { replacing, splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { type Document, rewritesOf } from '../../../logic/edits/document.ts'
-import { trimConflictRecord } from '../../../logic/edits/merge-offline.ts'
+import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
+import { conflictRecordSince } from '../../../logic/edits/merge-offline.ts'
 import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../logic/edits/rebase.ts'
-import { removalFrom, removedPassages } from '../../../logic/edits/removal.ts'
+import { removalFrom, removesWords } from '../../../logic/edits/removal.ts'
 import { pushed, validateBody } from './based-edit.ts'
-import { doesNotFit } from './metadata-edit.ts'
+import { notMarkdown } from './data-checks.ts'
+import { doesNotFit, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 
 export interface TextMerge {
@@ -19,26 +22,29 @@ export interface TextMerge {
   readonly listsRemoved?: boolean
   /** The writer may have had this older revision, so a conflict shows the deleted words that return. Null: its number is unknown. */
   readonly staleRev?: number | null
+  /** Fields to set in the same write. */
+  readonly settings?: readonly FieldSetting[]
 }
 
 /** Plans a three-way merge of `body` into the current text. Where both changed one passage, both versions are kept. */
 export function planMerge(
   document: Document,
-  { base, body, listsRemoved, staleRev }: TextMerge,
+  { base, body, listsRemoved, staleRev, settings = [] }: TextMerge,
   baseRev: number | null,
 ) {
   const error = validateBody(body)
   if (error !== null) return fail(error)
+  const kind = dataKindOfDocument(document)
   const args: Parameters<typeof rebasedFile> = [
     document.text,
-    { base, text: body },
+    { base, text: body, kind },
     rewritesOf(document),
   ]
   const length = Math.max(body.length, document.text.length)
-  const finish = (now: Document, merge: RebasedFile, at: string): Edited => {
+  const pushText = (now: Document, merge: RebasedFile, at: string): Edited => {
     const { changes } = merge
     const rev = revAfter(now.pending)
-    if (listsRemoved && removedPassages(now.text, splice(now.text, changes)).length > 0)
+    if (listsRemoved && removesWords(now.text, splice(now.text, changes), kind))
       return pushed(now, { changes, merged: removalFrom(rev) }, at)
     if (staleRev === undefined || merge.conflicting !== null)
       return pushingMerge(baseRev)(now, merge, at)
@@ -49,6 +55,10 @@ export function planMerge(
       at,
     )
   }
+  const finish = (now: Document, merge: RebasedFile, at: string): Edited => {
+    const after = pushText(now, merge, at)
+    return after.ok ? withMetadataEdits(after.value, settings.map(settingEdit), at) : after
+  }
   return ok({ work: rebasedFile, args, length, finish })
 }
 
@@ -56,17 +66,14 @@ export function planMerge(
 export function pushingMerge(baseRev: number | null) {
   return (document: Document, { changes, conflicting }: RebasedFile, at: string): Edited => {
     if (conflicting === null) return pushed(document, { changes }, at)
-    const last = revAfter(document.pending)
-    const merged =
-      baseRev === null || baseRev >= last
-        ? withoutSides(last)
-        : trimConflictRecord({ base: baseRev, changes: conflicting, over: [baseRev + 1, last] })
+    const merged = conflictRecordSince(document.pending, baseRev, conflicting)
     return pushed(document, { changes, merged }, at)
   }
 }
 
 /** Adds `text` on a new line. A note that ended with a line break still does. */
 export function appended(document: Document, text: string, at: string): Edited {
+  if (dataKindOfDocument(document) !== null) return fail(notMarkdown)
   const error = validateText(text)
   if (error !== null) return fail(doesNotFit(error))
   const before = document.text

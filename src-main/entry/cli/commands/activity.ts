@@ -2,12 +2,12 @@ import { activityEventsMax, activityPageSize } from '../../../../src-shared/ipc/
 import type { ApiResult } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit } from '../command.ts'
 import { NoNotesYet, withDevice } from '../connection.ts'
-import { displayId } from '../notes.ts'
+import { dataNotesFlag, displayId } from '../notes.ts'
 import { counted, formatTime } from '../printable.ts'
 
 type Event = ApiResult<'GET /v1/activity'>['events'][number]
 
-export const activity: Command<{ limit?: string; notes?: boolean }> = {
+export const activity: Command<{ limit?: string; notes?: boolean; dataNotes?: boolean }> = {
   usage: 'activity',
   summary: 'list recent syncs, merges, backups and errors',
   details: 'Newest first. Each device keeps its own log.',
@@ -15,11 +15,12 @@ export const activity: Command<{ limit?: string; notes?: boolean }> = {
   options: {
     '--limit <count>': `list at most this many events (default: ${activityPageSize})`,
     '--notes': 'list the notes of each event',
+    ...dataNotesFlag,
   },
   async run(context, _args, options) {
     const limit = Math.min(parseLimit(options.limit, activityPageSize), activityEventsMax)
     const { events, total } = await withDevice(context, ({ api }) =>
-      api.call('GET /v1/activity', { limit }),
+      api.call('GET /v1/activity', { limit, dataNotes: options.dataNotes }),
     ).catch((error: unknown) => {
       if (error instanceof NoNotesYet) return { events: [], total: 0 }
       throw error

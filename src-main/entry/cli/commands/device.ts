@@ -1,4 +1,5 @@
 /** `quire status` and `quire device VERB`: the Devices screen on the command line. */
+
 import type { ApiResult } from '../../serve/api-client.ts'
 import { type Command, CommandError } from '../command.ts'
 import { connectIfRunning, connectToRunning } from '../connection.ts'
@@ -23,6 +24,7 @@ import {
   outboxLines,
   recoveredLines,
 } from '../device-lines.ts'
+import { dataNotesFlag } from '../notes.ts'
 import { addPhone, answerPhone, listPhones, revokePhone } from '../phone-actions.ts'
 import { importOptions } from './import.ts'
 
@@ -75,6 +77,7 @@ function postDevice(route: 'POST /v1/leader' | 'POST /v1/voters'): Action {
 
 export const status: Command<Options> = {
   ...verb('status', 'show your devices and whether they are up to date', showStatus),
+  options: dataNotesFlag,
   examples: ['status', 'status --json'],
 }
 

@@ -3,7 +3,15 @@ import { searchSorts } from '../../../../src-shared/ipc/contract.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit, usageError } from '../command.ts'
 import { NoNotesYet, withDevice } from '../connection.ts'
-import { displayId, findNote, type ListedNote, listNotes, pathOf, readNote } from '../notes.ts'
+import {
+  dataNotesFlag,
+  displayId,
+  findNote,
+  type ListedNote,
+  listNotes,
+  pathOf,
+  readNote,
+} from '../notes.ts'
 import { counted, formatTime, quoted } from '../printable.ts'
 
 export const searchLimitDefault = 100
@@ -12,7 +20,15 @@ const hitsMax = 1_000_000
 const filesWaitMs = 60_000
 const tasksMax = 100_000
 
-export const list: Command<{ tag?: string; notebook?: string; trash?: boolean; limit?: string }> = {
+interface ListOptions {
+  tag?: string
+  notebook?: string
+  trash?: boolean
+  limit?: string
+  dataNotes?: boolean
+}
+
+export const list: Command<ListOptions> = {
   usage: 'list',
   summary: 'list notes, newest first',
   examples: ['list --limit 10', 'list --tag recipes --json'],
@@ -21,10 +37,12 @@ export const list: Command<{ tag?: string; notebook?: string; trash?: boolean; l
     '--notebook <name>': 'only notes in this notebook',
     '--trash': 'list the notes in the Trash',
     '--limit <count>': 'list at most this many',
+    ...dataNotesFlag,
   },
-  async run(context, _args, { tag = '', notebook = '', trash = false, limit: limitText }) {
+  async run(context, _args, options) {
+    const { tag = '', notebook = '', trash = false, limit: limitText, dataNotes } = options
     const limit = parseLimit(limitText, Number.POSITIVE_INFINITY)
-    const filter = { tag: tag.replace(/^#/, ''), notebook, trashed: trash }
+    const filter = { tag: tag.replace(/^#/, ''), notebook, trashed: trash, dataNotes }
     const notes = await readOr(context, [], (api) => listNotes(api, filter, limit))
     const rows = notes.map((note) => rowOf(context, note))
     context.out.table(notes, rows)
@@ -39,6 +57,7 @@ interface SearchOptions {
   regex?: boolean
   sort?: string
   reverse?: boolean
+  dataNotes?: boolean
 }
 
 export const search: Command<SearchOptions> = {
@@ -53,6 +72,7 @@ export const search: Command<SearchOptions> = {
     '--regex': 'the query is one regular expression',
     '--sort <order>': 'relevance (default), edited, created or title',
     '--reverse': 'reverse the order',
+    ...dataNotesFlag,
   },
   async run(context, words, options) {
     const query = words.join(' ')
@@ -60,12 +80,12 @@ export const search: Command<SearchOptions> = {
     const limit = options.all ? hitsMax : parseLimit(options.limit, searchLimitDefault)
     const sort = searchSorts.find((each) => each === (options.sort ?? 'relevance'))
     if (sort === undefined) throw usageError('--sort takes relevance, edited, created or title.')
-    const { regex = false, reverse = false } = options
+    const { regex = false, reverse = false, dataNotes } = options
     // The device refuses a query that is too long. One far beyond that would not even fit the request.
     const request = { query: query.slice(0, 1_200), limit: Math.min(limit, hitsMax) }
     const inFiles = options.files ? { files: true, wait: filesWaitMs } : {}
     const found = await readOr(context, { notes: [], hasMore: false }, (api) =>
-      api.call('GET /v1/search', { ...request, regex, sort, reverse, ...inFiles }),
+      api.call('GET /v1/search', { ...request, regex, sort, reverse, dataNotes, ...inFiles }),
     )
     const { notes, hasMore, unlinkedFiles = [], pendingFiles = 0 } = found
     const { out } = context
@@ -94,15 +114,15 @@ function fileLine(hit: { path: string; page: number; excerpt: string }): string 
   return hit.excerpt === '' ? hit.path : `${place}: ${hit.excerpt}`
 }
 
-export const show: Command<{ raw?: boolean }> = {
+export const show: Command<{ raw?: boolean; dataNotes?: boolean }> = {
   usage: 'show <note...>',
   summary: 'print a note',
   details: 'Name a note by its title, by Notebook/Title, or by its id.',
   examples: ['show Shopping list', 'show 3fa85f64 > note.md'],
-  options: { '--raw': 'keep control characters when writing to a pipe' },
-  async run(context, words, { raw = false }) {
+  options: { '--raw': 'keep control characters when writing to a pipe', ...dataNotesFlag },
+  async run(context, words, { raw = false, dataNotes }) {
     const note = await withDevice(context, async ({ api }) =>
-      readNote(api, (await findNote(api, words.join(' '))).id),
+      readNote(api, (await findNote(api, words.join(' '), dataNotes)).id),
     )
     if (context.out.isJson) return context.out.result(note, [])
     context.out.text(note.body, raw)
@@ -112,19 +132,20 @@ export const show: Command<{ raw?: boolean }> = {
   },
 }
 
-export const tasks: Command<{ by?: string; limit?: string }> = {
+export const tasks: Command<{ by?: string; limit?: string; dataNotes?: boolean }> = {
   usage: 'tasks',
   summary: 'list the open tasks in all notes',
   examples: ['tasks --by due'],
   options: {
     '--by <order>': '"note" (newest note first, the default) or "due" (earliest date first)',
     '--limit <count>': 'list at most this many',
+    ...dataNotesFlag,
   },
-  async run(context, _args, { by = 'note', limit: limitText }) {
+  async run(context, _args, { by = 'note', limit: limitText, dataNotes }) {
     if (by !== 'note' && by !== 'due') throw usageError('--by needs "note" or "due".')
     const limit = Math.min(parseLimit(limitText, tasksMax), tasksMax)
     const page = await readOr(context, { tasks: [], total: 0 }, (api) =>
-      api.call('GET /v1/tasks', { by, limit }),
+      api.call('GET /v1/tasks', { by, limit, dataNotes }),
     )
     const rows = page.tasks.map(({ noteId, noteTitle, text, due, dueTime }) =>
       context.out.isTerminal

@@ -20,6 +20,7 @@ import { listBackups } from './backup.ts'
 interface RestoreFlags extends PassphraseFlags {
   readonly list?: boolean
   readonly all?: boolean
+  readonly dataNotes?: boolean
   readonly partial?: boolean
 }
 
@@ -32,6 +33,7 @@ export const restore: Command<RestoreFlags> = {
   options: {
     '--list': 'list the notes in the backup instead',
     '--all': 'restore every note that wasn’t in the Trash as a new version',
+    '--data-notes': 'count canvases and bases as notes',
     '--partial': 'leave out what is damaged, and restore the rest',
     '--passphrase-file <file>': 'read the passphrase from this file instead of asking',
   },
@@ -68,7 +70,7 @@ async function restoreNotes(
   const path = (await chooseBackup(context, choices))?.path ?? from
   const run = async (api: ApiClient, passphrase: string | undefined) => {
     const opening = { path, passphrase, partial }
-    const contents = await contentsOf(api, opening)
+    const contents = await contentsOf(api, { ...opening, dataNotes: flags.dataNotes })
     const chosen = all
       ? contents.notes.filter((note) => !note.trashed)
       : names.map((name) => pick(contents, name))
@@ -97,10 +99,16 @@ type Contents = Pick<BackupContents, 'notes' | 'missing'>
 /** A running Quire of an earlier release knows only the GET. */
 async function contentsOf(
   api: ApiClient,
-  opening: { readonly path: string; readonly passphrase?: string; readonly partial?: boolean },
+  opening: {
+    readonly path: string
+    readonly passphrase?: string
+    readonly partial?: boolean
+    readonly dataNotes?: boolean
+  },
 ): Promise<Contents> {
-  const { path, passphrase, partial } = opening
-  if (passphrase !== undefined || partial) return api.call('POST /v1/backups/notes', {}, opening)
+  const { path, passphrase, partial, dataNotes } = opening
+  if (passphrase !== undefined || partial || dataNotes)
+    return api.call('POST /v1/backups/notes', {}, opening)
   return { ...(await api.call('GET /v1/backups/notes', { path })), missing: [] }
 }
 

@@ -132,5 +132,6 @@ async function exportNotes(disk: Disk, path: string): Promise<string> {
   } finally {
     await file.close()
   }
-  return `Exported ${counted(notes.length, 'note')} to ${path}`
+  const { length } = notes.filter(({ dataKind }) => dataKind === undefined)
+  return `Exported ${counted(length, 'note')} to ${path}`
 }

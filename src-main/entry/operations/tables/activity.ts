@@ -13,6 +13,7 @@ import {
   type ActivityNames,
   activitySentence,
 } from '../../../../src-shared/ipc/activity-sentence.ts'
+import { dataKindSchema } from '../../../../src-shared/ipc/note-schemas.ts'
 import {
   boolean,
   int,
@@ -24,7 +25,7 @@ import {
 } from '../../../../src-shared/ipc/public-schema.ts'
 import { cleanName } from '../../../network/identity/name.ts'
 import { call, route } from '../operation.ts'
-import { integer } from '../parameters.ts'
+import { flag, integer } from '../parameters.ts'
 
 const activityEvent = named('ActivityEvent', () => ({
   id: int,
@@ -37,7 +38,7 @@ const activityEvent = named('ActivityEvent', () => ({
   reason: z.enum(activityReasons).nullable(),
   device: z.object({ id: string, name: stringOrNull }).nullable(),
   count: int,
-  notes: z.array(z.object({ id: string, title: stringOrNull })),
+  notes: z.array(z.object({ id: string, title: stringOrNull, dataKind: dataKindSchema })),
 }))
 
 const page = z.strictObject({ limit: int.min(1).max(activityEventsMax) })
@@ -46,11 +47,15 @@ export const activityOperations = [
   // Only ids: a window has the titles and names, and follows their changes.
   call('activity/list', page, ({ limit }, { activity }) => activity.list(limit)),
   route('GET /v1/activity', 'List what happened on this device and in its group', {
-    params: { limit: integer(1, activityEventsMax, activityPageSize) },
+    params: { limit: integer(1, activityEventsMax, activityPageSize), dataNotes: flag },
     output: object(() => ({ events: z.array(activityEvent), total: int })),
-    run: async ({ limit }, device) => {
+    run: async ({ limit, ...option }, device) => {
       const { machine, view } = await device.member()
-      const { events, total } = await device.activity.list(limit)
+      const events = (await device.activity.list()).events.flatMap((event) => {
+        const notes = view.included(event.notes, option)
+        const count = event.count - (event.notes.length - notes.length)
+        return count === 0 && event.count > 0 ? [] : { ...event, notes, count }
+      })
       const phones = new Map(device.phones.names().map(({ id, name }) => [id, name]))
       const names: ActivityNames = {
         device: (id) =>
@@ -58,14 +63,18 @@ export const activityOperations = [
         title: (id) => view.summary(id)?.title ?? null,
       }
       return {
-        total,
-        events: events.map((event) => ({
+        total: events.length,
+        events: events.slice(0, limit).map((event) => ({
           ...event,
           ...textField('sentence', activitySentence(event, names)),
           isProblem: isProblem(event.kind),
           device:
             event.device === null ? null : { id: event.device, name: names.device(event.device) },
-          notes: event.notes.map((id) => ({ id, title: names.title(id) })),
+          notes: event.notes.map((id) => ({
+            id,
+            title: names.title(id),
+            dataKind: view.dataKind(id) ?? undefined,
+          })),
         })),
       }
     },

@@ -24,7 +24,7 @@ import type { Result } from '../../../core/requests/errors.ts'
 import { type Refusal, withAdvice } from '../../../features/backup/advice.ts'
 import { apiErrorOf } from '../../../features/backup/errors.ts'
 import { call, fallible, route } from '../operation.ts'
-import { fileName, invalid, required, wait } from '../parameters.ts'
+import { fileName, flag, invalid, required, wait } from '../parameters.ts'
 
 const folderPathLengthMax = 4096
 const restoredNotesMax = 100_000
@@ -36,6 +36,7 @@ const newPassphrase = string.superRefine((text, context) => {
 })
 const passphrase = string.min(1).max(passphraseLengthMax).optional()
 const ids = z.array(noteIdSchema).min(1).max(restoredNotesMax)
+const dataNotes = boolean.optional()
 const confirm = boolean.optional()
 const folderOrNone = z.strictObject({ folder: path.nullable() })
 const passphraseChange = z.strictObject({ passphrase: newPassphrase.nullable() })
@@ -104,17 +105,18 @@ export const backupOperations = [
     return read.ok ? ok(read.value.notes) : read
   }),
   // Like `backups/notes`, but also of a damaged backup.
-  fallible('backups/contents', oneBackup, ({ path, passphrase }, { backup }) =>
-    backup.contents(path, { passphrase, partial: true }),
+  fallible('backups/contents', oneBackup.extend({ dataNotes }), ({ path, ...how }, { backup }) =>
+    backup.contents(path, { ...how, partial: true }),
   ),
   route('GET /v1/backups/notes', 'List the notes in a backup', {
-    params: { path: required(fileName(absolute)) },
+    params: { path: required(fileName(absolute)), dataNotes: flag },
     output: object(() => ({ notes: z.array(backedUpNote) })),
-    run: async ({ path }, { backup }) => advised(await backup.contents(path)),
+    run: async ({ path, dataNotes }, { backup }) =>
+      advised(await backup.contents(path, { dataNotes: dataNotes === true })),
   }),
   // A passphrase does not belong in an address.
   route('POST /v1/backups/notes', 'List the notes in an encrypted or damaged backup', {
-    body: opening,
+    body: opening.extend({ dataNotes }),
     output: backupContents,
     run: async ({ path, ...how }, { backup }) => advised(await backup.contents(path, how)),
   }),

@@ -14,7 +14,7 @@ import { isLocalMinute, isTimeOfDay } from '../../../../src-shared/time/local-ti
 import { openDailyNote } from '../../../features/daily/daily-note.ts'
 import { listTasks, postponeEdit, tickEdit } from '../../../features/tasks/tasks.ts'
 import { guest, route } from '../operation.ts'
-import { integer, noteWrite, oneOf, segment, wait } from '../parameters.ts'
+import { flag, integer, noteWrite, oneOf, segment, wait } from '../parameters.ts'
 import { oneNote, written } from '../shared-schemas.ts'
 
 const day = z.strictObject({
@@ -47,7 +47,11 @@ export const dailyOperations = [
       listTasks(await device.member(), request),
     )
     .route('GET /v1/tasks', 'List the open tasks outside templates and the trash', {
-      params: { by: oneOf('note', 'due'), limit: integer(1, tasksLimitMax, 1_000) },
+      params: {
+        by: oneOf('note', 'due'),
+        limit: integer(1, tasksLimitMax, 1_000),
+        dataNotes: flag,
+      },
       output: taskPage,
     }),
   guest

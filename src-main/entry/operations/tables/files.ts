@@ -2,14 +2,20 @@
 
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { canvasLengthMax, emptyCanvas, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
 import { type FileInfo, unreadReasons } from '../../../../src-shared/ipc/files.ts'
 import { linksPerRequestMax } from '../../../../src-shared/ipc/links.ts'
 import { int, object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
-import { chosenNotesSchema, noteIdSchema as note } from '../../../../src-shared/ipc/schemas.ts'
+import {
+  chosenNotesSchema,
+  noteIdSchema as note,
+  someFields,
+} from '../../../../src-shared/ipc/schemas.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
+import { needsDataNotes, noSuchFile } from '../../../core/attachments/errors.ts'
 import {
   addText,
   listOpenable,
@@ -20,11 +26,13 @@ import type { Result } from '../../../core/requests/errors.ts'
 import type { ListFiles } from '../../../features/files/file-api.ts'
 import { linkToPage, suggestFiles } from '../../../features/files/link-names.ts'
 import { stateFrom } from '../../../logic/replicated/files/codec.ts'
+import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { call, fallible, guest, nothing, route } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
 import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
 import {
   chunk,
+  dataNotesOption,
   file,
   fileFields,
   originSchema,
@@ -50,12 +58,20 @@ const noteText = z.strictObject({ note, text: string.max(mergedBodyBytesMax) })
 const shownNotes = z.strictObject({ ids: z.array(note).max(linksPerRequestMax) })
 const exportedNotes = z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })
 const namedFile = z.strictObject({ path: string.max(2 * filePathLengthMax + 1) })
+const newPath = namedFile.shape.path.min(1)
 const mark = namedFile.extend({ as: z.enum(['kept', 'trashed', 'purged']) })
 const filePage = namedFile.extend({ page: int.min(1) })
 const typedName = z.strictObject({ query: string.max(filePathLengthMax), from: note.nullable() })
 const newText = namedFile.extend({
   text: string.max(canvasLengthMax),
   baseHash: string.regex(/^[0-9a-f]{64}$/),
+})
+const newDataFile = z.strictObject({
+  kind: z.enum(['canvas', 'base']),
+  name: string.max(filePathLengthMax),
+  text: string.max(canvasLengthMax),
+  notebook: someFields.notebook,
+  noteOnly: z.boolean(),
 })
 const linkingNote = parameter({ type: 'string' }, (id, name) =>
   id === null || isNoteId(id) ? id : invalid(name, 'the id of a note'),
@@ -74,11 +90,13 @@ async function listed(device: NotesDevice, filter: ListFiles) {
 
 export const fileOperations = [
   // The largest first.
-  guest.call('files/list', nothing, async (_, device) =>
-    (await listed(device, { note: null, unused: null })).toSorted((a, b) => b.size - a.size),
+  guest.call('files/list', dataNotesOption, async (option, device) =>
+    (await listed(device, { note: null, unused: null, ...option })).toSorted(
+      (a, b) => b.size - a.size,
+    ),
   ),
   route('GET /v1/files', 'List attachments', {
-    params: { note: linkingNote, unused: flag },
+    params: { note: linkingNote, unused: flag, dataNotes: flag },
     output: object(() => ({
       files: z.array(
         z.object({
@@ -97,7 +115,18 @@ export const fileOperations = [
   guest.call('files/info', namedFile, async ({ path }, { files }) => ({
     file: await files.infoAt(path),
   })),
-  guest.call('files/openable', nothing, async (_, device) => listOpenable(await device.member())),
+  // The file that a canvas or a base is; null for any other note.
+  guest.call('files/of-note', z.strictObject({ id: note }), async ({ id }, device) => {
+    const { attachments } = await device.member()
+    const record = attachments.dataFiles.of(id)
+    return { file: record && attachments.info(record) }
+  }),
+  // `dataNotes`: the caller lists canvases and bases among its notes, so those that are notes are left out.
+  guest.call(
+    'files/openable',
+    z.strictObject({ dataNotes: z.boolean() }).nullable(),
+    async (request, device) => listOpenable(await device.member(), request?.dataNotes),
+  ),
   // For the completion of a link.
   guest.call('files/names', typedName, async ({ query, from }, device) =>
     suggestFiles(await device.member(), query, from),
@@ -116,9 +145,22 @@ export const fileOperations = [
   fallible(
     'files/new-canvas',
     z.strictObject({ name: string.max(filePathLengthMax) }),
-    async ({ name }, device) =>
-      addText(await device.member(), `${name}.canvas`, writeCanvas(emptyCanvas)),
+    async ({ name }, device) => {
+      const added = await addText(await device.member(), {
+        kind: 'canvas',
+        name,
+        text: writeCanvas(emptyCanvas),
+      })
+      return added.ok ? ok(added.value.path) : added
+    },
   ),
+  // Adds a canvas or a base. `note` is null if it is an attachment, because a member is too old; `noteOnly` refuses that.
+  guest.fallible('files/new-text', newDataFile, async ({ noteOnly, ...file }, device) => {
+    const member = await device.member()
+    return noteOnly && !usesDataNotes(member.machine.state)
+      ? fail(needsDataNotes)
+      : addText(member, file)
+  }),
   // Resolves each link to a file, in order; null where there is none.
   guest.call('files/look', noteLinks, ({ note, links }, { files }) =>
     files.resolveLinks(note, links),
@@ -166,6 +208,27 @@ export const fileOperations = [
   fallible('files/keep', z.strictObject({ note, address }), ({ note, address }, { files }) =>
     files.saveFromWeb(note, address),
   ),
+  // Responds when the group has the new path, and the repaired links are saved here.
+  fallible('files/rename', namedFile.extend({ to: newPath }), async ({ path, to }, device) =>
+    (await device.member()).links.fileRenames.rename(path, to),
+  ),
+  route('PATCH /v1/files/{+path}', 'Rename or move an attachment, and repair the links to it', {
+    params: { wait, path: filePath },
+    body: z.strictObject({ to: newPath }),
+    output: object(() => ({ ...fileFields, updated: strings, state: saved })),
+    run: async ({ path, to }, device, { wait }) => {
+      const { links, attachments, documents, conditions } = await device.member()
+      const renamed = unwrap(await links.fileRenames.rename(path, to))
+      const isCommitted = (): boolean =>
+        attachments.isCommitted(renamed.path) &&
+        renamed.updated.every((id) => documents.pending(id) === null)
+      const state = (await conditions.until(isCommitted, wait.ms)) ? undefined : ('saved' as const)
+      const info = await device.files.infoAt(renamed.path)
+      const updated = renamed.updated.filter((id) => attachments.dataFiles.of(id) === null)
+      return info === null ? fail(noSuchFile) : { ...publicFile(info), updated, state }
+    },
+    isPending: ({ state }) => state === 'saved',
+  }),
   guest.write('files/mark', mark, ({ path, as }, { files }) => files.mark(path, stateFrom(as))),
   route('DELETE /v1/files/{+path}', 'Move an attachment to the trash, or delete it permanently', {
     params: { path: filePath, purge: flag },

@@ -13,8 +13,8 @@ import {
 } from '../../../features/history/deleted/search.ts'
 import { textOrigins } from '../../../features/history/text-origins.ts'
 import { call, fallible, nothing, route } from '../operation.ts'
-import { integer, invalid, parameter, required } from '../parameters.ts'
-import { oneNote } from '../shared-schemas.ts'
+import { flag, integer, invalid, parameter, required } from '../parameters.ts'
+import { dataNotesField, oneNote } from '../shared-schemas.ts'
 
 const selection = oneNote.extend({ from: int.min(0), text: string.min(1).max(tracedLengthMax) })
 const words = { query: string.max(queryLengthMax) }
@@ -29,16 +29,23 @@ export const historySearchOperations = [
     textOrigins(await device.member(), id, selected),
   ),
   route('GET /v1/history/search', 'Find text that was deleted from notes', {
-    params: { query: required(query), limit: integer(1, deletedMatchesMax, deletedMatchesDefault) },
+    params: {
+      query: required(query),
+      limit: integer(1, deletedMatchesMax, deletedMatchesDefault),
+      dataNotes: flag,
+    },
     output: object(() => ({ matches: z.array(deletedMatch), hasMore: boolean, complete: boolean })),
-    run: async ({ query, limit }, device, { http }) => {
+    run: async ({ query, limit, ...option }, device, { http }) => {
       const { deletedSearches } = await device.member()
-      const found = await deletedSearches.search(query, limit, http.req.raw.signal)
+      const found = await deletedSearches.search(query, limit, http.req.raw.signal, option)
       return { ...found, complete: found.isComplete && found.state === 'done' }
     },
   }),
-  call('history/search', z.strictObject(words), async ({ query }, device, { window }) =>
-    (await device.member()).deletedSearches.start(window, query),
+  call(
+    'history/search',
+    z.strictObject({ ...words, ...dataNotesField }),
+    async ({ query, ...option }, device, { window }) =>
+      (await device.member()).deletedSearches.start(window, query, option),
   ),
   call('history/search-progress', nothing, async (_, device, { window }) =>
     (await device.member()).deletedSearches.progress(window),

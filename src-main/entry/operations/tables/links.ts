@@ -33,8 +33,15 @@ import { listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
 import { cardPaths } from '../../../features/links/renaming/canvas-renames.ts'
 import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
 import { guest, nothing, route } from '../operation.ts'
-import { note, noteWrite } from '../parameters.ts'
-import { isPending, oneNote, originSchema, saved } from '../shared-schemas.ts'
+import { flag, note, noteWrite } from '../parameters.ts'
+import {
+  dataNotesField,
+  dataNotesOption,
+  isPending,
+  oneNote,
+  originSchema,
+  saved,
+} from '../shared-schemas.ts'
 
 const graphDepthMax = 3
 
@@ -49,17 +56,22 @@ const notesOnCanvas = z.strictObject({
   from: originSchema,
   ids: z.array(id).max(linksPerRequestMax),
 })
-const someNotes = oneNote.extend({ limit: count })
+const someNotes = oneNote.extend({ limit: count, ...dataNotesField })
 const mention = oneNote.extend({ note: id, from: count, to: count, match: linkName })
 const block = oneNote.extend({
   paragraph: string.max(paragraphLengthMax),
   block: string.regex(/^[A-Za-z0-9-]{1,32}$/),
 })
-const graph = z.strictObject({ id: id.nullable(), depth: int.min(1).max(graphDepthMax) })
+const graph = z.strictObject({
+  id: id.nullable(),
+  depth: int.min(1).max(graphDepthMax),
+  ...dataNotesField,
+})
 const nameQuery = z.strictObject({
   query: string.max(queryLengthMax),
   limit: int.min(1).max(nameMatchesMax),
   from: id.optional(),
+  ...dataNotesField,
 })
 const ofProperty = z.strictObject({ name: linkName, except: id.nullable() })
 const newName = oneNote.extend({ name: titleSchema.nullable() })
@@ -94,13 +106,13 @@ export const linkOperations = [
     findBacklinks(await linksOf(device), request, withSentences),
   ),
   route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
-    params: { id: note },
+    params: { id: note, dataNotes: flag },
     output: noteLinks,
-    run: async ({ id }, device) => {
+    run: async ({ id, dataNotes }, device) => {
       const { links, attachments } = await device.member()
       await links.settled()
       const locations = (text: string) => exportLocations({ ...links, attachments }, id, text)
-      const listed = await listLinks(links, id, locations)
+      const listed = await listLinks(links, { id, dataNotes }, locations)
       return listed === null ? fail(noSuchNote) : ok(listed)
     },
   }),
@@ -125,13 +137,17 @@ export const linkOperations = [
   guest.call('links/names', nameQuery, async (query, device) =>
     matchNames(await indexOf(device), query),
   ),
-  guest.call('links/aliases', nothing, async (_, device) => otherNames(await indexOf(device))),
+  guest.call('links/aliases', dataNotesOption, async (option, device) =>
+    otherNames(await indexOf(device), option),
+  ),
   // The notes with open tasks, newest first.
-  guest.call('links/tasks', nothing, async (_, device) =>
-    notesWithOpenTasks(await indexOf(device)),
+  guest.call('links/tasks', dataNotesOption, async (option, device) =>
+    notesWithOpenTasks(await indexOf(device), option),
   ),
   // Tags of both kinds, with the parents of nested ones.
-  guest.call('links/tags', nothing, async (_, device) => tagCounts(await indexOf(device))),
+  guest.call('links/tags', dataNotesOption, async (option, device) =>
+    tagCounts(await indexOf(device), option),
+  ),
   // What the notes' properties use, the most frequent first.
   guest.call('links/property-names', nothing, async (_, device) =>
     usedPropertyNames(await indexOf(device)),
@@ -147,20 +163,24 @@ export const linkOperations = [
   // `name` null: back to the name that the note's file or first line gives it.
   guest.fallible('links/rename', newName, ({ id, name }, device) => rename(device, id, name)),
   route('POST /v1/notes/{id}/rename', 'Rename a note, and repair the links to it', {
-    params: noteWrite,
+    params: { ...noteWrite, dataNotes: flag },
     body: z.strictObject({ name: string.trim().min(1).pipe(titleSchema) }),
     output: object(() => ({ id: string, updated: strings, state: saved })),
     isPending,
-    run: async ({ id, name }, device, { wait }) => {
+    run: async ({ id, name, dataNotes }, device, { wait }) => {
       const renamed = await rename(device, id, name)
       if (!renamed.ok) return renamed
       const { updated } = renamed.value
-      const { documents, writes } = await device.member()
+      const { documents, writes, view } = await device.member()
       const pending = [id, ...updated].filter((each) => documents.get(each) !== undefined)
       // An empty edit waits for the note's pending ones.
       const results = await Promise.all(pending.map((each) => writes().change(each, ok, wait)))
       const isApplied = results.every((result) => !result.ok || result.value.state === 'applied')
-      return { id, updated, state: isApplied ? undefined : ('saved' as const) }
+      return {
+        id,
+        updated: view.included(updated, { dataNotes }),
+        state: isApplied ? undefined : ('saved' as const),
+      }
     },
   }),
   guest.fallible('links/rename-heading', newHeading, async (request, device) => {

@@ -35,7 +35,15 @@ import { guest, nothing, route } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
 import { historyMark, listAt, moment, momentParams, readAt, whenOf } from '../past-routes.ts'
 import { regexOf } from '../regex-query.ts'
-import { file, isPending, oneNote, publicFile, saved, written } from '../shared-schemas.ts'
+import {
+  dataNotesOption,
+  file,
+  isPending,
+  oneNote,
+  publicFile,
+  saved,
+  written,
+} from '../shared-schemas.ts'
 
 const title = noteEdit.shape.title
 const noteEdits = z.strictObject({ edits: z.array(noteEdit).max(notesPerRequestMax) })
@@ -88,12 +96,12 @@ function organizing<Edit extends EditNote>(edit: Edit): Edit {
 
 export const noteOperations = [
   // The top rows of the list, which a window draws before it has the whole list.
-  guest.call('notes/first', nothing, (_, { notes }) => notes.first()),
+  guest.call('notes/first', dataNotesOption, (option, { notes }) => notes.first(option)),
   // Requested while the device starts: one note's text with all saved edits. Null: wait for `notes/open`.
   guest.call('notes/first-text', oneNote, ({ id }, { notes }) => notes.firstText(id)),
-  guest.call('notes/list', nothing, (_, { notes }) => notes.all()),
+  guest.call('notes/list', dataNotesOption, (option, { notes }) => notes.all(option)),
   // The same list in parts: all ids in its order, then the summaries of some. Notes that are gone by then are left out.
-  guest.call('notes/ids', nothing, (_, { notes }) => notes.ids()),
+  guest.call('notes/ids', dataNotesOption, (option, { notes }) => notes.ids(option)),
   guest.call('notes/summaries', listPart, ({ ids }, { notes }) => notes.summaries(ids)),
   route('GET /v1/notes', 'List notes, newest first', {
     params: {
@@ -105,6 +113,7 @@ export const noteOperations = [
       limit: integer(1, listLimitMax, listLimitDefault),
       cursor: text,
       ...momentParams,
+      dataNotes: flag,
     },
     output: object(() => ({
       notes: z.array(listedNote),
@@ -140,7 +149,8 @@ export const noteOperations = [
   guest
     .write(
       'notes/create',
-      newNote,
+      // `dataKind`: for the copy of a canvas or a base.
+      newNote.extend({ dataKind: z.enum(['canvas', 'base']).optional() }),
       (note, { notes }, { wait }) => notes.create(note, wait),
       ({ id }) => ({ id }),
     )
@@ -226,7 +236,7 @@ export const noteOperations = [
 
 function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
   return route(`POST /v1/${what}s/rename`, `Rename a ${what}, and those nested in it`, {
-    params: { wait },
+    params: { wait, dataNotes: flag },
     // The device checks the names.
     body: z.strictObject({ from: string.min(1), to: string.min(1) }),
     output: object(() => ({
@@ -237,15 +247,17 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
       state: saved,
     })),
     isPending,
-    run: async (names, device, { wait }) => {
-      const renamed = await (await device.member()).links.allRenames.rename(
-        { what, ...names },
-        wait,
-      )
+    run: async ({ dataNotes, ...names }, device, { wait }) => {
+      const { links, view } = await device.member()
+      const renamed = await links.allRenames.rename({ what, ...names }, wait)
       if (!renamed.ok) return renamed
       const { index } = renamed.value
       const progress = index === null ? ({ state: 'saved' } as const) : { index }
-      return { ...names, notes: renamed.value.notes.length, ...progress }
+      return {
+        ...names,
+        notes: view.included(renamed.value.notes, { dataNotes }).length,
+        ...progress,
+      }
     },
   })
 }

@@ -15,7 +15,9 @@ const cursorsPerReportMax = 100
 
 const noteAt = oneNote.extend({ version: int.min(0) })
 const step = z.strictObject({ author: string.min(1).max(authorLengthMax), changes: changesSchema })
-const steps = noteAt.extend({ steps: z.array(step).max(stepsPerPushMax) })
+const text = string.max(mergedBodyBytesMax)
+const conflict = z.strictObject({ base: text, ours: text }).optional()
+const steps = noteAt.extend({ steps: z.array(step).max(stepsPerPushMax), conflict })
 const offset = int.min(0).max(mergedBodyBytesMax)
 const cursors = z.array(z.strictObject({ anchor: offset, head: offset })).max(cursorsPerReportMax)
 

@@ -9,6 +9,7 @@ import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import { notebookLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Device } from '../../../app/device/open-device.ts'
 import { call, fallible, nothing, write } from '../operation.ts'
+import { dataNotesField } from '../shared-schemas.ts'
 
 const position = z.strictObject({ index: int.min(0) })
 const scope = z.discriminatedUnion('kind', [
@@ -29,16 +30,17 @@ export const pastOperations = [
   // With the notes in Trash.
   fallible(
     'past/list',
-    position.extend({ cursor: string.max(200).nullable() }),
-    async ({ index, cursor }, device) => {
-      const request = { cursor, limit: summariesPerRequestMax, query: null, tag: null }
+    position.extend({ cursor: string.max(200).nullable(), ...dataNotesField }),
+    async ({ index, cursor, dataNotes }, device) => {
+      const request = { cursor, dataNotes, limit: summariesPerRequestMax, query: null, tag: null }
       return (await pastOf(device)).list({ index }, { ...request, trashed: 'too' })
     },
   ),
   fallible(
     'past/search',
-    position.extend({ query: string.max(queryLengthMax) }),
-    async ({ index, query }, device) => (await pastOf(device)).search({ index }, query),
+    position.extend({ query: string.max(queryLengthMax), ...dataNotesField }),
+    async ({ index, query, ...option }, device) =>
+      (await pastOf(device)).search({ index }, query, option),
   ),
   fallible('past/note', position.extend({ id: noteIdSchema }), async ({ index, id }, device) =>
     (await pastOf(device)).read({ index }, id),

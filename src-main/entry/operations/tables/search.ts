@@ -1,8 +1,10 @@
 /** Searching, and finding a note by name. */
 
 import { z } from 'zod'
+import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
 import { searchLimitMax, searchSorts } from '../../../../src-shared/ipc/contract.ts'
+import { dataKindSchema } from '../../../../src-shared/ipc/note-schemas.ts'
 import {
   boolean,
   int,
@@ -22,6 +24,7 @@ import { guest, route } from '../operation.ts'
 import { flag, integer, invalid, oneOf, parameter, required } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
 import { regexOf } from '../regex-query.ts'
+import { dataNotesField } from '../shared-schemas.ts'
 
 const search = z.strictObject({
   query: string.max(queryLengthMax),
@@ -39,6 +42,7 @@ const search = z.strictObject({
   regex: boolean.optional(),
   sort: z.enum(searchSorts).optional(),
   isReversed: boolean.optional(),
+  ...dataNotesField,
 })
 const query = parameter({ type: 'string', maxLength: queryLengthMax }, (text) => {
   if ((text ?? '').length <= queryLengthMax) return text ?? ''
@@ -55,6 +59,7 @@ const brief = {
   tags: strings,
   trashed: boolean,
   updatedAt: string,
+  dataKind: dataKindSchema,
 }
 const briefNotes = z.array(named('BriefNote', () => brief))
 
@@ -63,9 +68,9 @@ const fileHits = z.array(named('FileHit', () => ({ path: string, page: int, exce
 /** How long a search with `files` waits for PDFs that are not read yet, in ms. */
 const filesWaitMsDefault = 30_000
 
-async function searchedFiles(device: NotesDevice, waitMs: number) {
+async function searchedFiles(device: NotesDevice, waitMs: number, option: DataNotesOption) {
   const member = await device.member()
-  return withCanvases(member, await member.pdfs.forSearch(waitMs))
+  return withCanvases(member, await member.pdfs.forSearch(waitMs), option)
 }
 
 export const searchOperations = [
@@ -73,11 +78,13 @@ export const searchOperations = [
     device.notes.search({
       ...request,
       regex: await regexOf(request),
-      files: files ? await searchedFiles(device, 0) : null,
+      files: files ? await searchedFiles(device, 0, request) : null,
     }),
   ),
-  guest.call('notes/suggest', search.pick({ query: true, within: true }), (request, { notes }) =>
-    notes.suggest(request),
+  guest.call(
+    'notes/suggest',
+    search.pick({ query: true, within: true, dataNotes: true }),
+    (request, { notes }) => notes.suggest(request),
   ),
   route('GET /v1/search', 'Search notes, title matches first', {
     params: {
@@ -88,6 +95,7 @@ export const searchOperations = [
       reverse: flag,
       files: flag,
       wait: integer(0, waitMsMax, filesWaitMsDefault),
+      dataNotes: flag,
     },
     output: object(() => ({
       notes: z.array(z.object({ ...brief, excerpt: string, files: fileHits.optional() })),
@@ -95,10 +103,10 @@ export const searchOperations = [
       unlinkedFiles: fileHits.optional(),
       pendingFiles: int.optional(),
     })),
-    run: async ({ query, limit, regex, sort, reverse, files }, device, { wait }) => {
+    run: async ({ query, limit, regex, sort, reverse, files, dataNotes }, device, { wait }) => {
       if (regex && files)
         throw new ProblemError('malformed', 'A regular expression can’t search PDFs.')
-      const request = { query, limit: Math.min(limit + 1, searchLimitMax) }
+      const request = { query, dataNotes, limit: Math.min(limit + 1, searchLimitMax) }
       const {
         hits,
         isComplete,
@@ -111,7 +119,7 @@ export const searchOperations = [
         isReversed: reverse ?? false,
         within: { kind: 'all' },
         isPatient: true,
-        files: files ? await searchedFiles(device, wait.ms) : null,
+        files: files ? await searchedFiles(device, wait.ms, request) : null,
       })
       const { view } = await device.member()
       const found = hits.slice(0, limit).flatMap(({ id, excerpt, files: inFiles = [] }) => {
@@ -124,11 +132,11 @@ export const searchOperations = [
     },
   }),
   route('GET /v1/lookup', 'Find the notes that a title or an id names', {
-    params: { name: required(titleOrId) },
+    params: { name: required(titleOrId), dataNotes: flag },
     output: object(() => ({ notes: briefNotes, similar: briefNotes })),
-    run: async ({ name }, device) => {
+    run: async ({ name, dataNotes }, device) => {
       const byId = isNoteId(name) ? (await device.member()).view.summary(name) : null
-      const all = byId ? [byId] : await device.notes.all()
+      const all = byId ? [byId] : await device.notes.all({ dataNotes })
       const found = matchNotes(all, name)
       return { notes: found, similar: found.length === 0 ? similarNotes(all, name) : [] }
     },

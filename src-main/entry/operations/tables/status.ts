@@ -3,16 +3,26 @@
 import { z } from 'zod'
 import { keptNotesMessage } from '../../../../src-shared/ipc/kept-notes.ts'
 import type { Public } from '../../../../src-shared/ipc/public-schema.ts'
-import type { MemberStatus, Status } from '../../../../src-shared/ipc/status.ts'
-import { deviceStatus, type memberStatus } from '../../../../src-shared/ipc/status.ts'
+import {
+  deviceStatus,
+  type MemberStatus,
+  type memberStatus,
+  type Status,
+} from '../../../../src-shared/ipc/status.ts'
+import { countNotes } from '../../../../src-shared/ipc/status-counts.ts'
 import { guest, nothing, route } from '../operation.ts'
+import { flag } from '../parameters.ts'
+import { dataNotesOption } from '../shared-schemas.ts'
 
 const notice = z.enum(['caution', 'loss', 'upgrade', 'keptNotes'])
 
 export const statusOperations = [
   guest
-    .call('status/get', nothing, (_, device) => device.status())
+    .call('status/get', dataNotesOption, async (option, device) =>
+      countNotes(await device.status(), option ?? {}),
+    )
     .route('GET /v1/status', 'Read the status of this device and its group', {
+      params: { dataNotes: flag },
       output: deviceStatus,
       present: publicStatus,
     }),

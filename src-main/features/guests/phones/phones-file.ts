@@ -33,22 +33,27 @@ interface Stored {
   readonly guests: readonly GuestRecord[]
 }
 
+const storedSchema = z.object({
+  listener: listenerSchema.nullable(),
+  guests: z.array(
+    z.object({
+      id: deviceIdSchema,
+      name: z.string(),
+      tokenHash: z.string(),
+      isRevoked: z.boolean(),
+      reads: z.int().min(1).optional(),
+      lastContact: z.string().refine(isWallTime).nullable(),
+      brought: z.record(z.string(), z.record(z.string(), z.int().min(0))),
+    }),
+  ),
+})
+
 export const phonesFile: JsonFile<Stored> = {
   path: `${phonesDir}/phones.json`,
-  version: 1,
-  schema: z.object({
-    listener: listenerSchema.nullable(),
-    guests: z.array(
-      z.object({
-        id: deviceIdSchema,
-        name: z.string(),
-        tokenHash: z.string(),
-        isRevoked: z.boolean(),
-        lastContact: z.string().refine(isWallTime).nullable(),
-        brought: z.record(z.string(), z.record(z.string(), z.int().min(0))),
-      }),
-    ),
-  }),
+  version: 2,
+  schema: storedSchema,
+  // Version 1 lacks only `reads`.
+  migrations: { 1: storedSchema },
 }
 
 interface Ports {

@@ -1,5 +1,6 @@
 /** Finds the newest version of a note that contained words which were deleted since. */
 
+import { type DataKind, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { Slice } from '../../../../src-shared/base/time-slices.ts'
 import { withBlankDrawingData, withoutDrawingData } from '../../../../src-shared/drawings/words.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -14,6 +15,7 @@ import { TextMemo } from '../../../../src-shared/notes/text-memo.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import type { NoteHistory } from '../../../storage/history-files/note-history.ts'
 import { type PastText, pastTexts } from '../past-texts.ts'
+import { wordsOfData } from './returning-cards.ts'
 
 /** A phrase is found if it is at most this long in the text, with its white space. In UTF-16 units, like the next ones. */
 export const matchLengthMax = 4_096
@@ -26,6 +28,8 @@ export interface Held {
   readonly rev: number
   readonly text: string
   readonly match: Span
+  /** For a canvas, its JSON. `text` then has its words. */
+  readonly source?: string
 }
 
 export interface Pace {
@@ -40,15 +44,16 @@ export async function lastHeld(
   query: DeletedQuery,
   { slice, isCanceled }: Pace,
 ): Promise<Held | null> {
-  const today = withoutDrawingData(document?.text ?? history.note.body)
+  const kind = dataKindOf(history.note.fields)
+  const today = searchedText(kind, document?.text ?? history.note.body)
   if (findPhrase(query, today) !== null) return null
   const areWordsGone = query.words.length > 1 && findWords(query, today) === null
   let byWords: Held | null = null
   for (const past of pastTexts(history, document)) {
     if (history.known.has(past.rev)) {
-      const held = find(past, (text) => findPhrase(query, text))
+      const held = find(past, kind, (text) => findPhrase(query, text))
       if (held !== null) return isRead(query, today) ? null : held
-      if (areWordsGone) byWords ??= find(past, (text) => findWords(query, text))
+      if (areWordsGone) byWords ??= find(past, kind, (text) => findWords(query, text))
     }
     const waiting = slice()
     if (waiting !== null) await waiting
@@ -57,11 +62,21 @@ export async function lastHeld(
   return byWords
 }
 
+export function searchedText(kind: DataKind | null, text: string): string {
+  return kind === null ? withoutDrawingData(text) : wordsOfData(kind, text)
+}
+
 /** The later text had no match, so only the lines around the difference are searched. */
 function find(
   { rev, text, undoing }: PastText,
+  kind: DataKind | null,
   search: (text: string) => Span | null,
 ): Held | null {
+  if (kind !== null) {
+    const words = wordsOfData(kind, text)
+    const match = search(words)
+    return match && { rev, text: words, match, source: text }
+  }
   const [head, tail] = [undoing?.[0], undoing?.at(-1)].map((section) =>
     typeof section === 'number' ? Math.max(0, section - matchLengthMax) : 0,
   ) as [number, number]

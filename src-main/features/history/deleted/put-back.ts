@@ -4,7 +4,6 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
-import { withoutDrawingData } from '../../../../src-shared/drawings/words.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -16,19 +15,20 @@ import {
   isInsidePair,
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
-import { offloaded } from '../../../core/notes/writes/planned-edit.ts'
+import { type Edit, offloaded } from '../../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../../../core/requests/errors.ts'
-import type { Document } from '../../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument } from '../../../logic/edits/document.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
 import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
 import { historyWith, type NoteHistory } from '../../../storage/history-files/note-history.ts'
 import { changesSince } from '../current-text.ts'
 import type { HistoryView } from '../history-view.ts'
 import { oldestShownRev, walkSliceMs } from '../past-texts.ts'
-import { type Held, lastHeld } from './last-held.ts'
+import { type Held, lastHeld, searchedText } from './last-held.ts'
 import { type Reinsertion, reinsertion } from './reinsertion.ts'
+import { cardReinsertion } from './returning-cards.ts'
 
 /** Deletions with at most this pause between them are one, as when Backspace is held down. */
 export const deletionPauseMsMax = 3_000
@@ -57,11 +57,10 @@ export async function putBack(
     range = found.range
     return pushRestoration(now, { changes: found.changes }, time)
   }
-  const edit = offloaded(offload, (now) => {
-    const oldest = oldestShownRev(now.note ?? history.note, now)
-    const isBack = findPhrase(query, withoutDrawingData(now.text)) !== null
-    if (held.rev < oldest || isBack) return fail(nothingToPutBack)
-    const args = deletionAround(held, history, now, oldest)
+  const { source, match } = held
+  const oldestOf = (now: Document): number => oldestShownRev(now.note ?? history.note, now)
+  const inText = offloaded(offload, (now) => {
+    const args = deletionAround(held, history, now, oldestOf(now))
     return ok({
       work: reinsertion,
       args,
@@ -69,6 +68,15 @@ export async function putBack(
       finish,
     })
   })
+  const inCard = offloaded(offload, (now) => {
+    const args: Parameters<typeof cardReinsertion> = [source ?? '', match, now.text]
+    return ok({ work: cardReinsertion, args, length: now.text.length, finish })
+  })
+  const edit: Edit = (now, at) => {
+    const isBack = findPhrase(query, searchedText(dataKindOfDocument(now), now.text)) !== null
+    if (held.rev < oldestOf(now) || isBack) return fail(nothingToPutBack)
+    return source === undefined ? inText(now, at) : inCard(now, at)
+  }
   const written = await writes.changeAmended(id, edit, { ms: 0 })
   return written.ok ? ok(range) : written
 }
@@ -82,9 +90,7 @@ export async function previewPutBack(
   const found = await find(ports, id, words)
   if (!found.ok) return found
   const { history, document, held } = found.value
-  const args = deletionAround(held, history, document, oldestShownRev(history.note, document))
-  const length = Math.max(args[0].length, document.text.length)
-  const { insert } = await offloadFor(ports.offload, length).run(reinsertion, ...args)
+  const { insert } = await planReinsertion(ports.offload, held, history, document)
   const passage = insert.trim()
   const whole = (at: number): number => (isInsidePair(passage, at) ? at - 1 : at)
   const half = passageExcerptLengthMax / 2
@@ -93,6 +99,19 @@ export async function previewPutBack(
       ? passage
       : `${passage.slice(0, whole(half))} … ${passage.slice(whole(passage.length - half))}`
   return ok({ excerpt: excerpt.replace(/\s*\n\s*/g, '\n'), length: passage.length })
+}
+
+function planReinsertion(
+  offload: Offload,
+  held: Held,
+  history: NoteHistory,
+  document: Document,
+): Promise<Reinsertion> {
+  const { text } = document
+  if (held.source !== undefined)
+    return offloadFor(offload, text.length).run(cardReinsertion, held.source, held.match, text)
+  const args = deletionAround(held, history, document, oldestShownRev(history.note, document))
+  return offloadFor(offload, Math.max(args[0].length, text.length)).run(reinsertion, ...args)
 }
 
 async function find(

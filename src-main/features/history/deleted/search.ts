@@ -1,5 +1,12 @@
 /** One search for deleted text in all notes [H8]. It runs in time slices. */
+
 import type { Clock } from '../../../../src-shared/base/clock.ts'
+import {
+  type DataNotesOption,
+  dataKindIn,
+  dataKindOf,
+  isIncluded,
+} from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import type { DeletedMatch, DeletedSearchProgress } from '../../../../src-shared/ipc/history.ts'
@@ -41,7 +48,7 @@ export class DeletedSearch {
   #failedFetches = 0
   #isComplete = true
 
-  constructor(ports: SearchPorts, query: string, limit: number) {
+  constructor(ports: SearchPorts, query: string, limit: number, option?: DataNotesOption) {
     const { clock } = ports
     this.#ports = ports
     this.#query = query
@@ -53,6 +60,7 @@ export class DeletedSearch {
     // A note that was never edited has no deleted text. The latest edits are searched first.
     this.#ids = [...ports.notes().values()]
       .filter(({ id, rev }) => rev > 1 || ports.documents.get(id) !== undefined)
+      .filter(({ fields }) => isIncluded(dataKindOf(fields), option))
       .sort((a, b) => Number(a.updatedAt < b.updatedAt) - Number(a.updatedAt > b.updatedAt))
       .map(({ id }) => id)
   }
@@ -114,7 +122,15 @@ export class DeletedSearch {
     const { rev, at, deviceId, deviceName } = version
     const deleted = history.known.get(rev + 1)?.version ?? null
     const author = deviceName === undefined ? { deviceId } : { deviceId, deviceName }
-    this.#matches.push({ noteId, rev, at, ...author, excerpt: excerptOf(held), deleted })
+    this.#matches.push({
+      noteId,
+      ...dataKindIn(note.fields),
+      rev,
+      at,
+      ...author,
+      excerpt: excerptOf(held),
+      deleted,
+    })
   }
 
   /** Leaves an evicted text evicted. */

@@ -1,3 +1,4 @@
+import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type { DeletedSearchProgress } from '../../../../src-shared/ipc/history.ts'
 import type { Log } from '../../../consensus/replica/ports.ts'
@@ -14,8 +15,13 @@ export class DeletedSearches {
     this.#ports = ports
   }
 
-  async search(query: string, limit: number, signal?: AbortSignal): Promise<DeletedSearchProgress> {
-    const search = new DeletedSearch(this.#ports, query, limit)
+  async search(
+    query: string,
+    limit: number,
+    signal?: AbortSignal,
+    option?: DataNotesOption,
+  ): Promise<DeletedSearchProgress> {
+    const search = new DeletedSearch(this.#ports, query, limit, option)
     if (signal?.aborted) search.cancel()
     signal?.addEventListener('abort', () => search.cancel())
     await search.run()
@@ -23,9 +29,9 @@ export class DeletedSearches {
   }
 
   /** Replaces the window's last search. */
-  start(window: WindowId, query: string): void {
+  start(window: WindowId, query: string, option?: DataNotesOption): void {
     this.cancel(window)
-    const search = new DeletedSearch(this.#ports, query, deletedMatchesDefault)
+    const search = new DeletedSearch(this.#ports, query, deletedMatchesDefault, option)
     this.#byWindow.set(window, search)
     search.run().catch((error: unknown) => {
       this.#ports.log.warn(`app: cannot search the history: ${String(error)}`)

@@ -1,9 +1,10 @@
 /** What has changed since a moment, and what restoring would make of each note. */
+
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { isUnknown, type PastChange, type RestoreScope } from '../../../../src-shared/ipc/past.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { isInNotebook } from '../../../../src-shared/notes/scope.ts'
-import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import { displayTitleOf } from '../../../../src-shared/notes/title.ts'
 import type { NoteTexts } from '../../../core/derived/note-texts.ts'
 import type { NoteMetadata, NotesView } from '../../../core/notes/reading/notes-view.ts'
 import type { Document } from '../../../logic/edits/document.ts'
@@ -76,7 +77,7 @@ export async function planOf(
   if (aspects.length === 0 && !today.trashed) return null
   const change: PastChange = {
     id,
-    title: then.title ?? derivedTitle(text, then.origin?.path),
+    title: displayTitleOf(then, text),
     kind: today.trashed ? 'trashed' : 'edited',
     aspects,
     ...(target !== whole && { onlyMovesTo: whole.notebook }),

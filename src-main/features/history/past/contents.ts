@@ -14,7 +14,7 @@ import {
   fieldsWithDefaults,
   settingsOf,
 } from '../../../../src-shared/notes/fields.ts'
-import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import { displayTitleOf } from '../../../../src-shared/notes/title.ts'
 import { readDocument } from '../../../core/link-index/note-reader.ts'
 import type { NoteMetadata } from '../../../core/notes/reading/notes-view.ts'
 import {
@@ -50,8 +50,8 @@ export function contentOf(note: NoteMetadata, text: string): Content {
 export function pastContent(then: NoteMetadata, text: string, today: NoteMetadata): Content {
   const content = contentOf(then, text)
   if (then.title !== null || then.origin?.path === today.origin?.path) return content
-  const title = derivedTitle(text, then.origin?.path)
-  const isSame = title === '' || title === derivedTitle(text, today.origin?.path)
+  const title = displayTitleOf(then, text)
+  const isSame = title === '' || title === displayTitleOf({ ...today, title: null }, text)
   return isSame ? content : { ...content, title, isRenamed: true }
 }
 

@@ -1,8 +1,15 @@
 /** Pages and searches of a past moment. */
+
 import { firstWhere } from '../../../../src-shared/base/collections.ts'
+import {
+  type DataNotesOption,
+  dataKindOf,
+  isIncluded,
+} from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import type { Slice } from '../../../../src-shared/base/time-slices.ts'
+import { asMarkdown } from '../../../../src-shared/canvas/projection.ts'
 import { withoutDrawingData } from '../../../../src-shared/drawings/words.ts'
 import type { SearchHit } from '../../../../src-shared/ipc/contract.ts'
 import { isUnknown, type Moment } from '../../../../src-shared/ipc/past.ts'
@@ -62,6 +69,7 @@ export async function listPast(past: PastNotes, when: When, request: ListPast): 
   const { moment, notes: all, byId } = found.value
   const isListed = (state: NoteState): boolean =>
     (trashed === 'too' || state.trashed === (trashed ?? false)) &&
+    isIncluded(dataKindOf(state.fields), request) &&
     (notebook === null || isInNotebook(fieldsWithDefaults(state.fields).notebook, notebook))
   const from = after === null ? 0 : firstWhere(all, (state) => byAge(after, state) < 0)
   const { regex = null } = request
@@ -121,9 +129,10 @@ export async function searchPast(
   past: PastNotes,
   when: When,
   query: string,
+  option: DataNotesOption,
 ): Result<readonly SearchHit[]> {
   const request = { query, tag: null, cursor: null, limit: Number.POSITIVE_INFINITY }
-  const page = await listPast(past, when, { ...request, trashed: 'too' })
+  const page = await listPast(past, when, { ...request, ...option, trashed: 'too' })
   if (!page.ok) return page
   const { byId } = await past.timelines.at(when)
   const patterns = highlightPatterns(readQuery(query))
@@ -157,7 +166,7 @@ async function searchable(
   const fileName = noteFileName(state, row.title)
   return {
     ...row,
-    text: withoutDrawingData(text),
+    text: withoutDrawingData(asMarkdown(dataKindOf(state.fields), text)),
     fileName,
     tags: tagsOf(row),
     memo: new TextMemo(),

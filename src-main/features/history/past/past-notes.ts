@@ -1,4 +1,5 @@
 /** The notes of a past moment, as rows and texts. What was deleted permanently is checked at each use [H13]. */
+import { dataKindIn } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
@@ -176,6 +177,7 @@ export class PastNotes {
       inlineTags: facts.inlineTags,
       fileLinks: facts.fileLinks,
       ...fieldsWithDefaults(state.fields),
+      ...dataKindIn(state.fields),
       ...(state.origin?.path ? { hasFileName: true } : {}),
       ...(history && { history }),
       durability: today.durability,

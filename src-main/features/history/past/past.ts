@@ -1,4 +1,5 @@
 /** Going back in time on one membership. What it has read stays in memory only while it is in use. */
+import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Burst } from '../../../../src-shared/ipc/past.ts'
 import { type ListPast, listPast, searchPast } from './listing.ts'
@@ -34,8 +35,8 @@ export class Past {
     return listPast(this.#use(), when, request)
   }
 
-  search(when: When, query: string) {
-    return searchPast(this.#use(), when, query)
+  search(when: When, query: string, option: DataNotesOption = {}) {
+    return searchPast(this.#use(), when, query, option)
   }
 
   read(when: When, id: NoteId) {

@@ -1,4 +1,5 @@
 /** Restores notes to a moment by ordinary edits, and takes that back [H14]. */
+
 import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
 import { type NoteId, newNoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
@@ -12,7 +13,12 @@ import { type Edit, offloaded } from '../../../core/notes/writes/planned-edit.ts
 import { pushRestoration, restoringText } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/requests/errors.ts'
-import { type Document, draftOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
+import {
+  type Document,
+  dataKindOfDocument,
+  draftOfDocument,
+  rewritesOf,
+} from '../../../logic/edits/document.ts'
 import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { isEditedByOthers } from '../current-text.ts'
@@ -190,7 +196,13 @@ export class Restorer {
 function planUndo(document: Document, change: TextChange, rev: number) {
   const { text, client } = document
   const isShared = isEditedByOthers(document, client, rev)
-  const args: Parameters<typeof revertedByMerge> = [change, text, rewritesOf(document), isShared]
+  const args: Parameters<typeof revertedByMerge> = [
+    change,
+    text,
+    rewritesOf(document),
+    isShared,
+    dataKindOfDocument(document),
+  ]
   const finish = (now: Document, result: ReturnType<typeof revertedByMerge>, at: string) => {
     const merged = result.hasConflict ? withoutSides(revAfter(now.pending)) : undefined
     return pushRestoration(now, { changes: result.changes, merged }, at)

@@ -1,4 +1,7 @@
 /** What a list shows of an old version's text. A parse takes far longer than a row, so the results are kept. */
+
+import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
+import { asMarkdown } from '../../../../src-shared/canvas/projection.ts'
 import { linksIn } from '../../../../src-shared/files/links.ts'
 import { detached } from '../../../../src-shared/links/note-links.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
@@ -45,8 +48,11 @@ export class VersionFacts {
   /** Null without a text. */
   async of(state: NoteState, text: string | null): Promise<Facts | null> {
     if (text === null) return null
-    const head = headOf({ title: state.title, origin: state.origin, body: text })
-    const facts = detached({ head, ...(await this.#parsed(text)) })
+    const head = headOf({ ...state, body: text })
+    const facts = detached({
+      head,
+      ...(await this.#parsed(asMarkdown(dataKindOf(state.fields), text))),
+    })
     this.#known.set(keyOf(state), facts)
     for (const oldest of this.#known.keys()) {
       if (this.#known.size <= versionFactsMax) break

@@ -13,6 +13,9 @@ import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
+import { type DataFile, isDataFile } from '../../../core/attachments/data-notes/data-files.ts'
+import { isReadableFile } from '../../../core/attachments/data-notes/file-identity.ts'
+import { broughtSave, isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
 import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
 import type { Reimported } from '../../../core/attachments/reimport.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
@@ -20,7 +23,10 @@ import { MirrorTwins } from '../../../logic/matching/mirror-twins.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
 import type { SourceAttachment } from '../importer.ts'
 
-export type Address = Pick<NamedFile, 'source' | 'path'>
+export interface Address extends Pick<NamedFile, 'source' | 'path'> {
+  /** In a phone's zip of unsent notes: the text on which a canvas or a base was edited. */
+  readonly base?: string
+}
 
 /** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
 export class AttachmentImporter {
@@ -65,9 +71,10 @@ export class AttachmentImporter {
     addresses: readonly [Address, ...Address[]],
     mayReplace: boolean,
   ): Promise<Outcome<Reason | null, Reason>> {
-    const { source, path } =
+    const address =
       addresses.find((each) => this.#statusOf(content, each) !== 'free') ?? addresses[0]
-    const file = { source: sourceOf(source), path, ...content }
+    const file = this.#fileAt(content, address)
+    const { path } = file
     const isRepeated = this.#keys.has(fileKey(file))
     this.#keys.add(fileKey(file))
     // An export repeats a file that notes in several folders link to.
@@ -84,8 +91,15 @@ export class AttachmentImporter {
     try {
       if (error !== null) return fail(badName(error))
       const record = this.#attachments.at(addressOf(file))
+      if (status === 'taken' && isDataFile(record) && address.base !== undefined)
+        return await this.#mergeUnsent(file, record, address.base)
       if (status === 'taken') {
-        const isSameName = record?.path.normalize() === path.normalize() && !isRepeated
+        const formerNames = isDataFile(record)
+          ? this.#attachments.dataFiles.formerAddressesOf(record.note)
+          : []
+        const isSameName =
+          [record, ...formerNames].some((each) => each?.path.normalize() === path.normalize()) &&
+          !isRepeated
         return mayReplace && isSameName ? await this.#replace(file) : fail(nameTakenReason)
       }
       if (status !== 'trashed' || record === null) return ok(null)
@@ -115,8 +129,29 @@ export class AttachmentImporter {
     )
   }
 
-  #statusOf(content: Content, { source, path }: Address) {
-    return this.#attachments.naming.statusOf({ source: sourceOf(source), path, ...content })
+  #statusOf(content: Content, address: Address) {
+    return this.#attachments.naming.statusOf(this.#fileAt(content, address))
+  }
+
+  /** A file that was renamed in Quire is still the vault's file. */
+  #fileAt(content: Content, address: Address): NamedFile {
+    const file = { source: sourceOf(address.source), path: address.path, ...content }
+    const { source, path } = this.#attachments.renames.formerlyAt(fileKey(file)) ?? file
+    return { ...file, source, path }
+  }
+
+  async #mergeUnsent(
+    file: NamedFile,
+    into: DataFile,
+    base: string,
+  ): Promise<Outcome<Reason, Reason>> {
+    const { dataWriter } = this.#attachments
+    const save = broughtSave(file)
+    if (isMarked(dataWriter.metadataOf(into.note).fields, save)) return ok(outdated)
+    const text = await dataWriter.readText(file)
+    if (!isReadableFile(file.path, text)) return fail(nameTakenReason)
+    const merged = await dataWriter.merge(into, base, text, [save])
+    return merged.ok ? ok(reimportReasons.merged) : fail(causeOf(merged.error))
   }
 
   async #replace(file: NamedFile): Promise<Outcome<Reason, Reason>> {
@@ -127,7 +162,10 @@ export class AttachmentImporter {
       return done.ok ? ok(reimportReasons[done.value]) : fail(causeOf(done.error))
     }
     // Otherwise each import would take back a replacement that was made in Quire.
-    for (const record of attachments.records()) if (isFormer(record, file)) return ok(outdated)
+    const paths = [file.path, ...(present?.formerPaths ?? [])]
+    for (const record of attachments.records()) {
+      if (paths.some((path) => isFormer(record, { ...file, path }))) return ok(outdated)
+    }
     const bytes = attachments.stream(file.hash, 0, file.size)
     const done = await attachments.replace(addressOf(file), bytes)
     return done.ok ? ok(replaced) : fail(causeOf(done.error))

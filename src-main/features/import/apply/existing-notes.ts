@@ -51,7 +51,7 @@ export function* knownNotes({ view, documents, machine }: ImportParts): Steps<Kn
   for (const id of view.idsByAge()) {
     yield
     const summary = view.summary(id)
-    if (summary === null || summary.trashed) continue
+    if (summary === null || summary.trashed || summary.dataKind !== undefined) continue
     const { title, notebook, createdAt } = summary
     const document = documents.get(id)
     const note = document === undefined ? machine.state.notes.get(id) : draftOfDocument(document)

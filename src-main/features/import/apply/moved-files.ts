@@ -1,7 +1,9 @@
 /** The former names of attachments that an import has found under new ones. Their content stays, so no bytes are deleted. */
+
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { FileNames, linksIn } from '../../../../src-shared/files/links.ts'
+import { isDataFile } from '../../../core/attachments/data-notes/data-files.ts'
 import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
 import { homeOfNote } from '../../../core/notes/note-home.ts'
 import { draftOfDocument } from '../../../logic/edits/document.ts'
@@ -18,7 +20,12 @@ export async function removeFormerNames(
   const removed: FileRecord[] = []
   for (let at = 0; at < unused.length && removed.length === at; at += namesPerCommand) {
     const remove = async (record: FileRecord): Promise<void> => {
-      if (await member.attachments.naming.mark(record, 'purged')) removed.push(record)
+      // A note has a history, which the new name lacks.
+      const { naming, dataWriter } = member.attachments
+      const isRemoved = isDataFile(record)
+        ? (await dataWriter.mark(record, 'trashed')).ok
+        : await naming.mark(record, 'purged')
+      if (isRemoved) removed.push(record)
     }
     await Promise.all(unused.slice(at, at + namesPerCommand).map(remove))
   }
@@ -26,10 +33,12 @@ export async function removeFormerNames(
 }
 
 /** For an undo, whose texts use those names again. */
-export function restoreFormerNames(
+export async function restoreFormerNames(
   { attachments }: ImportParts,
   removed: readonly FileRecord[],
 ): Promise<void> {
+  for (const file of removed.filter(isDataFile))
+    await attachments.dataWriter.mark({ ...file, state: 'trashed' }, 'active')
   const hashes = new Set(Array.from(attachments.records(), ({ hash }) => hash))
   const files = removed
     .filter((record) => hashes.has(record.hash) && attachments.at(addressOf(record)) === null)

@@ -1,71 +1,143 @@
-/** Keeps the cards of canvases pointing at their notes. */
+/** Keeps the cards of canvases pointing at their notes and files. */
+
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { type Item, readCanvas, textOf, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
-import { kindOf, markdownOf, wikiNameOf } from '../../../../src-shared/canvas/cards.ts'
+import { type Item, readCanvas, textOf } from '../../../../src-shared/canvas/canvas.ts'
+import { type CardKind, kindOf, wikiNameOf } from '../../../../src-shared/canvas/cards.ts'
+import {
+  asMarkdown,
+  cardAt,
+  projectCanvas,
+  sourceEdits,
+} from '../../../../src-shared/canvas/projection.ts'
+import { storedNodesOf, stringEdits } from '../../../../src-shared/canvas/stored-values.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { type FileNames, homeOf } from '../../../../src-shared/files/links.ts'
-import { isCanvas } from '../../../../src-shared/files/media.ts'
 import { planRepair } from '../../../../src-shared/links/link-repair.ts'
 import { pathLink, reaches } from '../../../../src-shared/links/link-spelling.ts'
 import type { LinkBase, NameTable } from '../../../../src-shared/links/name-table.ts'
 import { linkNameOf } from '../../../../src-shared/links/note-links.ts'
 import { type NoteNames, pathOf } from '../../../../src-shared/links/note-names.ts'
-import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
-import { linksOf } from '../../../../src-shared/markdown/links.ts'
+import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
+import type { LinkHome } from '../../../../src-shared/markdown/paths.ts'
 import { splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
-import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
-import type { Attachments } from '../../../core/attachments/attachments.ts'
-import { type NewText, planTexts } from '../../../core/attachments/text-files.ts'
 import type { LinkIndex } from '../../../core/link-index/link-index.ts'
 import type { Renaming } from '../../../core/link-index/name-changes.ts'
+import type { Repair, Replacements } from '../../../core/notes/renaming/rename-job.ts'
+import { type FileMoves, fileLinkEdits } from './file-links.ts'
 import { type HeadingPlan, linkEdits } from './heading-plan.ts'
 
-/** All that one job renames. */
-export interface FileRenames {
-  readonly renaming?: Renaming
-  readonly change?: NameChange
-  /** Comes with a `renaming`, which may have no notes. */
+export interface CardRenames {
+  readonly renaming: Renaming
   readonly heading?: { readonly id: NoteId; readonly plan: HeadingPlan }
+  /** Before the rename. */
+  readonly files: FileNames
+  /** Null: no file gets another path. */
+  readonly moves: FileMoves | null
 }
 
-export async function planCanvases(
-  attachments: Attachments,
-  { renaming, heading }: FileRenames,
-  warn: (error: unknown) => void,
-): Promise<readonly NewText[]> {
-  if (renaming === undefined) return []
-  const rewrite = (text: string, record: FileRecord): string => {
-    const canvas = readCanvas(text)
-    if (canvas === null) return text
-    const from = { id: '', ...homeOf(record.source, record.path) }
-    const nodes = canvas.nodes
-      .map((node) => (heading ? withHeading(node, from, renaming.before, heading) : node))
-      .map((node) => renamedIn(node, from, renaming, attachments.names))
-    return nodes.every((node, at) => node === canvas.nodes[at])
-      ? text
-      : writeCanvas({ ...canvas, nodes })
-  }
-  return planTexts(attachments, isCanvas, rewrite, warn)
+/** Where the canvas is, before and after the rename. */
+interface Bases {
+  readonly before: LinkBase
+  readonly after: LinkBase
 }
 
-/** A link that could not tell the new heading from another one stays. */
-function withHeading(
-  node: Item,
-  from: LinkBase,
-  names: NameTable,
-  { id, plan }: NonNullable<FileRenames['heading']>,
-): Item {
-  const kind = kindOf(node)
-  const before = markdownOf(node)
-  if ((kind !== 'text' && kind !== 'file') || !before.includes('#')) return node
-  const edits = linkEdits(before, plan, (link) => {
-    const name = linkNameOf(link)
-    return name !== null && names.resolve(from, name)?.note.id === id
+/** The key under which a node has a path. */
+const pathKeys: Partial<Record<CardKind, string>> = { file: 'file', group: 'background' }
+
+/** The paths of cards, and the links to files in text cards. The canvas's other links are planned like those of any note. */
+export function canvasRepairs(
+  text: string,
+  file: FileRecord,
+  renames: CardRenames,
+  origin?: LinkHome,
+): readonly (Repair & { readonly replacements: Replacements })[] {
+  const { renaming, moves, files } = renames
+  const bases = { ...basesOf(file, moves), origin }
+  const paths = new Set(readCanvas(text)?.nodes.map(pathIn))
+  const cards = [...paths].flatMap((path) => {
+    const isFile =
+      splitNoteEnding(path).ending === '' && files.find(`[[${path}]]`, bases.before) !== null
+    const ofNote = isFile ? null : renamedPath(path, bases, renaming)
+    const after = ofNote ?? moves?.cardPath(path, bases) ?? path
+    return after === path ? [] : [[path, after] as const]
   })
-  if (!edits.ok || edits.value.length === 0) return node
-  const after = applyEdits(before, edits.value)
-  if (kind === 'text') return { ...node, text: after }
-  return { ...node, subpath: `#${linksOf(after)[0]?.heading}` }
+  const id = file.note ?? ''
+  const inTexts = moves?.replacementsIn(asMarkdown('canvas', text), bases) ?? []
+  const repairs = [
+    { kind: 'files', id, replacements: inTexts },
+    { kind: 'cards', id, replacements: cards },
+  ] as const
+  return repairs.filter(({ replacements }) => replacements.length > 0)
+}
+
+/** Edits of the JSON that give cards their new paths. */
+export function cardEdits(text: string, replacements: Replacements): readonly Edit[] {
+  const paths = new Map(replacements)
+  const nodes = readCanvas(text)?.nodes ?? []
+  const stored = nodes.length === 0 ? [] : storedNodesOf(text)
+  return nodes.flatMap((node, at) => {
+    const insert = paths.get(pathIn(node))
+    const span = stored[at]?.get(pathKeys[kindOf(node)] ?? '')
+    if (insert === undefined || span === undefined || text[span.from] !== '"') return []
+    return stringEdits(text, span, [{ from: 0, to: pathIn(node).length, insert }])
+  })
+}
+
+/** Turns edits of the canvas's Markdown into edits of its JSON. The paths of cards are left to `cardEdits`. */
+export function textCardEdits(text: string, edits: readonly Edit[]): readonly Edit[] {
+  const { cards } = projectCanvas(text)
+  return sourceEdits(
+    'canvas',
+    text,
+    edits.filter((edit) => cardAt(cards, edit)?.kind === 'text'),
+  )
+}
+
+/** All of a rename, for a canvas that is an attachment. The link index does not have those. */
+export function rewriteCanvas(original: string, file: FileRecord, renames: CardRenames): string {
+  const { renaming, files, moves } = renames
+  const { before, after } = basesOf(file, moves)
+  let text = applyEdits(original, headingEdits(original, before, renames))
+  const { edits } = planRepair(asMarkdown('canvas', text), {
+    before: { names: renaming.before, from: before },
+    after: { names: renaming.after, from: after },
+    isFile: (link) =>
+      splitNoteEnding(link.path).ending === '' && files.resolve(link, before) !== null,
+  })
+  text = applyEdits(text, textCardEdits(text, edits))
+  for (const { kind, replacements } of canvasRepairs(original, file, renames)) {
+    const repaired =
+      kind === 'cards'
+        ? cardEdits(text, replacements)
+        : textCardEdits(text, fileLinkEdits(asMarkdown('canvas', text), replacements))
+    text = applyEdits(text, repaired)
+  }
+  return text
+}
+
+/** None if a link could not tell the new heading from another one. */
+function headingEdits(
+  text: string,
+  from: LinkBase,
+  { heading, renaming }: CardRenames,
+): readonly Edit[] {
+  if (heading === undefined) return []
+  const edits = linkEdits(asMarkdown('canvas', text), heading.plan, (link) => {
+    const name = linkNameOf(link)
+    return name !== null && renaming.before.resolve(from, name)?.note.id === heading.id
+  })
+  return edits.ok ? sourceEdits('canvas', text, edits.value) : []
+}
+
+function basesOf(file: FileRecord, moves: FileMoves | null): Bases {
+  const baseOf = ({ source, path }: FileRecord): LinkBase => ({ id: '', ...homeOf(source, path) })
+  return { before: baseOf(file), after: baseOf(moves?.after(file) ?? file) }
+}
+
+/** "" for a node that has none. */
+function pathIn(node: Item): string {
+  const key = pathKeys[kindOf(node)]
+  return key === undefined ? '' : textOf(node, key)
 }
 
 /** The `file` of a card for each of the notes. Null: there is no such note. */
@@ -77,38 +149,18 @@ export async function cardPaths(
   await index.named()
   return ids.map((id) => {
     const note = index.names.get(id)
+    if (note?.dataKind !== undefined) return index.dataLinks.pathOf(id)
     return note === undefined ? null : wholePath(index.names, from, note)
   })
 }
 
-function renamedIn(node: Item, from: LinkBase, renaming: Renaming, files: FileNames): Item {
-  const kind = kindOf(node)
-  if (kind !== 'text' && kind !== 'file') return node
-  const before = textOf(node, kind)
-  const after =
-    kind === 'file'
-      ? renamedPath(before, from, renaming)
-      : renamedLinks(before, from, renaming, files)
-  return after === before ? node : { ...node, [kind]: after }
-}
-
-function renamedLinks(text: string, from: LinkBase, renaming: Renaming, files: FileNames): string {
-  if (!/[[<]/.test(text)) return text
-  const { edits } = planRepair(text, {
-    before: { names: renaming.before, from },
-    after: { names: renaming.after, from },
-    isFile: (link) =>
-      splitNoteEnding(link.path).ending === '' && files.resolve(link, from) !== null,
-  })
-  return applyEdits(text, edits)
-}
-
-/** Other apps do not search for a card's note, so the path follows every move, also where Quire would still find it. */
-function renamedPath(path: string, from: LinkBase, { before, after }: Renaming): string {
+/** Other apps do not search for a card's note, so the path follows every move, also where Quire would still find it. Null: it means no note. */
+function renamedPath(path: string, bases: Bases, { before, after }: Renaming): string | null {
+  const from = bases.after
   const link = { form: 'wiki', name: wikiNameOf(path) } as const
-  const old = path === '' ? undefined : before.resolve(from, link)?.note
+  const old = path === '' ? undefined : before.resolve(bases.before, link)?.note
   const note = old && after.get(old.id)
-  if (old === undefined || note === undefined) return path
+  if (old === undefined || note === undefined) return null
   const oldPath = pathOf(old) + old.ending
   const newPath = pathOf(note) + note.ending
   if (oldPath === newPath && after.resolve(from, link)?.note.id === note.id) return path

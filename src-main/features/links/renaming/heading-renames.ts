@@ -1,4 +1,5 @@
 /** Renames a heading together with the links to it, and undoes that. */
+import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
@@ -107,13 +108,14 @@ export class HeadingRenames {
     const before = await notes.text(id)
     const names = index.names.get(id)
     if (before === null || names === undefined) return fail(noSuchNote)
+    if (dataKindOf(notes.note(id)?.fields) !== null) return fail(errors.gone)
     const planned = planHeading(before, rename.heading, rename.words)
     if (!planned.ok) return fail(errors[planned.error])
     const plan = planned.value
     if (undo) undo.heading = detached(plan.after[plan.index]?.name ?? undo.heading)
     const after = applyEdits(before, [plan.edit])
     const texts = new Map([[id, after]])
-    const textOf = (source: NoteId) => texts.get(source) ?? notes.text(source)
+    const textOf = async (source: NoteId) => texts.get(source) ?? notes.markdown(source)
     const repairs: PlannedRepair[] = []
     const slice = slices()
     for (const source of new Set([id, ...index.sourcesOf([names])])) {
@@ -133,7 +135,10 @@ export class HeadingRenames {
     }
     // A first heading may be the note's name as well. Those links are repaired in the texts as they will be by then.
     const requests = derivedTitle(after) === derivedTitle(before) ? [] : [{ id, text: after }]
-    const named = await planRename({ ...this.#ports, notes: { ...notes, text: textOf } }, requests)
+    const named = await planRename(
+      { ...this.#ports, notes: { ...notes, markdown: textOf } },
+      requests,
+    )
     repairs.push(...named.repairs)
     return ok(
       await withFiles({ ...named, repairs }, { renaming: named.renaming, heading: { id, plan } }),

@@ -59,7 +59,10 @@ export class NoteRenames {
       if (note === null || names === undefined) return fail(noSuchNote)
       const path = { folder: names.folder, name: title ?? '' }
       const isUnchanged = title === names.name
-      const others = [...index.names.at(path), ...index.names.at(path, names.ending)]
+      const others = [
+        ...(names.dataKind ? [] : index.names.at(path)),
+        ...index.names.at(path, names.ending),
+      ]
       if (!isUnchanged && others.some((other) => other.id !== id)) return fail(nameTaken(path))
       const isRenamed =
         title !== null && !(isUnchanged && namesOf({ ...note, title: '' }).name !== '')

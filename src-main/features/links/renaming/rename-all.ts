@@ -25,6 +25,8 @@ import type { Done, RenameKind, RenameRunner, RenamesPorts, Updated } from './re
 export interface AllRenamesPorts extends RenamesPorts {
   /** Why this device cannot propose an entry; null: it can. */
   proposalBlocker(): ApiError | null
+  /** Resolves when this device has a leader; false: the membership has ended before. */
+  led(): Promise<boolean>
   planRestoringBases(change: NameChange): Promise<RenamePlan>
 }
 
@@ -133,7 +135,9 @@ export class AllRenames {
     const slice = slices()
     const undo: Repair[] = []
     for (const { names, trashed } of tagged) {
-      const rewrites = trashed ? [] : planTagRename((await notes.text(names.id)) ?? '', from, to)
+      const rewrites = trashed
+        ? []
+        : planTagRename((await notes.markdown(names.id)) ?? '', from, to)
       undo.push({ kind: 'tag-undo', id: names.id, rewrites: detached(inverted(rewrites)) })
       onProgress(undo.length, tagged.length)
       await slice()
@@ -148,8 +152,12 @@ export class AllRenames {
     const folderOf = ({ folder }: NoteNames) => folder && renamedName(folder, change, isSameName)
     const notes = [...index.names.notes()].filter((note) => folderOf(note) !== note.folder)
     // Leaving out the others keeps the rename of a notebook without links one entry in the log.
+    const mayHaveLinks = (note: NoteNames): boolean =>
+      note.dataKind !== undefined ||
+      index.sourcesOf([note]).size > 0 ||
+      Boolean(index.get(note.id)?.text?.links.length)
     const moves = notes
-      .filter((note) => index.sourcesOf([note]).size > 0 || index.get(note.id)?.text?.links.length)
+      .filter(mayHaveLinks)
       .map((note) => ({ id: note.id, notebook: folderOf(note) }))
     const plan = await this.#renames.plan(moves, {}, onProgress)
     // Bases and canvases may name any of the notes.

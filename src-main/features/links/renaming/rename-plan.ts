@@ -195,7 +195,7 @@ export async function repairOf(
   names: { readonly before: NameTable; readonly after: NameTable },
   rules: RepairRules,
 ): Promise<(PlannedRepair & LinkRepair) | null> {
-  const text = await notes.text(id)
+  const text = await notes.markdown(id)
   const before = names.before.get(id)
   const after = names.after.get(id)
   if (text === null || before === undefined || after === undefined) return null

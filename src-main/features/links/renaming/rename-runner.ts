@@ -21,7 +21,7 @@ import type { Edit } from '../../../core/notes/writes/planned-edit.ts'
 import { notSaved } from '../../../core/notes/writes/write-errors.ts'
 import type { ApiError, Result } from '../../../core/requests/errors.ts'
 import { draftOfDocument } from '../../../logic/edits/document.ts'
-import type { FileRenames } from './canvas-renames.ts'
+import type { RenamedThings } from './file-plan.ts'
 import { type OnProgress, type PlannedRepair, type PlanPorts, planRename } from './rename-plan.ts'
 import { withRepair } from './text-edits.ts'
 
@@ -31,6 +31,8 @@ export type Updated = Outcome<readonly NoteId[], ApiError>
 
 /** What differs between the kinds of rename. */
 export interface RenameKind {
+  /** After a start, the job waits for this, and lets others go first. Absent: it needs no other device. */
+  untilPossible?(): Promise<void>
   /** Changes nothing. Absent: a job of this kind is stored with its plan. */
   plan?(onProgress: OnProgress): Result<RenamePlan>
   /** Renames the subject itself, at most once for this job. If that is refused, nothing else is done. Absent: the plan does it. */
@@ -42,8 +44,8 @@ export interface RenamesPorts extends PlanPorts {
   readonly bulk: BulkRenames
   /** Resolves when the edit is saved here. */
   write(id: NoteId, edit: Edit): Promise<Done>
-  /** The plan with what the rename changes in bases and canvases. */
-  withFiles(plan: RenamePlan, renames: FileRenames): Promise<RenamePlan>
+  /** The plan with what the rename changes in bases, in canvases and in the links to files. */
+  withFiles(plan: RenamePlan, things: RenamedThings): Promise<RenamePlan>
   writeFile(file: NewText): Promise<Done>
   hashOf(path: string): string | undefined
   /** Why writes are refused now; null: they are allowed. */
@@ -96,10 +98,17 @@ export class RenameRunner {
       const at = (stage: RenameJob['stage']) => jobs.filter((job) => job.stage === stage)
       for (const job of at('saved')) this.#finish(job).catch(warn)
       for (const job of [...at('planned'), ...at('requested')]) {
-        const updated = await this.#advance(this.#remainderOf(job), this.#kindOf(job.subject), true)
-        if (!updated.ok) warn(`an interrupted rename was not finished: ${updated.error.message}`)
+        const waiting = this.#kindOf(job.subject).untilPossible?.()
+        if (waiting === undefined) await this.#continue(job)
+        else waiting.then(() => this.inTurn(() => this.#continue(job))).catch(warn)
       }
     }).catch(warn)
+  }
+
+  async #continue(job: RenameJob): Promise<void> {
+    const updated = await this.#advance(this.#remainderOf(job), this.#kindOf(job.subject), true)
+    if (!updated.ok)
+      this.#ports.warn(`an interrupted rename was not finished: ${updated.error.message}`)
   }
 
   /** Resolves when the rename in progress is saved or refused. */
@@ -247,7 +256,9 @@ export class RenameRunner {
     }
     const failures = (await Promise.all(writing)).filter((result) => !result.ok)
     // A note that is full keeps its link, which the former name serves. Tags and headings have no former names.
-    const isNeeded = repairs.some(({ kind }) => kind !== 'links' && kind !== 'bases')
+    const isNeeded = repairs.some(
+      ({ kind }) => !['links', 'files', 'cards', 'bases'].includes(kind),
+    )
     const missed = failures.find(({ error }) => isNeeded && error.kind !== 'not-found')
     return failures.find(isStopped) ?? missed ?? ok([...updated])
   }

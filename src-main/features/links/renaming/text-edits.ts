@@ -1,5 +1,7 @@
 /** What a rename does to one note's text, and the former name that an edit leaves. */
+import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
+import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import { renamedTag, retaggingEdits, tagEdits } from '../../../../src-shared/links/inline-tags.ts'
 import { repairEdits } from '../../../../src-shared/links/link-repair.ts'
 import { namesOf, remembering } from '../../../../src-shared/links/note-names.ts'
@@ -11,8 +13,11 @@ import type { LinkIndex } from '../../../core/link-index/link-index.ts'
 import { readDocument } from '../../../core/link-index/note-reader.ts'
 import { settingEdit, withMetadataEdits } from '../../../core/notes/writes/metadata-edit.ts'
 import type { Edited } from '../../../core/notes/writes/planned-edit.ts'
+import { lineEdits } from '../../../core/notes/writes/replacements.ts'
 import { withRewrites } from '../../../core/notes/writes/rewrites.ts'
 import type { Document } from '../../../logic/edits/document.ts'
+import { cardEdits, textCardEdits } from './canvas-renames.ts'
+import { fileLinkEdits } from './file-links.ts'
 import { replacementEdits } from './heading-plan.ts'
 import type { PlannedRepair } from './rename-plan.ts'
 
@@ -24,8 +29,7 @@ export function withRepair(
   jobId: string,
   at: string,
 ): Edited {
-  const edits =
-    repair.ready?.text === document.text ? repair.ready.edits : editsOf(document, repair)
+  const edits = editsOf(document, repair)
   const renamed = 'from' in repair ? retagging(repair) : undefined
   const after = withRewrites(document, edits, at, renamed, `${jobId} ${repair.kind}`)
   // A link or a tag in a first line is part of that note's name.
@@ -34,7 +38,31 @@ export function withRepair(
 
 function editsOf(document: Document, repair: PlannedRepair): readonly Edit[] {
   const { text } = document
+  const note = readDocument(document)
+  const kind = dataKindOf(note?.fields)
+  if (repair.kind === 'cards') return cardEdits(text, repair.replacements)
+  if (repair.kind === 'bases' && kind === 'base')
+    return lineEdits(text, new Map(repair.replacements).get(text) ?? text)
+  const markdown = asMarkdown(kind, text)
+  const edits =
+    repair.ready?.text === markdown
+      ? repair.ready.edits
+      : markdownEdits(markdown, repair, !note?.trashed)
+  return kind === 'canvas' && repair.kind !== 'heading'
+    ? textCardEdits(text, edits)
+    : sourceEdits(kind, text, edits)
+}
+
+function markdownEdits(
+  text: string,
+  repair: PlannedRepair,
+  withInlineTags: boolean,
+): readonly Edit[] {
   switch (repair.kind) {
+    case 'cards':
+      return []
+    case 'files':
+      return fileLinkEdits(text, repair.replacements)
     case 'links':
       return repairEdits(text, repair.rewrites)
     case 'heading':
@@ -42,7 +70,7 @@ function editsOf(document: Document, repair: PlannedRepair): readonly Edit[] {
     case 'bases':
       return baseFenceEdits(text, (yaml) => new Map(repair.replacements).get(yaml) ?? yaml)
     case 'tag':
-      return retaggingEdits(text, retagging(repair), !readDocument(document)?.trashed)
+      return retaggingEdits(text, retagging(repair), withInlineTags)
     case 'tag-undo':
       return tagEdits(text, repair.rewrites)
     case 'earlier-tag': {

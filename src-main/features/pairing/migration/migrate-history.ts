@@ -1,4 +1,5 @@
 /** Migrates single notes to another group with their versions. migrate-notes.ts decides which notes are brought. */
+import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
@@ -19,6 +20,13 @@ import { commonFirstVersion, commonVersion, replaySince, replayWhole } from './r
 export interface Sides {
   readonly from: LastState
   readonly to: NewGroup
+}
+
+interface Divergence {
+  readonly known: KnownToGroup
+  readonly since: number
+  /** Both groups have the same log up to `since`. */
+  readonly isRelated: boolean
 }
 
 export type MigratedNote = NoteDraft & { readonly id: NoteId }
@@ -45,7 +53,7 @@ export async function migrateWhole({ from, to }: Sides, draft: MigratedNote): Pr
 export async function migrateDiverged(
   { from, to }: Sides,
   draft: MigratedNote,
-  { known, since }: { readonly known: KnownToGroup; readonly since: number },
+  { known, since, isRelated }: Divergence,
 ): Promise<'all' | 'text' | 'nothing'> {
   const { id } = draft
   const local = await readLocal(from, draft)
@@ -69,15 +77,17 @@ export async function migrateDiverged(
   }
   const isOpenThere = (receipt: number) =>
     receipt <= since && note.conflicts.some(({ index }) => index === receipt)
+  // Related groups that have each converted their common canvas hold the same thing, which either may have deleted.
+  const isMadeApart = descended === null && !(isRelated && dataKindOf(draft.fields) !== null)
   // Of a note that was made apart from the same file, every change is new. But deleting it here has not deleted the group's.
   const isNew = (command: NoteCommand, index: number) =>
-    descended === null ? command.kind !== 'note.trash' : index > since
+    isMadeApart ? command.kind !== 'note.trash' : index > since
   const metadata = local.steps
     .filter(({ index, command }) => isNew(command, index) && isMissing(command, index))
     .flatMap(({ command }) => metadataCommands(command, isOpenThere))
   const target = { noteId: id, client: to.selfId }
   // The file would have become a new note, had this device known that the other is in the trash.
-  if (descended === null && note.trashed && !draft.trashed)
+  if (isMadeApart && note.trashed && !draft.trashed)
     metadata.push({ kind: 'note.restore', ...target, seq: 0, at: draft.updatedAt })
   // The merge needs the records of both groups' restorations.
   const withRecords = { ...note, fields: { ...note.fields, ...restorationFields(draft.fields) } }

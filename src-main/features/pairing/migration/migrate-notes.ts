@@ -1,3 +1,4 @@
+import { dataKindIn, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { asLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
@@ -12,17 +13,20 @@ import { raisesRev } from '../../../logic/edits/queue.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf, type OldGroup } from './last-state.ts'
+import { DataMigration } from './migrate-data-notes.ts'
 import { type MigratedNote, migrateDiverged, migrateWhole, type Sides } from './migrate-history.ts'
 import { migratePurges, setLacking, wasMigrated } from './migrate-metadata.ts'
 import type { NewGroup } from './new-group.ts'
 
-/** Whether the membership has a note with a title or text. Empty notes do not count. */
+/** Whether the membership has a note with a title or text. Empty notes do not count, and neither do canvases and bases. */
 export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'documents'>): boolean {
   const isWritten = (document: Document): boolean => {
     const draft = draftOfDocument(document)
-    return draft !== null && !draft.purged && (draft.title !== null || draft.text !== '')
+    if (draft === null || draft.purged || dataKindOf(draft.fields) !== null) return false
+    return draft.title !== null || draft.text !== ''
   }
-  for (const { id, title, body } of machine.state.notes.values()) {
+  for (const { id, title, body, fields } of machine.state.notes.values()) {
+    if (dataKindOf(fields) !== null) continue
     const document = documents.get(id)
     const isCommitted = document === undefined && (title !== null || body.length > 0)
     if (isCommitted || (document !== undefined && isWritten(document))) return true
@@ -56,10 +60,19 @@ export async function migrateNotes(
   // An index in the shared part of the log proves nothing alone: a restored directory may have gone on by itself.
   const isNewer = (id: NoteId): boolean =>
     (loadedNote(from.state, id)?.index ?? 0) > shared || !isContained(id)
-  const written = [...draftsOf(from)].filter(({ id }) => isNewer(id) || from.pending.has(id))
-  const notes = written.map(({ id, text, origin }) => ({ id, body: text, origin }))
+  const drafts = [...draftsOf(from)]
+  const written = drafts.filter(({ id }) => isNewer(id) || from.pending.has(id))
+  const notes = written.map(({ id, text, origin, fields }) => ({
+    id,
+    body: text,
+    origin,
+    ...dataKindIn(fields),
+  }))
   const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
-  const relink = await migrateFiles(from, to, { index: shared, notes, newNotes })
+  const data = new DataMigration({ from, to }, drafts, known, isSameGroup || shared > 0)
+  const relink = await migrateFiles(from, to, { index: shared, notes, newNotes }, (files) =>
+    data.run(files),
+  )
   const older = new Set<NoteId>()
   for (const { id, text } of written) {
     // After a known split, an edit that gives an older text is a deliberate return to it.
@@ -68,21 +81,26 @@ export async function migrateNotes(
     if (isOther && (await known.hadText(id, text))) older.add(id)
   }
   const move = { from, to, histories: await historiesFor({ from, to }, known) }
-  const migrations: Promise<unknown>[] = [...pendingOf(from)]
+  const migrations: Promise<unknown>[] = data
+    .remaining(pendingOf(from))
     .filter(({ id }) => isShared(id))
     .map((draft) => migrateUnsent(move, draft))
   // In an unrelated group, what was done here since a recovery or a conversion is still new.
   const since = shared > 0 ? shared : (parents.from?.index ?? Number.POSITIVE_INFINITY)
   const migrateNote = async (draft: MigratedNote): Promise<void> => {
-    const { id, text, origin } = draft
+    const { id, text } = draft
     const isNew = isNewer(id) || !from.state.notes.has(id)
-    const relinked = { ...draft, text: relink(text, origin) }
+    const relinked = { ...draft, text: relink(draft) }
     const isInGroup = to.machine.state.notes.has(id)
     // Other holders may bring the same parcels to a related group.
     const isCarried = from.pending.get(id)?.carried !== undefined && !from.state.notes.has(id)
     if (isCarried && shared > 0 && relinked.text === text) return migrateUnsent(move, draft)
     if (isNew && isInGroup && !isBackup && !older.has(id) && !wasMigrated(to, id)) {
-      const migrated = await migrateDiverged(move, relinked, { known, since })
+      const migrated = await migrateDiverged(move, relinked, {
+        known,
+        since,
+        isRelated: shared > 0,
+      })
       if (migrated === 'all' && shared > 0) return
     }
     await to.texts.load(id)
@@ -100,7 +118,7 @@ export async function migrateNotes(
     const merged = migrateSince(move, draft, !isNewer(id))
     return merged ?? (isSameText || older.has(id) ? 'nothing' : migrateAsNew(move, relinked))
   }
-  for (const draft of draftsOf(from)) {
+  for (const draft of data.remaining(drafts)) {
     if (!isShared(draft.id) && !isBlank(from, draft)) migrations.push(migrateNote(draft))
   }
   if (!isBackup) migrations.push(migratePurges(move, shared))
@@ -119,7 +137,7 @@ async function migrateAsNew(sides: Sides, draft: MigratedNote): Promise<void> {
   if (!machine.state.notes.has(id) && (await migrateWhole(sides, draft))) return
   await texts.load(id)
   // The text of a purged note gets another id, which `setLacking` does not know.
-  const fields = machine.state.purged.has(id) ? draft.fields : {}
+  const fields = machine.state.purged.has(id) ? draft.fields : dataKindIn(draft.fields)
   await documents.migrate(id, { title, body, tags, fields, origin, at }, trashed)
 }
 

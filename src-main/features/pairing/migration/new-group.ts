@@ -1,6 +1,6 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Attachments } from '../../../core/attachments/attachments.ts'
+import type { IntakeGroup } from '../../../core/attachments/data-notes/data-intake.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
@@ -15,7 +15,7 @@ export interface NewGroup {
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Documents
   readonly texts: Pick<TextEviction, 'note' | 'load' | 'loadAll'>
-  readonly attachments: Pick<Attachments, 'naming' | 'records'>
+  readonly attachments: IntakeGroup['attachments']
   readonly history: Pick<History, 'read' | 'commands'>
   /** Fetches a note's history from the other devices. True: it is complete. */
   readonly fetcher: { fetch(id: NoteId): Promise<boolean> }

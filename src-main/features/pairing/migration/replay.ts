@@ -1,4 +1,5 @@
 /** Turns the versions of a note into commands for another group. They are ordinary commands, which every release applies. */
+import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import type {
@@ -171,7 +172,8 @@ function merged(
   const result = openDocument({ ...target, note, pending, version: 0 })
   if (result.text === note.body) return { versions: [] }
   const foreign = diff(common.text, note.body)
-  const earlier = mapOver(commands.slice(0, -1), foreign, common.text).commands as ChangeNote[]
+  const earlier = mapOver(commands.slice(0, -1), foreign, common.text, dataKindOf(note.fields))
+    .commands as ChangeNote[]
   const changes = earlier.map((command) => command.changes)
   changes.push(diff(spliceAll(note.body, changes), result.text))
   const versions = later.map(({ rev, at, author }, offset) => {

@@ -1,5 +1,6 @@
 /** Turns the first parcel into a command for the committed note. Only that one is ever in flight [G6]. */
 
+import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import type {
@@ -9,12 +10,7 @@ import type {
   NoteCommand,
 } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
-import {
-  type Changes,
-  invert,
-  isIdle,
-  splice,
-} from '../../../../src-shared/notes/replicated/splice.ts'
+import { type Changes, invert, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { emptyCommand } from '../empty-command.ts'
 import { isFromFile } from '../file-creation.ts'
 import { between, retain, trimConflictRecord } from '../merge-offline.ts'
@@ -92,9 +88,10 @@ function lateCreation(note: Note, create: CreateNote): NoteCommand {
   ]
   const extra = extras.find((each) => each !== false && !(each.client in note.seqs))
   if (extra) return extra
-  const changes = between(note.body, createdAgain(note.body, note, create))
+  const { text, spans } = createdAgain(note.body, note, create)
+  const changes = between(note.body, text)
   const change = changeOf(note, create, changes)
-  if (isIdle(changes) || note.body === '') return change
+  if (spans.length === 0) return change
   const whole: Changes = [[0, ...create.body.split('\n')]]
   const receipt = trimConflictRecord({ base: 0, changes: whole, over: [1, note.rev] })
   return { ...change, receipt }
@@ -122,10 +119,11 @@ function mergedChange(
   }
   const given = goesOn ? earlier : newRun(note, parcel, before)
   const { theirs } = given
-  const base = baseAfter(sealed, [given.base, theirs, after], restorationsIn(note.fields))
+  const kind = dataKindOf(note.fields)
+  const base = baseAfter(sealed, [given.base, theirs, after], restorationsIn(note.fields), kind)
   const begun = base === given.base ? given : { ...given, base, origin: null }
-  const texts = followingRewrites([base, theirs, after], rewritesAmong(note, list))
-  const { text, conflicts } = merge(...texts)
+  const texts = followingRewrites([base, theirs, after], rewritesAmong(note, list), kind)
+  const { text, conflicts } = merge(...texts, kind)
   const hasConflict = conflicts.length > 0
   const origin = begun.origin ?? (hasConflict ? originOf(note, begun, after) : null)
   const run = { ...begun, origin }
@@ -160,7 +158,7 @@ const originTriesMax = 8
  * A review needs a committed text that both sides started from. A run that was typed on pending edits has none, so the newest
  * revision that it merges with cleanly stands in.
  */
-function originOf({ body, recent }: Note, run: RunMerge, mine: string): RunMerge['origin'] {
+function originOf({ body, recent, fields }: Note, run: RunMerge, mine: string): RunMerge['origin'] {
   let text = body
   const earlier = recent.toReversed().flatMap(({ rev, changes, removed }) => {
     text = splice(text, invert(changes, removed))
@@ -169,7 +167,7 @@ function originOf({ body, recent }: Note, run: RunMerge, mine: string): RunMerge
   const step = Math.ceil(earlier.length / originTriesMax)
   const tried = earlier.filter((_, at) => (earlier.length - 1 - at) % step === 0)
   const isClean = (each: { text: string }) =>
-    merge(run.base, each.text, mine).conflicts.length === 0
+    merge(run.base, each.text, mine, dataKindOf(fields)).conflicts.length === 0
   return earlier.find((each) => each.text === run.base) ?? tried.find(isClean) ?? null
 }
 
@@ -180,8 +178,9 @@ function recordOf(
 ): MergedFrom {
   if (origin === null) return withoutSides(note.rev)
   const { rev, text } = origin
-  const edited = merge(base, text, mine).text
-  if (text !== base && merge(text, theirs, edited).conflicts.length === 0)
+  const kind = dataKindOf(note.fields)
+  const edited = merge(base, text, mine, kind).text
+  if (text !== base && merge(text, theirs, edited, kind).conflicts.length === 0)
     return withoutSides(note.rev)
   return trimConflictRecord({ base: rev, changes: diff(text, edited), over: [rev + 1, theirsRev] })
 }

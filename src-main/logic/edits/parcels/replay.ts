@@ -1,6 +1,8 @@
 /** Computes the text that results from applying the parcels to the committed text. */
 
+import { type DataKind, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { guessDataKind } from '../../../../src-shared/merging/data-notes/readable.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import type { CreateNote } from '../../../../src-shared/notes/replicated/command.ts'
@@ -32,12 +34,23 @@ export function rewritesAmong(note: Note | null, { parcels }: ParcelList): reado
 
 /**
  * The text of a note that was created twice. A second text that is only a template, or the same file or backup, is dropped. Otherwise
- * there is no merge base, so both are kept.
+ * there is no merge base, so both are kept. `spans` are the conflicts: in Markdown, the whole text.
  */
-export function createdAgain(text: string, source: NoteSource | null, create: CreateNote): string {
+export function createdAgain(
+  text: string,
+  source: NoteSource | null,
+  create: CreateNote,
+): { readonly text: string; readonly spans: readonly Span[] } {
   const isSameFile = source !== null && isFromFile(create) && beganWith(source, create.body)
-  if (isSameFile || isBareTemplate(create)) return text
-  return splice(text, union(text, create.body).fromTheirs)
+  if (isSameFile || isBareTemplate(create)) return { text, spans: noSpans }
+  const kind = dataKindOf((source ?? create).fields)
+  if (kind !== null) {
+    const merged = merge('', text, create.body, kind)
+    return { text: merged.text, spans: merged.conflicts.map((each) => each.merged) }
+  }
+  const both = splice(text, union(text, create.body, null).fromTheirs)
+  const isConflict = both !== text && text !== ''
+  return { text: both, spans: isConflict ? [{ from: 0, to: both.length }] : noSpans }
 }
 
 /** The result depends on the note and the parcels alone [G11]. `earlier` must be checkpoints of this committed note. */
@@ -53,6 +66,7 @@ export function replayed(
   const commands = parcels.map(({ command }) => command)
   const [first] = commands
   const source = note === null && first?.kind === 'note.create' ? first : note
+  const kind = source === null ? guessDataKind(list.start) : dataKindOf(source.fields)
   const choices = new Set(note?.conflicts.map(({ index }) => index))
   let text = from?.text ?? note?.body ?? ''
   let conflicts = from?.conflicts ?? []
@@ -72,11 +86,13 @@ export function replayed(
     let next = { text, spans: noSpans }
     if (command.kind === 'note.create') {
       const isFirst = note === null && at === 0
-      next = isFirst ? { ...next, text: reached } : createdBeside(text, source, command)
+      next = isFirst ? { ...next, text: reached } : createdAgain(text, source, command)
     } else if (choice === undefined || choices.has(choice.receipt)) {
       const known = restorationsIn(note?.fields, commands.slice(0, end))
-      const base = baseOfRun({ start: before, parcels: rest }, text, known)
-      const merged = merge(...followingRewrites([base, text, reached], rewrites))
+      const base = baseOfRun({ start: before, parcels: rest }, text, known, kind)
+      const texts = followingRewrites([base, text, reached], rewrites, kind)
+      // A run that met no other edit is proposed as it is, even if it is unreadable.
+      const merged = before === text ? { text: reached, conflicts: [] } : merge(...texts, kind)
       next = { text: merged.text, spans: merged.conflicts.map((each) => each.merged) }
     }
     endsInMerge = before !== text
@@ -87,24 +103,18 @@ export function replayed(
   return { text, checkpoints, conflicts, endsInMerge }
 }
 
-function baseOfRun(run: ParcelList, theirs: string, restorations: readonly Restoration[]): string {
+function baseOfRun(
+  run: ParcelList,
+  theirs: string,
+  restorations: readonly Restoration[],
+  kind: DataKind | null,
+): string {
   let base = run.start
   for (const [at, { command }] of run.parcels.entries()) {
     if (restorationOf(command, restorations) === undefined) continue
-    base = baseAfter(command, [base, theirs, textAfterParcels(run, at + 1)], restorations)
+    base = baseAfter(command, [base, theirs, textAfterParcels(run, at + 1)], restorations, kind)
   }
   return base
-}
-
-/** Two texts without a base are one conflict as a whole. */
-function createdBeside(
-  text: string,
-  source: NoteSource | null,
-  create: CreateNote,
-): { readonly text: string; readonly spans: readonly Span[] } {
-  const both = createdAgain(text, source, create)
-  const isConflict = both !== text && text !== ''
-  return { text: both, spans: isConflict ? [{ from: 0, to: both.length }] : noSpans }
 }
 
 export function movedSpans(spans: readonly Span[], before: string, after: string): readonly Span[] {

@@ -1,11 +1,19 @@
 /** Keeps the text of parcels that can no longer be applied. Several devices may hold them, and they all make the same note. */
+
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand, SetField } from '../../../../src-shared/notes/replicated/command.ts'
 import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
 import { isIdle, splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { type Document, draftOfDocument, isPurging, nextHeader, withSteps } from '../document.ts'
+import {
+  type Document,
+  dataKindOfDocument,
+  draftOfDocument,
+  isPurging,
+  nextHeader,
+  withSteps,
+} from '../document.ts'
 import { applyMetadataEdit, type MetadataEdit } from '../metadata-edits.ts'
 import type { PendingNote } from '../pending.ts'
 import {
@@ -121,13 +129,18 @@ export function withRescueMarked(
  * conflict. The note leaves the trash, because whoever moved it there had not seen them.
  */
 export function withRescued(document: Document, text: string, at: string): Document {
-  const changes = union(document.text, text).fromTheirs
+  const { fromTheirs: changes, needsReview } = union(
+    document.text,
+    text,
+    dataKindOfDocument(document),
+  )
   if (isIdle(changes)) return document
   const { pending, client } = document
   const header = { ...nextHeader(document), at }
+  const record = needsReview ? withoutSides(revAfter(pending)) : undefined
   const added = {
     ...withSteps(document, [{ author: client, changes }]),
-    pending: addChanges(pending, header, changes, withoutSides(revAfter(pending))),
+    pending: addChanges(pending, header, changes, record),
     text: splice(document.text, changes),
   }
   return withEdit(added, { kind: 'restore' }, at)

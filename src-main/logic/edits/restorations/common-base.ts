@@ -1,4 +1,5 @@
 /** [D7] Text that two devices have both brought back belongs in the base of their merge. Otherwise it would be two additions. */
+import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
 import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
@@ -21,6 +22,7 @@ export function baseAfter(
   command: NoteCommand,
   [base, theirs, ours]: Texts,
   restorations: readonly Restoration[],
+  kind: DataKind | null,
 ): string {
   const own = restorationOf(command, restorations)
   if (own === undefined || base === theirs) return base
@@ -30,7 +32,7 @@ export function baseAfter(
   const isSame =
     others.some((other) => other.mark === mark) && distance(ours, theirs) <= distance(base, theirs)
   if (isSame) return ours
-  if (isDrawing(ours) || isDrawing(theirs)) return base
+  if (kind || isDrawing(ours) || isDrawing(theirs)) return base
   return withSharedLines([base, theirs, ours], others.length > 0 ? isMostlyShared : hasNothingNew)
 }
 

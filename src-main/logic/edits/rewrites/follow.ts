@@ -1,8 +1,11 @@
 /** Applies each side's automatic rewrites to the base and to the other side too, so that a merge sees only what people wrote. */
+
 import { countsOf } from '../../../../src-shared/base/collections.ts'
+import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
+import { followInCards } from './follow-cards.ts'
 import { type Rewrite, RewriteGraph } from './records.ts'
 import { counterparts, type Site, tagKey, type Version, versionOf } from './sites.ts'
 
@@ -19,9 +22,18 @@ interface Side extends Version {
 }
 
 /** The same array if neither side holds a rewrite that the base lacks. */
-export function followingRewrites(texts: Texts, rewrites: readonly Rewrite[]): Texts {
+export function followingRewrites(
+  texts: Texts,
+  rewrites: readonly Rewrite[],
+  kind: DataKind | null,
+): Texts {
   if (rewrites.length === 0 || new Set(texts).size < texts.length) return texts
   const graph = new RewriteGraph(rewrites)
+  if (kind === 'canvas') return followInCards(texts, graph, (card) => followInMarkdown(card, graph))
+  return kind === 'base' ? texts : followInMarkdown(texts, graph)
+}
+
+function followInMarkdown(texts: Texts, graph: RewriteGraph): Texts {
   const base = versionOf(texts[0], graph)
   if (base.sites.length === 0 && propertyTagsOf(base.text).length === 0) return texts
   const committed = sideOf(base, versionOf(texts[1], graph), graph)

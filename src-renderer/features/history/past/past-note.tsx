@@ -73,11 +73,13 @@ interface OldTextProps {
 function OldText({ index, note, isRendered }: OldTextProps) {
   const bridge = useBridge()
   const { id } = note
+  const kind = useSelected(useNoteStore(), ({ byId }) => byId.get(id)?.dataKind)
   const { value, problem } = usePastNote(index, id)
   const ownTitle = note.titleDerived && !note.hasFileName ? null : note.title
   const context = useMemo(
     (): VersionContext => ({
       note: id,
+      kind,
       ownTitle: () => ownTitle,
       pictureUrl: async (link) => {
         if (isExternalAddress(link)) return null
@@ -86,7 +88,7 @@ function OldText({ index, note, isRendered }: OldTextProps) {
         return isShown ? bridge.filesAt + file.hash : null
       },
     }),
-    [bridge, id, ownTitle],
+    [bridge, id, kind, ownTitle],
   )
   if (value === null) return <p className="past-empty">{problem}</p>
   if (isRendered) return <RenderedVersion context={context} text={value.text} />

@@ -36,7 +36,11 @@ export function usePastNotes(index: number): Answer<readonly PastSummary[]> {
         const notes: PastSummary[] = []
         for (let cursor: string | null = null; ; ) {
           signal.throwIfAborted()
-          const request: { index: number; cursor: string | null } = { index, cursor }
+          const request: { index: number; cursor: string | null; dataNotes: true } = {
+            index,
+            cursor,
+            dataNotes: true,
+          }
           const page = await attempt(bridge.call('past/list', request))
           if (!page.ok) return { value: null, problem: page.error }
           notes.push(...page.value.notes)
@@ -59,7 +63,13 @@ export function useChanges(index: number, scope: RestoreScope, version?: unknown
 }
 
 export function usePastSearch(index: number, query: string) {
-  return answerOf(useCall('past/search', { index, query }, { follows, enabled: hasQuery(query) }))
+  return answerOf(
+    useCall(
+      'past/search',
+      { index, query, dataNotes: true },
+      { follows, enabled: hasQuery(query) },
+    ),
+  )
 }
 
 export function usePastNote(index: number, id: NoteId, isWanted = true) {

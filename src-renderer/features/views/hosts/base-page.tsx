@@ -1,40 +1,95 @@
-import { useRef } from 'react'
+import { type ReactNode, useMemo, useRef } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { readData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { Contained } from '../../../ui/contained.tsx'
+import { useStore } from '../../../ui/store.ts'
+import { HistoryOffer } from '../../../workspace/data-text/notices.tsx'
+import { useNotePath, usePaneText } from '../../../workspace/data-text/use-data-note.ts'
+import { useTabText } from '../../../workspace/data-text/use-file-text.ts'
+import type { DataNoteProps, DataVersionProps } from '../../../workspace/feature.tsx'
 import type { FileViewProps } from '../../../workspace/file-viewer.ts'
+import type { FilePage, NotePage } from '../../../workspace/tabs.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
-import { FileView } from './file-view.tsx'
+import { BaseView, FileView } from './file-view.tsx'
+import { ViewFrame } from './view-frame.tsx'
 
-/** A `.base` file in a tab. */
-export function BasePage({ file: { path }, page, before, after }: FileViewProps) {
-  const workspace = useWorkspace()
-  const { view = '' } = page
-  /** The base is drawn anew when a link opens another view, but not when the tab records the user's choice. */
-  const opened = useRef({ count: 0, first: view, recorded: view })
-  if (view !== opened.current.recorded)
-    opened.current = { count: opened.current.count + 1, first: view, recorded: view }
-  const record = (name: string): void => {
-    opened.current.recorded = name
-    workspace.replacePage(page, { ...page, view: name })
-  }
+/** A base in its note's pane. */
+export function BaseNote(props: DataNoteProps) {
+  const { page, isWritable } = props
+  const text = usePaneText(props)
+  const source = useStore(text)
+  const isReadable = useMemo(() => readData(source ?? '') !== null, [source])
+  const path = useNotePath(page.id)
+  const { key, ...frame } = useTabView(page, path ?? '')
+  if (path === null) return null
+  return (
+    <>
+      {isReadable ? null : (
+        <div className="note-strip" role="status">
+          <p>{t('This base can’t be read, because it isn’t valid YAML.')}</p>
+          <HistoryOffer />
+        </div>
+      )}
+      <Body>
+        <BaseView key={key} {...frame} text={text} canWrite={isWritable} />
+      </Body>
+    </>
+  )
+}
+
+/** A base that is an attachment, in a tab. */
+export function BasePage({ file, page, before, after }: FileViewProps) {
+  useTabText(page, file, 'base')
+  const { key, ...frame } = useTabView(page, file.path)
   return (
     <>
       <header className="pane-bar page-bar">
         {before}
         {after}
       </header>
-      <div className="base-page" tabIndex={-1} data-page-focus>
-        <Contained fallback={<p className="base-notice">{t('This view couldn’t be shown.')}</p>}>
-          <FileView
-            key={opened.current.count}
-            path={path}
-            firstView={opened.current.first}
-            subject={{ file: path }}
-            isEmbedded={false}
-            onChosen={record}
-          />
-        </Contained>
-      </div>
+      <Body>
+        <FileView key={key} {...frame} dataNote={file.note} isHere={file.isHere} />
+      </Body>
     </>
+  )
+}
+
+/** A former text of a base, with today's notes as its rows. */
+export function BaseVersion({ note, text }: DataVersionProps) {
+  const path = useNotePath(note)
+  return path === null ? null : (
+    <div className="base-page is-version">
+      <ViewFrame source={text} writer={null} subject={{ file: path }} isEmbedded isInert />
+    </div>
+  )
+}
+
+/** The base is drawn anew when a link opens another view, but not when the tab records the user's choice. */
+function useTabView(page: FilePage | NotePage, path: string) {
+  const workspace = useWorkspace()
+  const { view = '' } = page
+  const opened = useRef({ count: 0, first: view, recorded: view })
+  if (view !== opened.current.recorded)
+    opened.current = { count: opened.current.count + 1, first: view, recorded: view }
+  return {
+    key: opened.current.count,
+    path,
+    firstView: opened.current.first,
+    subject: { file: path },
+    isEmbedded: false,
+    onChosen: (name: string): void => {
+      opened.current.recorded = name
+      workspace.replacePage(page, { ...page, view: name })
+    },
+  }
+}
+
+function Body({ children }: { readonly children: ReactNode }) {
+  return (
+    <div className="base-page" tabIndex={-1} data-page-focus>
+      <Contained fallback={<p className="base-notice">{t('This view couldn’t be shown.')}</p>}>
+        {children}
+      </Contained>
+    </div>
   )
 }

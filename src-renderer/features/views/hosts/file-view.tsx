@@ -1,17 +1,35 @@
 import { Undo2 } from 'lucide-react'
-import { useEffect } from 'react'
+import { useEffect, useMemo, useState } from 'react'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { FileText } from '../../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
+import { useReadOnlyReason } from '../../../bridge/status.ts'
 import { nameOf } from '../../../editor/media/file-store.ts'
-import { Button, IconButton } from '../../../ui/button.tsx'
-import { ConflictNotices } from '../../../workspace/text-files/conflict-notice.tsx'
+import { useNotSaved } from '../../../notes/badge.tsx'
+import { IconButton } from '../../../ui/button.tsx'
+import { useStore } from '../../../ui/store.ts'
+import type { DataText } from '../../../workspace/data-text/data-text.ts'
+import { useNoteText } from '../../../workspace/data-text/note-text.ts'
+import { ConflictCopies, SaveFailure } from '../../../workspace/data-text/notices.tsx'
+import { useFileText } from '../../../workspace/data-text/use-file-text.ts'
 import { openSource } from '../overlays.tsx'
+import { type BaseWriter, changed } from './base-writer.ts'
 import { SourceDialog } from './source-dialog.tsx'
-import { useBaseFile } from './use-base-file.ts'
 import { ViewFrame, type ViewFrameProps } from './view-frame.tsx'
 
-type FileViewProps = Omit<ViewFrameProps, 'source' | 'writer'> & { readonly path: string }
+type FrameProps = Omit<ViewFrameProps, 'source' | 'writer'> & { readonly path: string }
+
+interface FileViewProps extends FrameProps {
+  /** Undefined: the base is an attachment. */
+  readonly dataNote: NoteId | undefined
+  readonly isHere: boolean
+}
+
+interface BaseViewProps extends FrameProps {
+  readonly text: DataText
+  readonly canWrite: boolean
+}
 
 const absences: Readonly<Record<Exclude<FileText['kind'], 'text'>, string>> = {
   missing: t('File not found'),
@@ -21,71 +39,96 @@ const absences: Readonly<Record<Exclude<FileText['kind'], 'text'>, string>> = {
   'not-text': t('This base can’t be read, because it isn’t UTF-8 text.'),
 }
 
-function describeConflict(name: string): string {
-  return t('This base was changed in two places. The other version is “{name}”.', { name })
-}
-
-/** The views of a `.base` file, or why they cannot be shown. */
-export function FileView({ path, children, ...frame }: FileViewProps) {
-  const { file, isUnsaved, isBehind, error, canUndo, draft, writer } = useBaseFile(path)
-  // A phone cannot replace an attachment.
-  const canWrite = useBridge().shell !== 'phone'
-  const isAbsent = file !== null && file.kind !== 'text'
-  const { onSettled } = frame
-  useEffect(() => void (isAbsent && onSettled?.()), [isAbsent, onSettled])
-  if (file === null) return null
-  const name = nameOf({ path })
-  if (file.kind !== 'text') {
+/** The views of a base that a link has found, or why they cannot be shown. It may become a note while it is shown. */
+export function FileView({ dataNote, isHere, ...view }: FileViewProps) {
+  const { path, onSettled } = view
+  const ofNote = useNoteText(dataNote, 'base')
+  const ofFile = useFileText(path, 'base', dataNote === undefined)
+  const { file, unsaved } = useStore(ofFile.attached)
+  const [wasAttached] = useState(dataNote === undefined)
+  const isPhone = useBridge().shell === 'phone'
+  const isReadOnly = useReadOnlyReason() !== null
+  const notSaved = useNotSaved(dataNote ?? '')
+  const text = ofNote !== null && unsaved === null ? ofNote : ofFile
+  const absence =
+    dataNote === undefined && file !== null && file.kind !== 'text' ? absences[file.kind] : null
+  useEffect(() => void (absence !== null && onSettled?.()), [absence, onSettled])
+  if (dataNote !== undefined && ofNote === null && !wasAttached) return null
+  if (absence !== null) {
     return (
       <div className="base-notice" role="status">
         <p>
-          <b>{name}</b> {absences[file.kind]}
+          <b>{nameOf({ path })}</b> {absence}
         </p>
-        {children}
+        {view.children}
       </div>
     )
   }
-  const failure =
-    error === null ? null : (
-      <div className="base-notice is-failure" role="alert">
-        <p>{t('Couldn’t save “{name}”. {reason}', { name, reason: error })}</p>
-        <Button onClick={draft.flush}>{t('Try again')}</Button>
-        <Button onClick={draft.discard}>{t('Discard changes')}</Button>
-      </div>
-    )
+  return (
+    <BaseView
+      {...view}
+      text={text}
+      // A phone cannot replace an attachment.
+      canWrite={!isReadOnly && (text === ofNote || !isPhone)}
+      notice={
+        text === ofFile && (
+          <>
+            <ConflictCopies path={path} className="base-notice is-problem" />
+            <SaveFailure
+              path={path}
+              attached={ofFile.attached}
+              className="base-notice is-failure"
+            />
+          </>
+        )
+      }
+      status={
+        unsaved !== null || notSaved !== null
+          ? t('Not saved yet')
+          : isHere
+            ? null
+            : absences['not-here']
+      }
+    />
+  )
+}
+
+export function BaseView({ path, text, canWrite, children, ...frame }: BaseViewProps) {
+  const source = useStore(text)
+  const { canUndo } = useStore(text.history)
+  const writer = useMemo(() => writerOf(text), [text])
+  if (source === null) return null
   const showSource = (line = 1): void =>
     openSource.set(
-      <SourceDialog name={name} draft={draft} line={line} onClose={() => openSource.set(null)} />,
+      <SourceDialog path={path} base={text} line={line} onClose={() => openSource.set(null)} />,
     )
   return (
     <ViewFrame
       {...frame}
-      source={file.text}
+      source={source}
       writer={canWrite ? writer : null}
       isFile
-      notice={
-        <>
-          {failure}
-          {canWrite ? (
-            <ConflictNotices
-              path={path}
-              draft={draft}
-              className="base-notice is-problem"
-              describe={describeConflict}
-            />
-          ) : null}
-        </>
-      }
-      status={isUnsaved ? t('Not saved yet') : isBehind ? absences['not-here'] : null}
-      onPanelOpen={draft.hold}
       onShowSource={canWrite ? showSource : undefined}
     >
-      {canUndo ? (
-        <IconButton label={t('Undo')} onClick={draft.undo}>
+      {canUndo && canWrite ? (
+        <IconButton label={t('Undo')} onClick={text.undo}>
           <Undo2 size={15} aria-hidden />
         </IconButton>
       ) : null}
       {children}
     </ViewFrame>
   )
+}
+
+function writerOf(text: DataText): BaseWriter {
+  return {
+    undo: text.undo,
+    change: (change) => {
+      const source = text.get()
+      if (source === null) return t('File not found')
+      const after = changed(source, change)
+      if (after.ok) text.write(after.value)
+      return after.ok ? null : after.error
+    },
+  }
 }

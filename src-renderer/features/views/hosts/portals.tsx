@@ -48,11 +48,13 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
   }
   const isEditable = editor !== null && !isLocked(editor.state)
   if (origin.kind === 'file') {
-    const { path, view, hasLink } = origin
+    const { path, dataNote, isHere, view, hasLink } = origin
     return (
       <FileView
         {...shared}
         path={path}
+        dataNote={dataNote}
+        isHere={isHere}
         firstView={view}
         memoryKey={`${note} ${path}#${view}`}
         storageKey={view ? undefined : `${note} ${path}`}
@@ -76,7 +78,11 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
         <IconButton
           label={t('Open {name}', { name: nameOf({ path }) })}
           onClick={(event) =>
-            router.openFile(path, { view: view || undefined, where: whereFor(event) })
+            router.openFile(path, {
+              note: dataNote,
+              view: view || undefined,
+              where: whereFor(event),
+            })
           }
         >
           <Maximize2 size={14} aria-hidden />

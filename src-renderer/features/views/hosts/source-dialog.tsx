@@ -2,15 +2,18 @@ import { useEffect, useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { invalidLine, readData } from '../../../../src-shared/views/editing/yaml-data.ts'
+import { errorMessage, useBridge } from '../../../bridge/bridge.ts'
+import { nameOf } from '../../../editor/media/file-store.ts'
 import { useFieldDraft } from '../../../session/drafts/field-draft.ts'
+import { useNotices } from '../../../ui/announce.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
-import { useSelected } from '../../../ui/store.ts'
-import type { FileDraft } from '../../../workspace/text-files/file-draft.ts'
+import type { DataText } from '../../../workspace/data-text/data-text.ts'
+import { replaceFile, saveFailure } from '../../../workspace/data-text/use-file-text.ts'
 
 interface SourceDialogProps extends DialogProps {
-  readonly name: string
-  readonly draft: FileDraft
+  readonly path: string
+  readonly base: DataText
   /** Where the cursor starts, counted from 1. */
   readonly line: number
 }
@@ -24,7 +27,10 @@ function goToLine(field: HTMLTextAreaElement | null, line: number): void {
 }
 
 /** Edits the YAML of a `.base` file. It stays until the text is saved or given up. */
-export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) {
+export function SourceDialog({ path, base, line, onClose }: SourceDialogProps) {
+  const bridge = useBridge()
+  const notices = useNotices()
+  const name = nameOf({ path })
   const field = useRef<HTMLTextAreaElement>(null)
   /** The file that the text started from. */
   const [start, setStart] = useState<{ readonly text: string; readonly hash: string } | null>(null)
@@ -33,15 +39,19 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
     original: start?.text ?? '',
   })
   const typed = source.text
-  const [hasTried, setTried] = useState(false)
-  const error = useSelected(draft, (state) => state.error)
+  const [failure, setFailure] = useState<string | null>(null)
   useEffect(() => {
-    void draft.flush().then(() => {
-      const { file } = draft.get()
-      if (file?.kind === 'text') setStart(file)
+    const load = async (): Promise<void> => {
+      await base.attached?.flush()
+      const file = await bridge.call('files/text', { path })
+      if (file.kind === 'text') setStart(file)
       else onClose()
+    }
+    load().catch((error: unknown) => {
+      notices.notify(errorMessage(error))
+      onClose()
     })
-  }, [draft, onClose])
+  }, [bridge, notices, path, base, onClose])
   useEffect(() => {
     if (start !== null) goToLine(field.current, line)
   }, [start, line])
@@ -57,19 +67,19 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
   const save = async (): Promise<void> => {
     // A text area gives its line ends as LF.
     const lines = start.text.includes('\r\n') ? text.replace(/\r?\n/g, '\r\n') : text
-    if (typed !== null) draft.write(lines, start.hash)
-    await draft.flush()
-    if (draft.get().error === null) close()
-    else setTried(true)
-  }
-  const failure = hasTried ? error : null
-  const cancel = (): void => {
-    if (failure !== null) draft.discard()
+    if (typed === null) return close()
+    // The text may have been open for long. The device lists a conflict, and takes the base out of Trash.
+    const saved = await replaceFile(
+      { bridge, notices },
+      { path, text: lines, baseHash: start.hash },
+    )
+    if (!saved.ok) return setFailure(saved.error)
+    base.record(start.text, lines)
     close()
   }
   const status = (): string | null => {
     if (isTooLarge) return t('This base is too large.')
-    if (failure !== null) return t('Couldn’t save “{name}”. {reason}', { name, reason: failure })
+    if (failure !== null) return saveFailure(path, failure)
     if (isInvalid) return t('This isn’t valid YAML yet.')
     return typed === null ? null : t('Not saved yet')
   }
@@ -100,7 +110,7 @@ export function SourceDialog({ name, draft, line, onClose }: SourceDialogProps) 
         </p>
       </div>
       <DialogActions>
-        <Button onClick={cancel}>{t('Cancel')}</Button>
+        <Button onClick={close}>{t('Cancel')}</Button>
         <Button
           variant="main"
           blocked={isTooLarge ? t('This base is too large.') : null}

@@ -25,6 +25,9 @@ export type Origin =
   | {
       readonly kind: 'file'
       readonly path: string
+      /** Undefined: the base is an attachment. */
+      readonly dataNote: NoteId | undefined
+      readonly isHere: boolean
       readonly view: string
       readonly hasLink: boolean
     }

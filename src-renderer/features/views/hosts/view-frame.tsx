@@ -32,6 +32,8 @@ export interface ViewFrameProps extends ToolbarPorts {
   /** The user has chosen the view with this name, or renamed it. */
   readonly onChosen?: (name: string) => void
   readonly isEmbedded: boolean
+  /** Its rows are only to look at. */
+  readonly isInert?: boolean
   readonly notice?: ReactNode
   /** The first rows, or the reason why there are none, are drawn. */
   readonly onSettled?: () => void
@@ -138,7 +140,12 @@ export function ViewFrame(props: ViewFrameProps) {
           {t('Quire has no “{type}” layout, so this view is shown as a table.', { type })}
         </p>
       ) : null}
-      <ViewBody view={view} isEmbedded={isEmbedded} actions={writer === null ? null : actions} />
+      <ViewBody
+        view={view}
+        isInert={props.isInert}
+        isEmbedded={isEmbedded}
+        actions={writer === null ? null : actions}
+      />
     </div>
   )
 }

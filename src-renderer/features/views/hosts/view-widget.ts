@@ -1,5 +1,6 @@
 import type { Extension } from '@codemirror/state'
 import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
+import { isSameValue } from '../../../../src-shared/base/json.ts'
 import { baseDrawer, isViewFence, viewLanguageOf } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { construct } from '../../../editor/preview/construct.ts'
@@ -30,6 +31,7 @@ export class ViewWidget extends WidgetType {
       this.#isSelected === other.#isSelected &&
       mine.note === theirs.note &&
       isSameView(mine.origin, theirs.origin) &&
+      (mine.origin.kind !== 'file' || isSameValue(mine.origin, theirs.origin)) &&
       (mine.origin.kind !== 'fence' ||
         theirs.origin.kind !== 'fence' ||
         (mine.origin.source === theirs.origin.source &&

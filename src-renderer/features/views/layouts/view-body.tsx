@@ -17,6 +17,7 @@ export interface ViewBodyProps {
   readonly view: View
   /** In a note, it grows with its rows up to a maximum. Otherwise it fills its parent, a flex column. */
   readonly isEmbedded: boolean
+  readonly isInert?: boolean | undefined
   /** Null: the base cannot be changed. Cells still edit their notes. */
   readonly actions: ViewActions | null
 }
@@ -28,7 +29,7 @@ function isInField({ target }: SyntheticEvent): boolean {
 }
 
 /** A view's rows in its layout, or its empty state; nothing while it loads or has failed. */
-export function ViewBody({ view, isEmbedded, actions }: ViewBodyProps) {
+export function ViewBody({ view, isEmbedded, isInert, actions }: ViewBodyProps) {
   const notices = useNotices()
   const ports = useNewCellPorts()
   const writes = useCellWrites(view)
@@ -57,6 +58,7 @@ export function ViewBody({ view, isEmbedded, actions }: ViewBodyProps) {
     // biome-ignore lint/a11y/noStaticElementInteractions: the keys come from the layout
     <div
       className={classes('rows', isEmbedded && 'is-embedded', isEmpty && 'is-empty')}
+      inert={isInert}
       onKeyDown={keepKey}
     >
       {isUngrouped ? (

@@ -38,8 +38,6 @@ export interface ToolbarPorts {
   readonly children?: ReactNode
   /** True once, for a view that the user has just inserted. */
   readonly takeIsNew?: () => boolean
-  /** Returns what is called when the panel closes. */
-  readonly onPanelOpen?: () => () => void
   readonly onShowSource?: (line?: number, column?: number) => void
 }
 
@@ -84,8 +82,7 @@ export function countText({ total, matching }: ViewResult): string {
 }
 
 export function Toolbar(props: ToolbarProps) {
-  const { source, result, index, actions, subject, search, onSearch, takeIsNew, onPanelOpen } =
-    props
+  const { source, result, index, actions, subject, search, onSearch, takeIsNew } = props
   const base = useMemo(() => readData(source), [source])
   const all = base === null ? [] : viewsIn(base).map(fieldsIn)
   const views =
@@ -109,8 +106,6 @@ export function Toolbar(props: ToolbarProps) {
     setGuided(true)
     setOpen(firstPanel)
   }, [takeIsNew, firstPanel])
-  const isAnyOpen = open !== null
-  useEffect(() => (isAnyOpen ? onPanelOpen?.() : undefined), [isAnyOpen, onPanelOpen])
 
   const show = (name: PanelName | null): void => {
     setOpen(name)

@@ -33,7 +33,7 @@ test('a holder counts only once it has confirmed the bytes, and never makes a no
   const name = await a.attach('soup.png', 'soup'.repeat(1_000))
   const infoOn = (device) => device.attachments.info(device.attachments.at(name))
   const carriers = () =>
-    a.attachments.withFilesOf(`![](${name})`, { source: '', folder: '' }, ['2'])
+    a.attachments.whereabouts.withFilesOf(`![](${name})`, { source: '', folder: '' }, ['2'])
   b.disk.capacity = 1_000
   await world.meet([a, b])
   expect(infoOn(a).on).toEqual(['Device 1'])
@@ -43,7 +43,7 @@ test('a holder counts only once it has confirmed the bytes, and never makes a no
   expect(infoOn(a).on).toEqual(['Device 1', 'Device 2'])
   expect(carriers()).toEqual(['2'])
   a.state.notes.set('note', { id: 'note', body: `![](${name})`, origin: null })
-  expect(['1', '2'].filter(a.attachments.hasFiles('note'))).toEqual(['1'])
+  expect(['1', '2'].filter(a.attachments.whereabouts.hasFiles('note'))).toEqual(['1'])
 })
 
 test('the carriers of a removed author’s file commit it once', async () => {

@@ -48,6 +48,10 @@ export class World {
   readonly requests: { readonly name: string; readonly body: unknown }[] = []
   meeting: readonly CarryingDevice[] = []
   isLosingProposals = false
+  /** False: the leader confirms no read. */
+  hasMajority = true
+  /** If set, proposals stay here. */
+  uncommitted: Entry[] | null = null
 
   private constructor(count: number) {
     const ids = Array.from({ length: count }, (_, at) => String(at + 1))
@@ -181,15 +185,21 @@ export class CarryingDevice {
       pending: () => this.documents,
       memberIds: () => [...state.members.values()].flatMap((m) => (m.removedAt ? [] : m.id)),
       isLed: () => this.isLed,
+      isLeader: () => false,
+      documents: { pending: () => null, uncreated: () => [] },
       isCutOff: () => !this.isLed,
       isClosed: () => disk !== this.disk,
       writeBlocker: () => null,
       changed: () => undefined,
       catchUp: async () => {
         this.catchUp()
-        return true
+        return world.hasMajority
       },
-      propose: (entry) => ok(world.isLosingProposals ? undefined : world.commit(entry)),
+      propose: (entry) => {
+        if (world.uncommitted !== null) world.uncommitted.push(entry)
+        else if (!world.isLosingProposals) world.commit(entry)
+        return ok(undefined)
+      },
     })
     await this.attachments.start()
   }

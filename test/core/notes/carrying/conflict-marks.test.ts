@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { carriedConflictsOf } from '../../../../src-main/features/history/carried-conflicts.ts'
-import { withMerges } from '../../../../src-main/features/history/remerge.ts'
+import { withMerges } from '../../../../src-main/features/history/recorded-merges.ts'
 import { reviewsOf } from '../../../../src-main/features/history/reviews.ts'
 import { hasCarriedConflicts } from '../../../../src-main/logic/edits/carried-conflicts.ts'
 import { noOffload } from '../../../../src-main/logic/scheduling/offload.ts'

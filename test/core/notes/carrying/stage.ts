@@ -34,12 +34,12 @@ export class Stage {
   }
 
   /** All have the note, and only `home` has a leader. `reads`: the newest format of the members. */
-  static async withNote(body: string, reads?: number) {
+  static async withNote(body: string, reads?: number, fields = {}) {
     const stage = new Stage()
     stage.log.reads = reads ?? stage.log.reads
     for (const each of ['1', '2', '3']) stage.log.append({ added: [each], removed: [] })
     const [a, b, home] = await Promise.all(['1', '2', '3'].map((each) => stage.start(each)))
-    await home.writes.create({ ...blank, body }, now, id)
+    await home.writes.create({ ...blank, body, fields }, now, id)
     await stage.lead(a, b, home)
     a.led(false)
     b.led(false)

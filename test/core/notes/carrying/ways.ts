@@ -1,15 +1,25 @@
 /** The paths by which two edits reach each other. Each runs many cases at once, one note for each. */
+
 import { textAt } from '../../../../src-main/core/notes/writes/based-edit.ts'
+import { remergedData } from '../../../../src-main/features/history/data-notes/remerge-data.ts'
 import { remerged } from '../../../../src-main/features/history/remerge.ts'
+import { dataPlaces } from '../../../../src-main/features/history/reviews.ts'
 import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
+import { assert } from '../../../../src-shared/base/assert.ts'
+import { type DataKind, dataKindIn, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { commonEnd, commonStart } from '../../../../src-shared/merging/common-ends.ts'
+import { isReadableData } from '../../../../src-shared/merging/data-notes/readable.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
+import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { blank, now, Stage } from './stage.ts'
 
 export interface Edits {
   readonly base: string
   readonly first: string
   readonly second: string
+  readonly dataKind?: DataKind
+  /** The text within the second edit. By default, half of it is typed. */
+  readonly half?: string
   /** Who takes their edit back after the meeting. */
   readonly takesBack?: 'first' | 'second'
 }
@@ -20,8 +30,12 @@ const idOf = (at: number) => String(at).padStart(32, 'c')
 async function play(cases: readonly Edits[]) {
   const { stage, a, b, home: third } = await Stage.withNote('')
   const all = [a, b, third]
-  for (const [at, { base }] of cases.entries()) {
-    await third.writes.create({ ...blank, body: base }, now, idOf(at))
+  for (const [at, { base, dataKind }] of cases.entries()) {
+    await third.writes.create(
+      { ...blank, body: base, fields: dataKindIn({ dataKind }) },
+      now,
+      idOf(at),
+    )
   }
   const lead = async (...devices) => {
     await stage.lead(...devices)
@@ -35,7 +49,9 @@ async function play(cases: readonly Edits[]) {
     }
   }
   const undo = (side: Edits['takesBack']) => (edits: Edits, shown: string) =>
-    edits.takesBack === side ? merge(edits[side], shown, edits.base).text : shown
+    edits.takesBack === side
+      ? merge(edits[side], shown, edits.base, edits.dataKind ?? null).text
+      : shown
   const shown = () => cases.map((_, at) => [a, b].map((device) => device.textOf(idOf(at))))
   return {
     a,
@@ -55,6 +71,9 @@ async function play(cases: readonly Edits[]) {
       return cases.map((_, at) => {
         const note = loadedNote(stage.log.state, idOf(at))
         const texts = [note.body, ...all.map((device) => device.textOf(note.id))]
+        const kind = dataKindOf(note.fields)
+        for (let rev = 1; kind !== null && rev <= note.rev; rev++)
+          assert(isReadableData(kind, textAt(note, rev)), '[D8] every revision is readable')
         return { met: met[at], parted: parted[at], texts, conflicts: reviewsOf(note) }
       })
     },
@@ -68,7 +87,12 @@ export function reviewsOf(note) {
     const [original, theirs, result] = [base, over[1], rev].map((each) =>
       each === 0 ? '' : textAt(note, each),
     )
-    const { conflicts } = remerged(original, theirs, changes, result, [])
+    const kind = dataKindOf(note.fields)
+    const texts = [original, theirs, splice(original, changes)] as const
+    const conflicts =
+      kind === null
+        ? remerged(original, theirs, changes, result, []).conflicts
+        : dataPlaces(remergedData(kind, 'merge', texts, result, []), result)
     if (conflicts.length === 0) return ['a record without a conflict']
     return conflicts.map(({ mine, theirs }) => ({ first: theirs, second: mine }))
   })
@@ -126,7 +150,7 @@ export const ways = {
 
   async 'the second carried home in two halves'(cases: readonly Edits[]) {
     const { a, b, third, meet, lead, write, shown, takeBack, outcomes } = await play(cases)
-    await write(b, ({ base, second }) => halfway(base, second))
+    await write(b, ({ base, second, half }) => half ?? halfway(base, second))
     await meet(b, third)
     await write(b, ({ second }) => second)
     await meet(b, third)

@@ -1,8 +1,11 @@
 /** Tags in the texts of notes that are created with tags, or written where a rename is not known yet. */
 
 import { afterEach, expect, test } from 'vitest'
+import { addText } from '../../../../src-main/core/attachments/text-files.ts'
 import { applied, Household, textOf, value, wait } from '../../../app/support/devices.ts'
 import { notesOn } from '../../../app/support/operations.ts'
+import { canvasText, card } from '../../../support/canvases.ts'
+import { addDataNote } from '../../../support/data-notes.ts'
 import { unassignedPort } from '../../../support/tcp-proxy.ts'
 
 let house = new Household()
@@ -52,12 +55,25 @@ test.each([
   await soon(() => textOf(away, tagged)).toBe(note('home'))
   await soon(() => textOf(away, untagged)).toBe(note('a'))
 
+  const board = (...tags: string[]) =>
+    canvasText(tags.map((tag, at) => card(`c${at}`, { text: `"Fix"\n#${tag}`, y: 100 * at })))
+  const base = (tag: string) => `# For #home\nfilters: file.hasTag("${tag}")\n`
+  const canvas = await addDataNote(online, 'Plan.canvas', board('home'))
+  await soon(() => textOf(away, canvas)).toBe(board('home'))
+
   const ids = [untagged, tagged]
   const write = async (device) => {
     value(await device.notes.putText(untagged, { body: note('a, home'), baseRev: null }, saved))
     value(await device.notes.putText(tagged, { body: note('home', 'More'), baseRev: null }, saved))
     ids.push(await create(device, note('b'), ['home']))
     ids.push(await create(device, note('home/roof', 'Fix #home `#home`')))
+    value(await device.notes.putText(canvas, { body: board('home', 'home'), baseRev: null }, saved))
+    const added = await addText(await device.member(), {
+      kind: 'base',
+      name: 'Jobs',
+      text: base('home'),
+    })
+    ids.push(canvas, value(added).note)
   }
   const rename = async (device) =>
     value(await notesOn(device).renameAll({ what: 'tag', from: 'home', to }, saved))
@@ -72,7 +88,7 @@ test.each([
   away = await start(2)
 
   const texts = [note(`a, ${to}`), note(to, 'More'), note(`b, ${to}`)]
-  texts.push(note(`${to}/roof`, `Fix #${to} \`#home\``))
+  texts.push(note(`${to}/roof`, `Fix #${to} \`#home\``), board(to, to), base(to))
   for (const device of [away, online]) {
     await soon(() => Promise.all(ids.map((id) => textOf(device, id)))).toEqual(texts)
     expect((await device.notes.all()).filter(({ reviews }) => reviews > 0)).toEqual([])

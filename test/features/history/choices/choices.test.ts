@@ -1,6 +1,6 @@
 /** [H10] Choosing one side of a conflict changes only what was disputed. */
 import { expect, test } from 'vitest'
-import { withMerges } from '../../../../src-main/features/history/remerge.ts'
+import { withMerges } from '../../../../src-main/features/history/recorded-merges.ts'
 import { reviewsOf, withChoice } from '../../../../src-main/features/history/reviews.ts'
 import { advance } from '../../../../src-main/logic/edits/advance.ts'
 import { noOffload } from '../../../../src-main/logic/scheduling/offload.ts'

@@ -9,6 +9,8 @@ import { excerptsMax } from '../../../../src-main/features/history/past/listing.
 import { undoableMax } from '../../../../src-main/features/history/past/restorer.ts'
 import { applied, errorOf, Household, value, wait } from '../../../app/support/devices.ts'
 import { linksOn, notesOn, run, versionsOf } from '../../../app/support/operations.ts'
+import { canvasText, card, edge, nodeValues } from '../../../support/canvases.ts'
+import { addDataNote } from '../../../support/data-notes.ts'
 import { checkResponse } from '../../../support/openapi.ts'
 import { atRest, changesOn, listOn, restoreOn, steppedClock } from './support.ts'
 
@@ -304,4 +306,42 @@ test('an imported note gets its file’s name back', async () => {
   })
   const links = await linksOn(device).of(then.id)
   expect(value(links).path).toBe('Recipes/Soup.md')
+})
+
+test('a canvas of the past shows its cards, is listed on request, and is restored as data', async () => {
+  const device = await start()
+  const tent = card('a', { text: 'Pack the "red" tent #trip' })
+  const first = canvasText([tent, card('b', { y: 200 })], [edge('a', 'b')])
+  const id = await addDataNote(device, 'Plan.canvas', first)
+  const { index } = await shown(device, id)
+  await put(device, id, canvasText([card('b', { y: 200 })]))
+  const list = async (more = {}) =>
+    value(await run(device, 'past/list', { index, cursor: null, ...more })).notes
+  expect(await list()).toEqual([])
+  expect(await list({ dataNotes: true })).toMatchObject([
+    {
+      title: 'Plan',
+      dataKind: 'canvas',
+      inlineTags: ['trip'],
+      preview: expect.stringMatching(/^Pack/),
+    },
+  ])
+  const search = async (query: string) =>
+    value(await run(device, 'past/search', { index, query, dataNotes: true }))
+  expect(await search('width')).toEqual([])
+  expect(await search('tent')).toEqual([{ id, excerpt: expect.stringContaining('"red" tent') }])
+
+  const request = { index, scope: { kind: 'all' }, ids: [id], replacesWaiting: false }
+  const { undo } = value(await run(device, 'past/restore', request))
+  expect(await shown(device, id)).toMatchObject({ text: first, dataKind: 'canvas' })
+  await put(device, id, first.replace('"text":"b"', '"text":"Stove"'))
+  value(await run(device, 'past/undo', { undo }))
+  expect(nodeValues((await shown(device, id)).text, 'text')).toEqual(['Stove'])
+
+  const words = { id, query: 'tent' }
+  expect(value(await run(device, 'history/put-back-preview', words)).excerpt).toBe(tent.text)
+  value(await run(device, 'history/put-back', words))
+  expect((await shown(device, id)).text).toBe(
+    canvasText([card('b', { text: 'Stove', y: 200 }), tent], [edge('a', 'b')]),
+  )
 })

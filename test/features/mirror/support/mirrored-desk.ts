@@ -1,4 +1,5 @@
 /** A device with the real mirror, merge and outbox, on files in memory and in virtual time. Its group is itself; it has no attachments. */
+
 import { remerged } from '../../../../src-main/features/history/remerge.ts'
 import { MirrorApi } from '../../../../src-main/features/mirror/mirror-api.ts'
 import { draftOf } from '../../../../src-main/logic/edits/draft.ts'
@@ -7,6 +8,7 @@ import {
   removedPassages,
   returnedPassages,
 } from '../../../../src-main/logic/edits/removal.ts'
+import { dataNotesFormat } from '../../../../src-main/logic/replicated/format.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
 import { Desk, FakeLog } from '../../../app/support/desk.ts'
@@ -205,6 +207,7 @@ export class MirroredDesk {
     }
     return {
       documents,
+      machine: { state: { format: dataNotesFormat } },
       writes: () => writes,
       source: {
         ids: () => this.ids(),

@@ -89,6 +89,12 @@ test('removed words are never said to be kept', () => {
   expect(labelsOf(removal, () => 'Laptop', now).current.action).toBe('Keep current text')
 })
 
+test('an edit that may have been live is not called offline', () => {
+  expect(labelsOf(review([conflict]), () => 'Laptop', now, true).summary).toContain(
+    'One edit was written at 14:02',
+  )
+})
+
 test('the time of an offline edit is never given as the time of its merge', () => {
   const timing = (othersAt: string, today = now) =>
     timingSentence({ ...review([conflict]), othersAt } as Review, () => 'Laptop', today)

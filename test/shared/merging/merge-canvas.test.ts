@@ -9,7 +9,7 @@ import {
   writeCanvas,
 } from '../../../src-shared/canvas/canvas.ts'
 import { adding, removing, selectionOf, setting } from '../../../src-shared/canvas/edits.ts'
-import { mergeCanvas } from '../../../src-shared/canvas/merge-canvas.ts'
+import { mergeCanvas } from '../../../src-shared/merging/merge.ts'
 import { canvasText, card, edge, nodeValues } from '../../support/canvases.ts'
 
 function mergedCard(base: object, theirs: object, ours: object) {
@@ -59,12 +59,12 @@ test('another layout or order of keys is no edit, and an order of cards is kept'
 test('there is no merge of what is no canvas, or beyond the limit', () => {
   const empty = canvasText([])
   expect(mergeCanvas(empty, '{"nodes":[', empty)).toBeNull()
-  const room = canvasLengthMax - canvasText([card('a'), card('b', { text: '' })]).length
+  const room = canvasLengthMax - canvasText([card('a'), card('b', { x: 900, text: '' })]).length
   const merged = (length: number) =>
     mergeCanvas(
       empty,
       canvasText([card('a')]),
-      canvasText([card('b', { text: 'x'.repeat(length) })]),
+      canvasText([card('b', { x: 900, text: 'x'.repeat(length) })]),
     )
   expect(merged(room)).toHaveLength(canvasLengthMax)
   expect(merged(room + 1)).toBeNull()
@@ -100,7 +100,8 @@ const step = fc.record({
 /** `word` is new, and also serves as an id. */
 function after(canvas: Canvas, { action, at, other }, word: string): Canvas {
   const node = canvas.nodes[at % canvas.nodes.length]
-  if (action === 'add' || node === undefined) return adding([card(word)])(canvas)
+  const y = word.startsWith('new0') ? 1000 : 2000
+  if (action === 'add' || node === undefined) return adding([card(word, { y })])(canvas)
   const ofNode = selectionOf([node.id])
   const ofEdge = selectionOf([], [canvas.edges[at % canvas.edges.length]?.id])
   const words = textOf(node, 'text').split(' ')
@@ -111,7 +112,7 @@ function after(canvas: Canvas, { action, at, other }, word: string): Canvas {
     type: setting(ofNode, { text: words.toSpliced(place + 1, 0, word).join(' ') }),
     retype: setting(ofNode, { text: words.with(place, word).join(' ') }),
     label: setting(ofEdge, { label: word }),
-    move: setting(ofNode, { x: at + 1, y: other }),
+    move: setting(ofNode, { x: at + 1, y: y + other }),
     delete: removing(ofNode),
     cut: removing(ofEdge),
     raise: (): Canvas => adding([node])({ ...removing(ofNode)(canvas), edges: canvas.edges }),

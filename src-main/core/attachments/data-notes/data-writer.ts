@@ -1,0 +1,200 @@
+/** Turns what is done to a file into writes of its data note. */
+
+import { type DataKind, dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { toUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { type FileRecord, fileKey, type NamedFile } from '../../../../src-shared/files/file.ts'
+import { type CopyKind, pathBeside } from '../../../../src-shared/files/replacing.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { draftOfDocument } from '../../../logic/edits/document.ts'
+import { encodeCommand, inFormat2 } from '../../../logic/replicated/command-codec.ts'
+import { pushUnchecked } from '../../notes/writes/based-edit.ts'
+import type { Edit } from '../../notes/writes/planned-edit.ts'
+import type { Written } from '../../notes/writes/write-requests.ts'
+import type { Result } from '../../requests/errors.ts'
+import type { AttachmentsPorts } from '../attachments-ports.ts'
+import { addError, notCommitted } from '../errors.ts'
+import type { Naming } from '../naming.ts'
+import type { DataFile, DataFiles } from './data-files.ts'
+import { creationOf, dataBytesMax, decodeData, noteIdsOf } from './file-identity.ts'
+import { isMarked, marking, type Save } from './merge-marks.ts'
+
+export interface DataWriterParts {
+  readonly naming: Naming
+  readonly dataFiles: DataFiles
+  fetchNow(hash: string): Promise<void>
+}
+
+const noWait = { ms: 0 }
+/** How long trashing, restoring and purging wait for the group. */
+const markWait = { ms: 15_000 }
+const metadataEdits = { active: 'restore', trashed: 'trash', purged: 'purge' } as const
+
+export class DataWriter {
+  readonly #ports: AttachmentsPorts
+  readonly #parts: DataWriterParts
+
+  constructor(ports: AttachmentsPorts, parts: DataWriterParts) {
+    this.#ports = ports
+    this.#parts = parts
+  }
+
+  /** With its pending edits. */
+  metadataOf(id: NoteId): Pick<Note, 'fields' | 'origin' | 'createdAt'> {
+    const document = this.#ports.documents.pending(id)
+    const note = document === null ? this.#ports.state().notes.get(id) : draftOfDocument(document)
+    return note ?? { fields: {}, origin: null, createdAt: '' }
+  }
+
+  /** Whether the table holds an earlier save for the note, which must be merged before any that continues it [P10]. */
+  awaitsMerge(file: DataFile, key = fileKey(file)): boolean {
+    const record = this.#ports.state().files.get(key)
+    return (
+      record !== undefined &&
+      record.state !== 'purged' &&
+      !isMarked(this.metadataOf(file.note).fields, record)
+    )
+  }
+
+  /** A stored content as the text of a note. Null: it is none, or is not on this device. */
+  async readText({
+    path,
+    hash,
+    size,
+  }: Pick<NamedFile, 'path' | 'hash' | 'size'>): Promise<string | null> {
+    const kind = dataKindOfPath(path)
+    if (kind === null || size > dataBytesMax(kind)) return null
+    const bytes = await this.#ports.contents.read(hash, 0, size)
+    return bytes && decodeData(kind, bytes)
+  }
+
+  /** A text that the note has had, as far as this device holds its history. */
+  async findVersion({ note, ...file }: DataFile, hash: string): Promise<string | null> {
+    if (file.hash === hash) return this.#parts.dataFiles.textWithHash(hash)
+    for await (const text of this.#ports.versions(note)) if (textHash(text) === hash) return text
+    return null
+  }
+
+  /** The text that a writer started from: a version of the note, or a content of its file. Null: it is unknown here. */
+  async findBase(file: DataFile, hash: string): Promise<string | null> {
+    const { path } = file
+    const stored = () =>
+      this.readText({ path, hash, size: dataBytesMax(dataKindOfPath(path) ?? 'canvas') })
+    const found =
+      this.#parts.dataFiles.textWithHash(hash) ??
+      (await stored()) ??
+      (await this.findVersion(file, hash))
+    if (found !== null) return found
+    await this.#parts.fetchNow(hash)
+    return stored()
+  }
+
+  /**
+   * Proposes the file's next note. The table keeps the text meanwhile. From the outbox, the creation could arrive long after
+   * another leader's, with an outdated text.
+   */
+  proposeNote(kind: DataKind, record: FileRecord, text: string): void {
+    const { documents, clock, selfId, applied, propose } = this.#ports
+    const note = creationOf(kind, record, text)
+    const noteId = noteIdsOf(record, (id) => documents.isGiven(id)).next
+    const header = { noteId, client: selfId, at: clock.wall() }
+    const fields = withField(note.fields, marking({}, selfId, [record]))
+    const dates = { createdAt: record.at, updatedAt: record.at }
+    const commands: NoteCommand[] = [
+      { kind: 'note.create', ...header, seq: 1, ...note, ...dates, fields },
+    ]
+    if (record.state === 'trashed') commands.push({ kind: 'note.trash', ...header, seq: 2 })
+    for (const entries of commands.map(encodeCommand)) {
+      // An earlier rename of a notebook has not moved the file, and must not move its note.
+      for (const entry of entries.ok ? entries.value : []) propose(inFormat2(entry, applied()))
+    }
+  }
+
+  /**
+   * Merges a new content into the note, and takes that out of Trash, as a replacement does. Without a base, nothing counts as
+   * deleted. `saves` are marked as merged. Resolves when that is durable here.
+   */
+  async merge(
+    file: DataFile,
+    base: string | null,
+    body: string,
+    saves: readonly Save[] = [],
+  ): Result<Written> {
+    const { selfId, writes } = this.#ports
+    if (file.state === 'trashed') {
+      const restored = await writes().editMetadata(file.note, { kind: 'restore' }, noWait)
+      if (!restored.ok) return restored
+    }
+    // The writer's next save starts from this text, which no version has if it is merged.
+    this.#parts.dataFiles.remember(file.note, textHash(body), body)
+    const settings =
+      saves.length === 0 ? [] : [marking(this.metadataOf(file.note).fields, selfId, saves)]
+    return writes().mergeText(file.note, { base: base ?? '', body, settings }, noWait)
+  }
+
+  /** Like a file's, the change fails without a majority. */
+  async mark(file: DataFile, as: FileRecord['state']): Result<null> {
+    const { conditions, isLed, writes } = this.#ports
+    if (file.state === as) return ok(null)
+    if (!(await conditions.until(isLed, markWait.ms / 3))) return fail(notCommitted)
+    const written = await writes().editMetadata(file.note, { kind: metadataEdits[as] }, markWait)
+    if (!written.ok) return written
+    return written.value.state === 'applied' ? ok(null) : fail(notCommitted)
+  }
+
+  /**
+   * For an unreadable content whose writer has seen the note: a script reads back what it wrote, and the history has the text before.
+   * If the content is no `text`, it takes the path as an attachment, and the note goes to Trash.
+   */
+  async overwrite({ note }: DataFile, content: NamedFile, text: string | null): Result<Written> {
+    const writes = this.#ports.writes()
+    const marked = await writes.editMetadata(
+      note,
+      { kind: text === null ? 'trash' : 'restore' },
+      noWait,
+    )
+    if (!marked.ok) return marked
+    if (text !== null) {
+      const edit: Edit = (document, at) =>
+        pushUnchecked(document, { changes: diff(document.text, text) }, at)
+      return writes.change(note, edit, noWait)
+    }
+    await this.#parts.naming.assignAll([content])
+    return marked
+  }
+
+  /** Leaves the text of this record among the deleted files. Resolves to that copy's `fileKey`. */
+  async keepFormer(file: DataFile): Result<string> {
+    const { contents } = this.#ports
+    const { source, path } = file
+    const added = await contents.add(path, [toUtf8(this.#parts.dataFiles.textOf(file) ?? '')])
+    if (!added.ok) return fail(addError(path, added.error))
+    try {
+      const copy = await this.addCopy({ source, path, ...added.value }, 'replaced')
+      await this.#parts.naming.broughtTrash.add([copy])
+      return ok(fileKey(copy))
+    } finally {
+      contents.named(added.value.hash)
+    }
+  }
+
+  /** Names a stored content as `NAME (KIND DATE).EXT`. */
+  async addCopy({ source, path, hash, size, type }: NamedFile, kind: CopyKind): Promise<NamedFile> {
+    const { state, clock } = this.#ports
+    const { naming } = this.#parts
+    const file = { source, path, hash, size, type }
+    const pending = new Set(naming.pending.map(fileKey))
+    const isTaken = (key: string): boolean => state().files.has(key) || pending.has(key)
+    const copy = {
+      ...file,
+      path: pathBeside(file, `${kind} ${clock.wall().slice(0, 10)}`, isTaken),
+    }
+    await naming.assignAll([copy])
+    return copy
+  }
+}

@@ -1,0 +1,85 @@
+/** Which files become data notes, and which note a file becomes. */
+
+import {
+  type DataKind,
+  dataKindField,
+  dataKindOfPath,
+  splitDataEnding,
+} from '../../../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { canvasLengthMax } from '../../../../src-shared/canvas/canvas.ts'
+import { fileKey, type NamedFile } from '../../../../src-shared/files/file.ts'
+import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
+import { isReadableData } from '../../../../src-shared/merging/data-notes/readable.ts'
+import { toStoredFields } from '../../../../src-shared/notes/fields.ts'
+import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
+import { nameOf } from '../../../../src-shared/notes/file-path.ts'
+import { inOrder } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import { titleLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { onOneLine } from '../../../../src-shared/notes/title.ts'
+import type { Creation } from '../../../logic/edits/opening.ts'
+
+type Address = Pick<NamedFile, 'source' | 'path'>
+
+/** In UTF-16 units. A longer file stays an attachment. */
+export const dataLengthMax: Record<DataKind, number> = {
+  canvas: canvasLengthMax,
+  base: baseLengthMax,
+}
+
+/** A UTF-16 unit takes at most three bytes. */
+export function dataBytesMax(kind: DataKind): number {
+  return 3 * dataLengthMax[kind]
+}
+
+/** Null: the bytes are not UTF-8, or too many. A byte order mark stays in the text. */
+export function decodeData(kind: DataKind, bytes: Uint8Array): string | null {
+  const text = bytes.length > dataBytesMax(kind) ? null : fromUtf8(bytes)
+  return text !== null && text.length <= dataLengthMax[kind] ? text : null
+}
+
+/** Whether the text is valid for the kind that the path's ending names. */
+export function isReadableFile(path: string, text: string | null): text is string {
+  const kind = dataKindOfPath(path)
+  return kind !== null && text !== null && isReadableData(kind, text)
+}
+
+/**
+ * The ids that the notes of one file have had, and the next one. Each follows from the file's address alone, so devices that convert
+ * apart get one note. The formula must never change.
+ */
+export function noteIdsOf(
+  file: Address,
+  isGiven: (id: NoteId) => boolean,
+): { readonly given: readonly NoteId[]; readonly next: NoteId } {
+  const given: NoteId[] = []
+  for (;;) {
+    const id = textHash(`data note\n${fileKey(file)}\n${given.length}`).slice(0, 32)
+    if (!isGiven(id)) return { given, next: id }
+    given.push(id)
+  }
+}
+
+/** The note for a file that has the ending of this kind. */
+export function creationOf(
+  kind: DataKind,
+  { source, path }: Address,
+  text: string,
+): Omit<Creation, 'at'> {
+  return {
+    title: titleOfName(splitDataEnding(nameOf(path)).stem),
+    body: text,
+    tags: [],
+    fields: inOrder({
+      ...toStoredFields({ notebook: notebookOfPath(path) }),
+      [dataKindField]: kind,
+    }),
+    origin: { path, bom: false, imported: { source, text: textHash(text), rev: 1 } },
+  }
+}
+
+export function titleOfName(name: string): string | null {
+  return onOneLine(name.slice(0, titleLengthMax).replace(/\p{Surrogate}/gu, '')) || null
+}

@@ -1,0 +1,129 @@
+/** The contents that a canvas or a base has had, first as an attachment and then as a note. */
+
+import { pushTo } from '../../../../src-shared/base/collections.ts'
+import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
+import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
+import type { Slice } from '../../../../src-shared/base/time-slices.ts'
+import {
+  addressOf,
+  type FileRecord,
+  type NamedFile,
+  sourceOf,
+} from '../../../../src-shared/files/file.ts'
+import { copyKindOf, originalPathOf } from '../../../../src-shared/files/replacing.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
+import { type NoteHistory, textsBefore } from '../../../storage/history-files/note-history.ts'
+
+export interface FileVersion {
+  readonly hash: string
+  /** Both sides are known to have had it, whatever their histories still hold. */
+  readonly isShared?: boolean
+  /** Null: it is not on this device, or is no text. */
+  text(): Promise<string | null>
+}
+
+export interface VersionSources {
+  /** With tombstones, which keep their hashes. */
+  records(): Iterable<FileRecord>
+  readText(file: NamedFile): Promise<string | null>
+  readonly slice: Slice
+}
+
+export interface VersionedNote {
+  readonly origin: Origin | null
+  /** With its pending edits. */
+  readonly text: string
+  /** Null: its creation is pending. */
+  readonly history: NoteHistory | null
+}
+
+export function versionOfText(text: string): FileVersion {
+  return { hash: textHash(text), text: async () => text }
+}
+
+/** Oldest first. `contents` are those that the name has now: the committed one, and any pending ones. */
+export function attachmentVersions(
+  sources: VersionSources,
+  contents: readonly NamedFile[],
+): FileVersion[] {
+  const former = contents[0] === undefined ? [] : formerContents(sources, contents[0])
+  return [...former, ...contents].map((file) => storedVersion(sources, file))
+}
+
+/** Oldest first. Only the hashes stay in memory. */
+export async function noteVersions(
+  sources: VersionSources,
+  { origin, text, history }: VersionedNote,
+): Promise<FileVersion[]> {
+  const newestFirst = [versionOfText(text)]
+  if (history !== null) {
+    newestFirst.push(versionOfText(history.note.body))
+    let count = 0
+    for (const older of textsBefore(history)) {
+      const skipped = count++
+      newestFirst.push({ hash: textHash(older), text: async () => textBefore(history, skipped) })
+      await sources.slice()
+    }
+  }
+  if (origin === null) return newestFirst.reverse()
+  const address = { source: sourceOf(origin.imported.source), path: origin.path }
+  const known = new Set(newestFirst.map(({ hash }) => hash))
+  const before = [
+    ...formerContents(sources, address).map((file) => storedVersion(sources, file)),
+    { hash: origin.imported.text, text: async () => null },
+  ]
+  return [...before.filter(({ hash }) => !known.has(hash)), ...newestFirst.reverse()]
+}
+
+/**
+ * Those of our versions that the other side has had too, oldest first. They must come in the same order there, so that a return to an
+ * earlier text counts as a change.
+ */
+export function commonVersions(
+  ours: readonly FileVersion[],
+  theirs: readonly FileVersion[],
+): FileVersion[] {
+  const places = new Map<string, number[]>()
+  for (const [at, { hash }] of theirs.entries()) pushTo(places, hash, at)
+  const common: FileVersion[] = []
+  let reached = 0
+  for (const own of ours) {
+    const at = places.get(own.hash)?.find((place) => place >= reached)
+    const other = at === undefined ? undefined : theirs[at]
+    if (other === undefined && !own.isShared) continue
+    reached = at ?? reached
+    common.push({ hash: own.hash, text: async () => (await own.text()) ?? other?.text() ?? null })
+  }
+  return common
+}
+
+/** Oldest first. */
+export function formerContents(
+  { records }: Pick<VersionSources, 'records'>,
+  file: Pick<NamedFile, 'source' | 'path'>,
+): FileRecord[] {
+  const copies = [...records()].filter(
+    (copy) =>
+      dataKindOfPath(copy.path) !== null &&
+      originalPathOf(copy.path) !== null &&
+      copyKindOf(addressOf(copy), addressOf(file)) !== null,
+  )
+  return copies.sort((a, b) => compareCodeUnits(orderOf(a), orderOf(b)))
+}
+
+/** A move to another group gives all copies one time. Their names still have a date and a number. */
+function orderOf({ at, path }: FileRecord): string {
+  const [, date, number = '1'] = /([\d-]{10})\)(?:-(\d+))?\.\w+$/.exec(path) ?? []
+  return `${at} ${date} ${number.padStart(9, '0')}`
+}
+
+function storedVersion({ readText }: VersionSources, file: NamedFile): FileVersion {
+  return { hash: file.hash, text: () => readText(file) }
+}
+
+function textBefore(history: NoteHistory, skipped: number): string | null {
+  let count = 0
+  for (const text of textsBefore(history)) if (count++ === skipped) return text
+  return null
+}

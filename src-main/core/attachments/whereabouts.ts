@@ -1,0 +1,133 @@
+/** Which devices hold which files, for badges, lists and warnings. */
+import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { addressOf, type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
+import type { FileNames } from '../../../src-shared/files/links.ts'
+import { isEditedInQuire } from '../../../src-shared/files/media.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import type { LinkHome } from '../../../src-shared/markdown/paths.ts'
+import { nameOf } from '../../../src-shared/notes/file-path.ts'
+import { aliasOf } from '../../logic/edits/parcels/slots.ts'
+import type { AttachmentsPorts } from './attachments-ports.ts'
+import type { Exchange } from './carried/exchange.ts'
+import { isDataFile } from './data-notes/data-files.ts'
+import type { Holders } from './holders.ts'
+import type { Naming } from './naming.ts'
+import type { NoteLinks } from './note-links.ts'
+
+interface ShownFiles {
+  readonly naming: Naming
+  readonly links: NoteLinks
+  readonly names: FileNames
+  committedAt(address: string): FileRecord | null
+}
+
+interface Parts {
+  readonly holders: Holders
+  readonly exchange: Exchange
+  /** Hashes of the contents on this device; null until they have been listed. */
+  here(): ReadonlySet<string> | null
+  /** The files without the data notes. */
+  attached(): Iterable<FileRecord>
+}
+
+export class Whereabouts {
+  readonly #ports: AttachmentsPorts
+  readonly #files: ShownFiles
+  readonly #parts: Parts
+
+  constructor(ports: AttachmentsPorts, files: ShownFiles, parts: Parts) {
+    this.#ports = ports
+    this.#files = files
+    this.#parts = parts
+  }
+
+  /**
+   * The number of files with changes that only this device has: new contents, and new canvases and bases. Other new files come
+   * with an edit of the note that links to them.
+   */
+  get unsentCount(): number {
+    const { hasPending, unshared, carried, replacements } = this.#files.naming
+    if (!hasPending) return 0
+    const { selfId, memberIds } = this.#ports
+    const shared = carried.records.filter((file) => file.client === selfId && isEditedInQuire(file))
+    const added = [
+      ...unshared.filter(
+        (file) => isEditedInQuire(file) && this.#files.committedAt(addressOf(file)) === null,
+      ),
+      ...shared.filter((file) => !memberIds().some((id) => this.#parts.exchange.has(id, file))),
+    ]
+    return new Set([...added, ...replacements.latest].map(fileKey)).size
+  }
+
+  /** Returns a test for whether a member holds every file that the note links to; null if no member can lack one. */
+  hasFiles(note: NoteId): ((member: DeviceId) => boolean) | null {
+    // The usual case needs no parse of the note.
+    if (!this.#files.naming.hasPending && this.#parts.holders.isAllHeld) return null
+    return (member) =>
+      this.#files.links
+        .filesOf(note)
+        .every((file) => isDataFile(file) || this.#parts.holders.has(member, file))
+  }
+
+  /** Those of the members that are known to hold every file that the text links to, pending ones included. */
+  withFilesOf(text: string, home: LinkHome, members: readonly DeviceId[]): DeviceId[] {
+    const files = members.length === 0 ? [] : [...this.#files.names.usedBy(text, home)]
+    return members.filter((id) => files.every((file) => isDataFile(file) || this.#holds(id, file)))
+  }
+
+  /** This device has the file's bytes, and the member has not confirmed that it has them too. */
+  isUnconfirmedBy(member: DeviceId, record: FileRecord): boolean {
+    return (
+      !isDataFile(record) &&
+      this.#parts.here()?.has(record.hash) !== false &&
+      !this.#holds(member, record)
+    )
+  }
+
+  #holds(member: DeviceId, record: FileRecord): boolean {
+    if (!isDataFile(record))
+      return this.#parts.holders.has(member, record) || this.#parts.exchange.has(member, record)
+    const { selfId, state, documents, holdsLog } = this.#ports
+    const note =
+      documents.pending(record.note) === null ? state().notes.get(record.note) : undefined
+    return member === selfId || (note !== undefined && holdsLog(member, note.index))
+  }
+
+  info(record: FileRecord): FileInfo {
+    const members = this.#ports.memberIds()
+    const holders = members.filter((id) => this.#holds(id, record))
+    const { hash, size, type, state } = record
+    const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
+    return {
+      path: addressOf(record),
+      hash,
+      size,
+      type,
+      isTrashed: state === 'trashed',
+      isHere: isDataFile(record) || (this.#parts.here()?.has(hash) ?? false),
+      ...(isDataFile(record) && { note: record.note }),
+      holders: holders.length,
+      members: members.length,
+      on: holders.map(deviceName),
+      // Only its host knows a phone's name.
+      ...(holders.length === 0 && !isDataFile(record) && !isPhoneId(record.client)
+        ? { addedOn: deviceName(this.#authorOf(record)) }
+        : {}),
+    }
+  }
+
+  #authorOf({ client }: FileRecord): DeviceId {
+    const { members } = this.#ports.state()
+    if (members.has(client)) return client
+    return [...members.keys()].find((id) => aliasOf(id) === client) ?? client
+  }
+
+  /** Names of the files that this member may hold and no other member is known to hold. */
+  onlyOn(member: DeviceId): readonly string[] {
+    const others = this.#ports.memberIds().filter((id) => id !== member)
+    return [...this.#parts.attached()]
+      .filter((record) => this.#parts.holders.mayHave(member, record))
+      .filter((record) => !others.some((id) => this.#parts.holders.has(id, record)))
+      .map(({ path }) => nameOf(path))
+  }
+}

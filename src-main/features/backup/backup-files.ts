@@ -1,0 +1,214 @@
+/** The files in a backup, as its links see them: attachments with their unsynced saves, and data notes. */
+
+import { buffer } from 'node:stream/consumers'
+import {
+  type DataKind,
+  dataKindIn,
+  dataKindOf,
+  dataKindOfPath,
+} from '../../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
+import { originalPathOf } from '../../../src-shared/files/replacing.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { DataFiles, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
+import {
+  creationOf,
+  dataBytesMax,
+  decodeData,
+  isReadableFile,
+  noteIdsOf,
+} from '../../core/attachments/data-notes/file-identity.ts'
+import {
+  attachmentVersions,
+  type FileVersion,
+  noteVersions,
+  type VersionSources,
+  versionOfText,
+} from '../../core/attachments/data-notes/file-versions.ts'
+import { shownFiles } from '../../core/attachments/former-paths.ts'
+import { unnamed } from '../../core/attachments/migrate-files.ts'
+import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
+import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
+import { headerBytes } from '../../storage/history-files/frames.ts'
+import { historyOf, type NoteHistory } from '../../storage/history-files/note-history.ts'
+import { beginning, walked } from '../../storage/history-files/walk.ts'
+import { DamagedAttachment } from './errors.ts'
+import type { OpenedBackup } from './read.ts'
+import { type SavedFile, splitPendingFiles } from './saved-copies.ts'
+
+/** A canvas or a base as a note. An attachment has the id that its conversion would give it. */
+export interface BackedUpData extends NoteDraft {
+  readonly id: NoteId
+  readonly file: FileRecord
+}
+
+export class BackupFiles {
+  readonly #backup: OpenedBackup
+  readonly #saved: ReadonlyMap<string, SavedFile>
+  readonly #data = new Map<NoteId, BackedUpData>()
+  /** By `fileKey`. */
+  readonly #records = new Map<string, FileRecord>()
+  #histories: Map<NoteId, Uint8Array> | null = null
+
+  private constructor(backup: OpenedBackup) {
+    const { additions, saved } = splitPendingFiles(backup)
+    this.#backup = backup
+    this.#saved = saved
+    for (const file of [
+      ...additions.map((each) => ({ ...each, ...unnamed })),
+      ...shownFiles(backup.state.files),
+    ]) {
+      this.#records.set(fileKey(file), file)
+    }
+  }
+
+  static async read(backup: OpenedBackup): Promise<BackupFiles> {
+    const files = new BackupFiles(backup)
+    await files.#readNotes()
+    await files.#readAttachments()
+    return files
+  }
+
+  get data(): ReadonlyMap<NoteId, BackedUpData> {
+    return this.#data
+  }
+
+  has(key: string): boolean {
+    return this.#records.has(key)
+  }
+
+  /** What the note shows, as far as it was backed up. */
+  linkedFrom({ text, origin, fields }: NoteDraft): {
+    readonly attachments: readonly FileRecord[]
+    readonly data: readonly BackedUpData[]
+  } {
+    const { manifest } = this.#backup
+    const note = { body: text, origin, ...dataKindIn(fields) }
+    const linked = new Map(
+      filesLinkedFrom([note], this.#records.values()).map((file) => [fileKey(file), file]),
+    )
+    const data = [...this.#data.values()].filter(({ file }) => linked.delete(fileKey(file)))
+    const isHeld = ({ hash }: FileRecord): boolean =>
+      manifest.files.some((file) => file.hash === hash)
+    return { attachments: [...linked.values()].filter(isHeld), data }
+  }
+
+  /** The unsynced saves of a canvas or a base. */
+  savesOf({ file }: BackedUpData): readonly NamedFile[] {
+    return this.#saved.get(fileKey(file))?.saves ?? []
+  }
+
+  /** Oldest first. `isShared`: the group has all that was committed when the backup was made. */
+  async versionsOf(
+    { id, file, text, origin }: BackedUpData,
+    slice: Slice,
+    isShared: boolean,
+  ): Promise<readonly FileVersion[]> {
+    const sources: VersionSources = {
+      records: () => this.#backup.state.files.values(),
+      readText: (content) => this.#readText(content),
+      slice,
+    }
+    if (!isDataFile(file)) {
+      const stored = this.#records.get(fileKey(file)) ?? file
+      const saved = this.#saved.get(fileKey(file))
+      const saves = saved?.base.hash === stored.hash ? saved.saves : []
+      return [...attachmentVersions(sources, [stored, ...saves]), versionOfText(text)]
+    }
+    const history = await this.#historyOf(id)
+    const committed = history && textHash(history.note.body)
+    const versions = await noteVersions(sources, { origin, text, history })
+    return versions.map((each) => ({ ...each, isShared: isShared && each.hash === committed }))
+  }
+
+  async #readNotes(): Promise<void> {
+    const { state, pending, note } = this.#backup
+    const edits = new Map(pending.map((each) => [each.noteId, each]))
+    const drafts: (NoteDraft & { readonly id: NoteId })[] = []
+    for (const id of new Set([...state.notes.keys(), ...edits.keys()])) {
+      const held = state.notes.get(id)
+      if (held !== undefined && dataKindOf(held.fields) === null) continue
+      const draft = draftOf(await note(id), edits.get(id) ?? null)
+      if (draft !== null && !draft.purged) drafts.push({ ...draft, id })
+    }
+    const files = DataFiles.from(drafts)
+    for (const draft of drafts) {
+      const file = files.of(draft.id)
+      if (file === null) continue
+      if (!draft.trashed || !this.has(fileKey(file))) this.#records.set(fileKey(file), file)
+      await this.#add({ ...draft, file })
+    }
+  }
+
+  async #readAttachments(): Promise<void> {
+    const { state, manifest } = this.#backup
+    for (const file of this.#records.values()) {
+      const kind = dataKindOfPath(file.path)
+      if (kind === null || isDataFile(file) || originalPathOf(file.path) !== null) continue
+      const text = await this.#readText(file)
+      if (!isReadableFile(file.path, text)) continue
+      const { title, tags, fields, origin } = creationOf(kind, file, text)
+      const id = noteIdsOf(file, (each) => this.#data.has(each) || state.purged.has(each)).next
+      const at = file.at || manifest.createdAt
+      const trashed = file.state === 'trashed'
+      await this.#add({
+        id,
+        file,
+        title,
+        text,
+        tags,
+        fields,
+        origin,
+        trashed,
+        purged: false,
+        createdAt: at,
+        updatedAt: at,
+      })
+    }
+  }
+
+  /** With its last readable save. */
+  async #add(data: BackedUpData): Promise<void> {
+    const { id, file, fields } = data
+    const saved = this.#saved.get(fileKey(file))
+    this.#data.set(id, data)
+    if (saved === undefined) return
+    for (const save of saved.saves.toReversed()) {
+      const ours = await this.#readText(save)
+      if (!isReadableFile(file.path, ours)) continue
+      const base = saved.base.hash === file.hash ? data.text : await this.#readText(saved.base)
+      const text =
+        base === data.text ? ours : merge(base ?? '', data.text, ours, dataKindOf(fields)).text
+      this.#data.set(id, { ...data, text, file: { ...file, hash: textHash(text) } })
+      return
+    }
+  }
+
+  async #readText({ path, hash, size }: NamedFile): Promise<string | null> {
+    const { manifest, content } = this.#backup
+    const kind = dataKindOfPath(path) as DataKind
+    if (size > dataBytesMax(kind) || !manifest.files.some((file) => file.hash === hash)) return null
+    try {
+      return decodeData(kind, await buffer(content(hash)))
+    } catch (error) {
+      if (error instanceof DamagedAttachment) return null
+      throw error
+    }
+  }
+
+  async #historyOf(id: NoteId): Promise<NoteHistory | null> {
+    if (this.#histories === null) {
+      this.#histories = new Map()
+      for await (const [record] of this.#backup.records()) {
+        if (record.kind === 'history' && this.#data.has(record.id))
+          this.#histories.set(record.id, record.bytes)
+      }
+    }
+    const note = await this.#backup.note(id)
+    const bytes = this.#histories.get(id)?.subarray(headerBytes)
+    return note && historyOf(note, bytes === undefined ? [] : walked(beginning, bytes).frames)
+  }
+}

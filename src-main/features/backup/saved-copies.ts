@@ -1,0 +1,58 @@
+/** A backup holds a pending replacement as `NAME (saved DATE).EXT`. For a canvas or a base, it becomes a replacement again. */
+
+import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
+import { pathBeside } from '../../../src-shared/files/replacing.ts'
+import { formerContents } from '../../core/attachments/data-notes/file-versions.ts'
+import { unnamed } from '../../core/attachments/migrate-files.ts'
+import type { OpenedBackup } from './read.ts'
+
+export interface SavedFile {
+  /** What the first save started from. */
+  readonly base: FileRecord
+  /** Oldest first, under the file's own path. Each continues the one before. */
+  readonly saves: NamedFile[]
+}
+
+export interface PendingFiles {
+  readonly additions: readonly NamedFile[]
+  /** By `fileKey`. */
+  readonly saved: ReadonlyMap<string, SavedFile>
+}
+
+/** A copy without its bytes stays an addition, so that it replaces nothing. */
+export function splitPendingFiles(
+  { state, pendingFiles, manifest }: OpenedBackup,
+  damaged: ReadonlySet<string> = new Set(),
+): PendingFiles {
+  const additions: NamedFile[] = []
+  const saved = new Map<string, SavedFile>()
+  const files = [
+    ...pendingFiles.map((file) => ({ ...file, ...unnamed })),
+    ...state.files.values(),
+  ].filter(({ path }) => dataKindOfPath(path) !== null)
+  for (const copy of pendingFiles) {
+    const [, start, date, ending] =
+      /^(.* \(saved (\d{4}-\d\d-\d\d)\))(?:-\d+)?(\.\w+)$/s.exec(copy.path) ?? []
+    const isOriginal = (file: NamedFile): boolean =>
+      file.source === copy.source &&
+      pathBeside(file, `saved ${date}`, () => false) === `${start}${ending}`
+    const original = date === undefined ? undefined : files.find(isOriginal)
+    const isHeld = (): boolean =>
+      !damaged.has(copy.hash) && manifest.files.some(({ hash }) => hash === copy.hash)
+    if (date === undefined || original === undefined || !isHeld()) {
+      additions.push(copy)
+      continue
+    }
+    const file = saved.get(fileKey(original)) ?? { base: baseOn(date, original, files), saves: [] }
+    file.saves.push({ ...copy, path: original.path })
+    saved.set(fileKey(original), file)
+  }
+  return { additions, saved }
+}
+
+/** The backup does not name the base. It cannot be a content that was written on a later day than the save. */
+function baseOn(date: string, file: FileRecord, all: readonly FileRecord[]): FileRecord {
+  const contents = [...formerContents({ records: () => all }, file), file]
+  return contents.findLast(({ at }) => at.slice(0, date.length) <= date) ?? file
+}

@@ -1,0 +1,65 @@
+/** Reviews of a base [H17]. A side is chosen in the merge's result, and that edit is merged by key into today's text. */
+import type { ConflictChoice, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
+import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
+import { isReadableData } from '../../../../src-shared/merging/data-notes/readable.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import { merge } from '../../../../src-shared/merging/merge.ts'
+import { mapRange } from '../../../logic/edits/map-range.ts'
+import type { RemovedPassage } from '../../../logic/edits/removal.ts'
+
+/** Whole lines of the merge's result. */
+export interface BaseConflict extends RemovedPassage {
+  readonly original?: string
+}
+
+interface MergedBase {
+  readonly result: string
+  readonly conflicts: readonly BaseConflict[]
+}
+
+export function basePlaces(
+  { result, conflicts }: MergedBase,
+  text: string,
+): readonly ReviewConflict[] {
+  const since = diff(result, text)
+  return conflicts.map((conflict) => {
+    const range = mapRange(conflict, since)
+    const now = text.slice(range.from, range.to)
+    const keeping = (side: 'mine' | 'theirs'): string => {
+      if (now === result.slice(conflict.from, conflict.to)) return conflict[side]
+      const chosen = withBaseChoices({ result, conflicts: [conflict] }, text, [side]) ?? text
+      const { from, to } = mapRange(range, diff(text, chosen))
+      return chosen.slice(from, to)
+    }
+    return {
+      ...conflict,
+      ...range,
+      now,
+      before: '',
+      after: '',
+      keepingMine: keeping('mine'),
+      keepingTheirs: keeping('theirs'),
+    }
+  })
+}
+
+/** Null: the choices give no readable base. */
+export function withBaseChoices(
+  { result, conflicts }: MergedBase,
+  text: string,
+  choices: readonly ConflictChoice[],
+): string | null {
+  const since = diff(result, text)
+  const typed = conflicts.flatMap((conflict, at) => {
+    const choice = choices[at]
+    return typeof choice === 'object' ? { ...mapRange(conflict, since), insert: choice.text } : []
+  })
+  const sides = conflicts.flatMap((conflict, at) => {
+    const choice = choices[at]
+    return choice === 'mine' || choice === 'theirs' ? { ...conflict, insert: conflict[choice] } : []
+  })
+  const edited = applyEdits(text, typed)
+  const chosen = applyEdits(result, sides)
+  if (!isReadableData('base', edited) || !isReadableData('base', chosen)) return null
+  return merge(result, edited, chosen, 'base').text
+}

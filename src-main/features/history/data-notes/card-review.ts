@@ -1,0 +1,193 @@
+/** Reviews of a canvas [H17]. A conflict is known by its node or edge, and shows that item's words. */
+import {
+  endsOf,
+  type Item,
+  readCanvas,
+  textOf,
+  writeCanvas,
+} from '../../../../src-shared/canvas/canvas.ts'
+import { wordsOf } from '../../../../src-shared/canvas/cards.ts'
+import { removing, selectionOf, setting } from '../../../../src-shared/canvas/edits.ts'
+import type {
+  ConflictChoice,
+  ConflictExcerpt,
+  ReviewConflict,
+} from '../../../../src-shared/ipc/history.ts'
+import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import {
+  type ItemList,
+  isProse,
+  itemKeyOf,
+  type LocatedItem,
+  locateItems,
+  wordKeys,
+} from '../../../../src-shared/merging/data-notes/located-items.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import { mapThree, type Three } from '../../../../src-shared/merging/three.ts'
+import { mapRange } from '../../../logic/edits/map-range.ts'
+import { chosenText } from '../choices/chosen-text.ts'
+import { type Conflict, remerged } from '../remerge.ts'
+
+type Side = 'mine' | 'theirs'
+type Items = ReadonlyMap<string, LocatedItem>
+
+/** An item is undefined in a version that lacks it. */
+export interface CardConflict
+  extends Readonly<Record<'original' | Side | 'merged', Item | undefined>> {
+  readonly key: string
+  readonly list: ItemList
+  /** The key of the disputed value. */
+  readonly field: string
+  /** Shown for an edge that has no label. */
+  readonly name: string
+  /** The edges that come back with a removed node. */
+  readonly edges: readonly Item[]
+  /** The conflicts within the merged text of the card. Without any, a choice concerns all of it. */
+  readonly passages: readonly Conflict[]
+}
+
+export function cardConflicts(
+  keys: readonly string[],
+  texts: Three<string>,
+  result: string,
+): readonly CardConflict[] {
+  const versions = mapThree(texts, locateItems)
+  const inResult = locateItems(result)
+  const inSides: Items = new Map([...versions[1], ...versions[2]])
+  const lostEdges = [...inSides].flatMap(([key, { list, item }]) =>
+    list === 'edges' && !inResult.has(key) ? item : [],
+  )
+  return keys.flatMap((key) => {
+    const { list, item } = inSides.get(key) as LocatedItem
+    const ends = list === 'edges' ? endsOf(item).map((id) => itemKeyOf('nodes', { id })) : []
+    // Such an edge follows the choice for its node.
+    if (ends.some((end) => versions[1].has(end) !== versions[2].has(end))) return []
+    const items = mapThree(versions, (each) => each.get(key)?.item)
+    const [original, theirs, mine] = items
+    const merged = inResult.get(key)?.item
+    const field =
+      wordKeys.find((each) => theirs?.[each] !== mine?.[each]) ??
+      (list === 'edges' ? 'label' : 'text')
+    const name = ends.map((end) => firstLineOf(inSides.get(end)?.item)).join(' → ')
+    const edges = lostEdges.filter((edge) => list === 'nodes' && endsOf(edge).includes(item.id))
+    const [base, first, second] = mapThree(items, (each) => textOf(each ?? {}, field))
+    const passages =
+      isProse(field) && base !== ''
+        ? remerged(base, first, diff(base, second), textOf(merged ?? {}, field), []).conflicts
+        : []
+    return { key, list, field, name, edges, passages, original, theirs, mine, merged }
+  })
+}
+
+function firstLineOf(node: Item | undefined): string {
+  return node === undefined ? '' : wordsOf(node).trim().replace(/\n.*/s, '')
+}
+
+/** The ranges are those of the items in `text`. */
+export function cardPlaces(
+  conflicts: readonly CardConflict[],
+  text: string,
+): readonly ReviewConflict[] {
+  const items = locateItems(text)
+  return conflicts.map((conflict) => {
+    const { item, from = 0, to = 0 } = items.get(conflict.key) ?? {}
+    const shown = (each: Item | undefined): string =>
+      each === undefined ? '' : textOf(each, conflict.field) || conflict.name
+    return {
+      from,
+      to,
+      before: '',
+      after: '',
+      now: shown(item),
+      mine: shown(conflict.mine),
+      theirs: shown(conflict.theirs),
+      keepingMine: shown(chosenItem(conflict, item, 'mine')),
+      keepingTheirs: shown(chosenItem(conflict, item, 'theirs')),
+      ...(conflict.original && { original: shown(conflict.original) }),
+    }
+  })
+}
+
+/** The items whose middle lies in one of the spans: mapping a span through later edits may widen it by a part of a neighbor. */
+export function cardExcerpts(spans: readonly Span[], text: string): readonly ConflictExcerpt[] {
+  return [...locateItems(text).values()]
+    .filter(({ from, to }) =>
+      spans.some((span) => span.from <= (from + to) / 2 && (from + to) / 2 < span.to),
+    )
+    .map(({ from, to, item }) => ({ from, to, now: wordsOf(item), before: '', after: '' }))
+}
+
+/** Null: `text` is unreadable. */
+export function withCardChoices(
+  conflicts: readonly CardConflict[],
+  text: string,
+  choices: readonly ConflictChoice[],
+): string | null {
+  const before = readCanvas(text)
+  if (before === null) return null
+  const items = locateItems(text)
+  let canvas = before
+  const returningEdges = new Map<string, Item>()
+  for (const [at, conflict] of conflicts.entries()) {
+    const now = items.get(conflict.key)?.item
+    const chosen = chosenItem(conflict, now, choices[at] ?? 'both')
+    if (chosen === now) continue
+    const isNode = conflict.list === 'nodes'
+    if (now !== undefined) {
+      const selection = isNode ? selectionOf([now.id]) : selectionOf([], [now.id])
+      canvas = (chosen === undefined ? removing(selection) : setting(selection, chosen))(canvas)
+    } else if (chosen !== undefined) {
+      if (isNode) canvas = { ...canvas, nodes: [...canvas.nodes, chosen] }
+      for (const edge of isNode ? conflict.edges : [chosen]) returningEdges.set(edge.id, edge)
+    }
+  }
+  const nodeIds = new Set(canvas.nodes.map(({ id }) => id))
+  const edges = [...returningEdges.values()].filter(
+    (edge) => !items.has(itemKeyOf('edges', edge)) && endsOf(edge).every((id) => nodeIds.has(id)),
+  )
+  if (canvas === before && edges.length === 0) return text
+  return writeCanvas({ ...canvas, edges: [...canvas.edges, ...edges] })
+}
+
+/** What a choice makes of the item; `now` itself if it changes nothing. */
+function chosenItem(
+  conflict: CardConflict,
+  now: Item | undefined,
+  choice: ConflictChoice,
+): Item | undefined {
+  const { field, merged, mine, theirs } = conflict
+  if (choice === 'both') return now
+  if (typeof choice === 'object') {
+    const item = now ?? mine ?? theirs
+    return item === undefined || choice.text === textOf(now ?? {}, field)
+      ? now
+      : { ...item, [field]: choice.text }
+  }
+  const side = conflict[choice]
+  const wordsIn = (item: Item | undefined): string | undefined =>
+    item && wordsOf(item) + textOf(item, 'subpath')
+  if (wordsIn(side) === wordsIn(merged)) return now
+  // A card that was written in since is not removed.
+  if (side === undefined) return wordsIn(now) === wordsIn(merged) ? undefined : now
+  if (now === undefined) return side
+  if (merged === undefined) return now
+  if (!isProse(field)) return { ...now, [field]: side[field], subpath: side.subpath }
+  return { ...now, [field]: chosenWords(conflict, textOf(now, field), choice) }
+}
+
+function chosenWords(conflict: CardConflict, now: string, side: Side): string {
+  const { field, passages } = conflict
+  const merged = textOf(conflict.merged ?? {}, field)
+  const since = diff(merged, now)
+  if (passages.length === 0) {
+    const chosen = textOf(conflict[side] ?? {}, field)
+    const rejected = { from: 0, to: merged.length, text: merged }
+    return chosenText(now, { from: 0, to: now.length }, [{ rejected, chosen }], [since])
+  }
+  const edits = passages.map((passage) => {
+    const range = mapRange(passage, since)
+    return { ...range, insert: chosenText(now, range, passage.swaps[side], [since]) }
+  })
+  return applyEdits(now, edits)
+}

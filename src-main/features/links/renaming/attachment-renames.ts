@@ -1,0 +1,132 @@
+/** Renames and moves a file together with the links and cards that mean it. */
+
+import { dataKindOfPath, splitDataEnding } from '../../../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import {
+  addressOf,
+  type FileRecord,
+  fileKey,
+  validatePath,
+} from '../../../../src-shared/files/file.ts'
+import type { Renamed } from '../../../../src-shared/ipc/links.ts'
+import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
+import {
+  isLeftOut,
+  isNoteFile,
+  notebookOfPath,
+  portablePath,
+} from '../../../../src-shared/notes/file-names.ts'
+import { folderOf, nameOf } from '../../../../src-shared/notes/file-path.ts'
+import { validateTitle } from '../../../../src-shared/notes/replicated/command-check.ts'
+import type { Attachments } from '../../../core/attachments/attachments.ts'
+import {
+  endingChanged,
+  noSuchFile,
+  notCommitted,
+  unusablePath,
+} from '../../../core/attachments/errors.ts'
+import { isRenameMarker } from '../../../core/attachments/former-paths.ts'
+import { proposeAgainMs } from '../../../core/attachments/naming-ports.ts'
+import { emptyPlan, type Subject } from '../../../core/notes/renaming/rename-job.ts'
+import { doesNotFit } from '../../../core/notes/writes/metadata-edit.ts'
+import type { ApiError, Result } from '../../../core/requests/errors.ts'
+import type { NoteRenames } from './note-renames.ts'
+import type { AllRenamesPorts } from './rename-all.ts'
+import type { RenameKind, RenameRunner } from './rename-runner.ts'
+
+export interface RenamedFile extends Renamed {
+  /** The file's new address. */
+  readonly path: string
+}
+
+export class AttachmentRenames {
+  readonly #ports: AllRenamesPorts
+  readonly #attachments: Attachments
+  readonly #runner: RenameRunner
+  readonly #renames: NoteRenames
+
+  constructor(
+    ports: AllRenamesPorts,
+    attachments: Attachments,
+    runner: RenameRunner,
+    renames: NoteRenames,
+  ) {
+    this.#ports = ports
+    this.#attachments = attachments
+    this.#runner = runner
+    this.#renames = renames
+  }
+
+  /** A file stays in its source, whose folder `to` may leave out. */
+  async rename(address: string, to: string): Result<RenamedFile> {
+    const file = this.#attachments.at(address)
+    if (file === null) return fail(noSuchFile)
+    const { source } = file
+    const path = source !== '' && to.startsWith(`${source}/`) ? to.slice(source.length + 1) : to
+    if (path === file.path) return ok({ path: addressOf(file), updated: [], undo: null })
+    const error = pathError(file, path) ?? this.#attachments.renames.takenError(file, path)
+    if (error !== null) return fail(error)
+    const renamed = await (file.note === undefined
+      ? this.#renameAttachment(file, path)
+      : this.#renameNote(file.note, file, path))
+    if (!renamed.ok) return renamed
+    const note = file.note === undefined ? null : this.#attachments.dataFiles.of(file.note)
+    return ok({ ...renamed.value, path: addressOf(note ?? { source, path }) })
+  }
+
+  kind({ address, path }: Extract<Subject, { kind: 'file' }>): RenameKind {
+    const { renames } = this.#attachments
+    return {
+      untilPossible: async () => {
+        while ((await this.#ports.led()) && !(await renames.reachGroup())) {
+          await new Promise<void>((resolve) => this.#ports.clock.after(proposeAgainMs, resolve))
+        }
+      },
+      plan: async () => {
+        const file = this.#attachments.at(address)
+        if (file === null) return fail(noSuchFile)
+        return ok(
+          await this.#ports.withFiles(emptyPlan, { paths: new Map([[fileKey(file), path]]) }),
+        )
+      },
+      apply: () => renames.rename(address, path),
+    }
+  }
+
+  async #renameAttachment(file: FileRecord, path: string): Result<Renamed> {
+    const error = this.#ports.writeBlocker() ?? this.#ports.proposalBlocker()
+    if (error !== null) return fail(error)
+    if (!(await this.#attachments.renames.reachGroup())) return fail(notCommitted)
+    const subject = { kind: 'file', address: addressOf(file), path } as const
+    const updated = await this.#runner.request(subject, this.kind(subject))
+    if (!updated.ok) return updated
+    const back = () => this.#renameAttachment({ ...file, path }, file.path)
+    return ok({ updated: updated.value, undo: this.#renames.keepUndo(back) })
+  }
+
+  async #renameNote(id: NoteId, file: FileRecord, path: string): Result<Renamed> {
+    const title = splitDataEnding(nameOf(path)).stem
+    const notebook = notebookOfPath(path)
+    const error = validateTitle(title) ?? (notebook === null ? null : validateNotebook(notebook))
+    if (error !== null) return fail(doesNotFit(error))
+    if (title.trim() === '') return fail(unusablePath(path))
+    const isMoved = folderOf(path) !== folderOf(file.path)
+    return this.#renames.change([
+      { id, naming: { title, isRenamed: true }, ...(isMoved && { notebook }) },
+    ])
+  }
+}
+
+/** An export and an import must bring the file back as what it is. */
+function pathError(file: FileRecord, path: string): ApiError | null {
+  const changed = folderOf(path) === folderOf(file.path) ? nameOf(path) : path
+  const isUsable = validatePath(path) === null && portablePath(changed) === changed
+  if (!isUsable || isLeftOut(changed) || isRenameMarker({ path })) return unusablePath(path)
+  const hasEnding = (each: string): boolean => /\.[^./ ]+$/.test(each)
+  const isSameKind =
+    dataKindOfPath(path) === dataKindOfPath(file.path) &&
+    (isNoteFile(file.path) || !isNoteFile(path)) &&
+    (hasEnding(path) || !hasEnding(file.path))
+  return isSameKind ? null : endingChanged(nameOf(file.path))
+}

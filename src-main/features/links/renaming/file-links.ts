@@ -1,0 +1,176 @@
+/** Works out how the links to files change when files get other paths. Pure. */
+import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
+import {
+  FileNames,
+  fileLinkOf,
+  type LinkHome,
+  linksByTarget,
+  linkTo,
+  targetOf,
+} from '../../../../src-shared/files/links.ts'
+import {
+  attributeSource,
+  destinationSource,
+  labelSource,
+} from '../../../../src-shared/links/link-spelling.ts'
+import type { Edit } from '../../../../src-shared/markdown/edits.ts'
+import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
+import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import {
+  exactPath,
+  fileNameOf,
+  isDotted,
+  joinedPath,
+  nameKey,
+  pathFrom,
+} from '../../../../src-shared/markdown/paths.ts'
+import { folderOf } from '../../../../src-shared/notes/file-path.ts'
+
+/** Where a text's links start. They differ for a canvas that moves. */
+export interface Homes {
+  readonly before: LinkHome
+  readonly after: LinkHome
+  /** Of a canvas that is a note. Quire starts there, and other apps at the canvas's path, so its links must work from both. */
+  readonly origin?: LinkHome | undefined
+  /** Of a Markdown note, afterwards. Other apps start there, so a link to a file that moves along with the note stays. */
+  readonly notebook?: string | undefined
+}
+
+/** The key of a link's target or label, which says how it is written, and the new source. */
+type Replacement = readonly [key: string, insert: string]
+
+export class FileMoves {
+  readonly #moved = new Map<string, FileRecord>()
+  /** The old and the new names, by `nameKey`. */
+  readonly #names = new Set<string>()
+  readonly #before: FileNames
+  readonly #after: FileNames
+
+  /** `paths`: the new ones, by the `fileKey` that each file has now. */
+  constructor(files: readonly FileRecord[], paths: ReadonlyMap<string, string>) {
+    for (const file of files) {
+      const path = paths.get(fileKey(file))
+      if (path === undefined) continue
+      const formerPaths = [...(file.formerPaths ?? []), file.path]
+      this.#moved.set(fileKey(file), { ...file, path, formerPaths })
+      for (const each of [file.path, path]) this.#names.add(nameKey(fileNameOf(each)))
+    }
+    this.#before = new FileNames(files)
+    this.#after = new FileNames(files.map((file) => this.after(file)))
+  }
+
+  /** The same record if the file stays. */
+  after(file: FileRecord): FileRecord {
+    return this.#moved.get(fileKey(file)) ?? file
+  }
+
+  /** Whether links to this file may have to change: it moves, or another one gets its name. */
+  concerns({ path, formerPaths = [] }: FileRecord): boolean {
+    return [path, ...formerPaths].some((each) => this.#names.has(nameKey(fileNameOf(each))))
+  }
+
+  /** For `fileLinkEdits`. */
+  replacementsIn(text: string, homes: Homes): readonly Replacement[] {
+    const links = this.#before.mayBeLinkedFrom(text) ? linksByTarget(text) : []
+    return [...new Map(links.flatMap((link) => this.#replacementsOf(link, homes)))]
+  }
+
+  /** For the name of a link in a base, which starts at the root of the moved files' import. */
+  nameInBase(name: string): string {
+    const [moved] = this.#moved.values()
+    const home = { source: moved?.source ?? '', folder: '' }
+    return this.replacementsIn(`[[${name}]]`, { before: home, after: home })[0]?.[1] ?? name
+  }
+
+  /** Other apps do not search for a card's file, so it gets the whole path. Null: the path means no file. */
+  cardPath(path: string, homes: Homes): string | null {
+    const link = `[[${path}]]`
+    const old = this.#before.find(link, homes.origin ?? homes.before)
+    if (old === null) return null
+    if (this.#isUnaffected(old, homes)) return path
+    const file = this.after(old)
+    const isRight = file === old && this.#reaches(link, homes, file)
+    return isRight && (!isDotted(path) || homes.before.folder === homes.after.folder)
+      ? path
+      : file.path
+  }
+
+  #isUnaffected(file: FileRecord, { before, after }: Homes): boolean {
+    return before.folder === after.folder && !this.concerns(file)
+  }
+
+  #reaches(link: string, { after, origin = after }: Homes, file: FileRecord): boolean {
+    return [after, origin].every((home) => this.#after.find(link, home) === file)
+  }
+
+  #replacementsOf(link: MarkdownLink, homes: Homes): readonly Replacement[] {
+    const match = this.#before.match(fileLinkOf(link), homes.origin ?? homes.before)
+    if (match === null || this.#isUnaffected(match.file, homes)) return []
+    const { file: old, path: written, rest } = match
+    const file = this.after(old)
+    const isWiki = link.kind === 'wiki'
+    const isRelative =
+      (isWiki ? isDotted(written) : !written.startsWith('/')) &&
+      nameKey(joinedPath(homes.before.folder, written) ?? '') === nameKey(old.path)
+    const hasLeft = isRelative && homes.before.folder !== homes.after.folder
+    if (file === old && !hasLeft && this.#reaches(fileLinkOf(link), homes, file)) return []
+    const isAlong =
+      homes.notebook !== undefined && joinedPath(homes.notebook, written) === file.path
+    if (isAlong && this.#reaches(fileLinkOf(link), homes, file)) return []
+    const isInPlace = !hasLeft && !match.isFormer && folderOf(old.path) === folderOf(file.path)
+    const name = fileNameOf(file.path)
+    const relative = pathFrom(homes.after.folder, file.path)
+    const candidates: string[] = []
+    if (isInPlace) candidates.push(written.slice(0, written.lastIndexOf('/') + 1) + name)
+    if (isRelative)
+      candidates.push(isWiki || written.startsWith('./') ? exactPath(relative) : relative)
+    if (!written.includes('/')) candidates.push(name)
+    if (!written.startsWith('/')) candidates.push(file.path)
+    const path = [...candidates, `/${file.path}`].find((each) =>
+      this.#reaches(isWiki ? `[[${each}]]` : linkTo(each), homes, file),
+    )
+    if (path === undefined || path === written) return []
+    const target = escapeForQuote(sourceOf(link, path) + rest, link.quote)
+    return [[keyOf(link, null), target], ...labelReplacements(link, fileNameOf(old.path), name)]
+  }
+}
+
+/** The replacements hold no offsets, so they still fit a text that was edited since. */
+export function fileLinkEdits(text: string, replacements: readonly Replacement[]): readonly Edit[] {
+  const inserts = new Map(replacements)
+  return linksByTarget(text).flatMap((link) => {
+    const target = inserts.get(keyOf(link, null))
+    if (target === undefined) return []
+    const { from, to } = targetOf(link)
+    // A merge recognizes a rewrite by the path alone.
+    const anchor = text.slice(link.pathSpan.to, to)
+    const kept = target.endsWith(anchor) ? anchor.length : 0
+    const edits = [{ from, to: to - kept, insert: target.slice(0, target.length - kept) }]
+    const label = link.label === null ? undefined : inserts.get(keyOf(link, link.label))
+    if (label !== undefined && link.labelSpan !== null)
+      edits.push({ ...link.labelSpan, insert: label })
+    return edits
+  })
+}
+
+function keyOf(link: MarkdownLink, label: string | null): string {
+  return JSON.stringify([link.kind, link.quote, link.isAngled, targetOf(link).text, label])
+}
+
+function sourceOf({ kind, isAngled }: MarkdownLink, path: string): string {
+  if (kind === 'wiki') return /[[\]|#`]|%%/.test(path) ? linkTo(path) : path
+  return kind === 'html' ? attributeSource(path) : destinationSource(path, isAngled)
+}
+
+/** A label that is exactly the file's name follows it. */
+function labelReplacements(
+  link: MarkdownLink,
+  oldName: string,
+  name: string,
+): readonly Replacement[] {
+  const { kind, label, quote } = link
+  if ((kind !== 'wiki' && kind !== 'markdown') || oldName === name || /[`$<]|%%/.test(name))
+    return []
+  if (label?.replace(/\\(?=\p{P})/gu, '') !== oldName) return []
+  return [[keyOf(link, label), escapeForQuote(labelSource(kind, name), quote)]]
+}

@@ -1,0 +1,34 @@
+import { useEffect } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { useCall } from '../../bridge/use-call.ts'
+import { useStore } from '../../ui/store.ts'
+import type { DataNoteProps } from '../feature.tsx'
+import { usePane } from '../workspace.ts'
+import type { DataText } from './data-text.ts'
+import { noteTextOf } from './note-text.ts'
+
+/** Every key in a canvas is a change of the files, and a former path still finds the note. In ms. */
+const pathGapMs = 1_000
+
+/** The path from which the note's links and `this` are resolved. Null until it is known; empty if the note is deleted. */
+export function useNotePath(id: NoteId): string | null {
+  const { data } = useCall(
+    'files/of-note',
+    { id },
+    { follows: { event: 'files', gapMs: pathGapMs } },
+  )
+  return data && (data.file?.path ?? '')
+}
+
+/** The text for a note's pane. It also carries out the commands Undo and Redo. */
+export function usePaneText({ session, kind, isWritable }: DataNoteProps): DataText {
+  const text = noteTextOf(session, kind)
+  const { request } = usePane()
+  const requested = useStore(request)
+  useEffect(() => {
+    if (requested !== 'edit.undo' && requested !== 'edit.redo') return
+    request.set(null)
+    if (isWritable) text[requested === 'edit.undo' ? 'undo' : 'redo']()
+  }, [requested, request, text, isWritable])
+  return text
+}

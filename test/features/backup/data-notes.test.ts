@@ -1,0 +1,134 @@
+/** Canvases and bases in backups. Each letter is a card; make-canvas-fixture.ts shows what the released backup holds. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { gunzipSync } from 'node:zlib'
+import { strFromU8, unzipSync } from 'fflate'
+import { afterEach, expect, test } from 'vitest'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { salvaged } from '../../../src-main/app/doctor/salvage.ts'
+import { addText } from '../../../src-main/core/attachments/text-files.ts'
+import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
+import { withDisk } from '../../../src-main/storage/host/node-disk.ts'
+import { applied, Household, textOf, value, wait } from '../../app/support/devices.ts'
+import { backupsOn, notesOn, versionsOf } from '../../app/support/operations.ts'
+import {
+  addDataNote,
+  fileText,
+  holdDataNotes,
+  lettered,
+  noteAt,
+  saveLettered,
+  settledCanvases,
+} from '../../support/data-notes.ts'
+import { unpack } from '../upgrade/fixture.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+const unread = 'views:\n  - type: table\n    name: Unread\n'
+
+async function releasedBackup(): Promise<{ path: string; id: string }> {
+  const packed = readFileSync(join(import.meta.dirname, 'fixture-canvases.json.gz'))
+  const { files, path, id } = JSON.parse(String(gunzipSync(packed)))
+  return { path: join(unpack({ files }, await house.newDir()), path), id }
+}
+
+async function restoreTwice(device: Device, path: string, id: string) {
+  const { machine } = await device.member()
+  value(await device.backup.restore(path, [id], { wait }))
+  const canvases = await settledCanvases(device)
+  const digest = machine.state.digest.slice()
+  value(await device.backup.restore(path, [id], { wait }))
+  await settledCanvases(device)
+  expect(machine.state.digest, 'the second restore changes nothing').toEqual(digest)
+  return canvases
+}
+
+test('a full restore of 85a4073 has each canvas and base once, with its unsynced changes', async () => {
+  const device = await house.start('New', undefined, { restoreFrom: (await releasedBackup()).path })
+  await noteAt(device, 'Books.base')
+  expect(await settledCanvases(device)).toEqual({
+    'Plan.canvas': 'acy',
+    'Loose.canvas': 'l',
+    'Train.canvas': 'u',
+  })
+  expect(await fileText(device, 'Books.base')).toBe(unread)
+  expect((await device.member()).attachments.dataFiles.size).toBe(4)
+})
+
+test.each(['notes', 'attachments'])(
+  '[P9] a note of 85a4073 brings its canvases to a group that has them as %s',
+  async (form) => {
+    const { path, id } = await releasedBackup()
+    const device = await house.start('Laptop')
+    if (form === 'attachments') await holdDataNotes(device)
+    await saveLettered(device, 'Plan.canvas', 'abc', 'bcx')
+    await settledCanvases(device)
+    expect(await restoreTwice(device, path, id)).toEqual({
+      'Plan.canvas': 'cxy',
+      'Train.canvas': 'u',
+    })
+    expect(await textOf(device, id)).toBe('![[Plan.canvas]] ![[Books.base]] ![[Train.canvas]]\n')
+    expect(await fileText(device, 'Books.base')).toBe(unread)
+
+    await saveLettered(device, 'Plan.canvas', 'cx')
+    expect(await restoreTwice(device, path, id)).toMatchObject({ 'Plan.canvas': 'cx' })
+
+    expect(value(await device.backup.contents(path)).notes).toMatchObject([{ id }])
+    const { notes } = value(await device.backup.contents(path, { dataNotes: true }))
+    const loose = notes.find(({ title }) => title === 'Loose.canvas')
+    expect(await restoreTwice(device, path, loose.id)).toMatchObject({ 'Loose.canvas': 'l' })
+  },
+)
+
+test('a new backup restores a canvas as a note, and does not count it as one', async () => {
+  const device = await house.start('Laptop')
+  const { note } = value(
+    await addText(await device.member(), { kind: 'canvas', name: 'Plan', text: lettered('a') }),
+  )
+  await settledCanvases(device)
+  await saveLettered(device, 'Plan.canvas', 'ab')
+  await settledCanvases(device)
+  const { id } = applied(await device.notes.create({ body: '![[Plan.canvas]]' }, wait))
+  const { path, notes } = value(await backupsOn(device).create(await house.newDir()))
+  expect(notes).toBe(1)
+  expect(value(await device.backup.contents(path)).notes).toMatchObject([{ id }])
+
+  const restored = await house.start('New', undefined, { restoreFrom: path })
+  expect(await noteAt(restored, 'Plan.canvas')).toBe(note)
+  expect(
+    JSON.stringify(value(await versionsOf(restored).list(note, { limit: 10, cursor: null }))),
+  ).toContain('"rev":1')
+
+  await saveLettered(device, 'Plan.canvas', 'bx')
+  expect(await restoreTwice(device, path, id)).toEqual({ 'Plan.canvas': 'bx' })
+  expect(await restoreTwice(device, path, note)).toEqual({ 'Plan.canvas': 'ab' })
+  applied(await notesOn(device).trash(note, wait))
+  expect(await restoreTwice(device, path, id)).toEqual({ 'Plan.canvas': 'ab' })
+  applied(await notesOn(device).trash(note, wait))
+  value(await notesOn(device).purge(note, wait))
+  expect(await restoreTwice(device, path, id)).toEqual({ 'Plan.canvas': 'ab' })
+
+  const older = await house.start('Desktop')
+  await holdDataNotes(older)
+  expect(await restoreTwice(older, path, id)).toEqual({ 'Plan.canvas': 'ab' })
+  expect((await older.member()).attachments.dataFiles.size).toBe(0)
+})
+
+test('the doctor’s export has a canvas once, as its file', async () => {
+  const dir = await house.newDir()
+  const device = await house.start('Laptop', dir)
+  await addDataNote(device, 'Plan.canvas', lettered('a'))
+  await saveLettered(device, 'Plan.canvas', 'ab')
+  await house.stop(device)
+  await withDisk(dir, async (disk) => {
+    const { notes, files } = await salvaged(disk)
+    const zip = unzipSync(await buffer(zipOfNotes(notes, files)))
+    expect(Object.keys(zip)).toEqual(['Plan.canvas', 'quire.json'])
+    expect(strFromU8(zip['Plan.canvas'])).toBe(lettered('ab'))
+  })
+})
