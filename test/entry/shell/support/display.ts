@@ -9,6 +9,8 @@ const run = promisify(execFile)
 export const screenSize = { width: 1440, height: 900 } as const
 /** Any smoothed text has more. */
 const blankColorsMax = 20
+/** From a file dialog's lower right corner to its last button. */
+const acceptButton = { x: 40, y: 24 } as const
 
 /** A window that the window manager knows. Dialogs are such windows; menus are not. */
 export interface XWindow {
@@ -133,9 +135,24 @@ export class Display {
     const dialog = await this.dialog()
     await this.drawn(dialog)
     await this.focus(dialog)
+    await this.clickAccept(dialog)
+  }
+
+  /** Clicks the last button of a file dialog that has the focus, until it closes. */
+  async clickAccept(dialog: XWindow): Promise<void> {
+    // GTK ignores the button until it has read the folder. At the screen's edge, one click too many misses the app's window.
     const { width, height } = await this.bounds(dialog)
-    await this.click(dialog, width - 45, height - 22)
-    await this.closed(dialog)
+    await this.xdotool('windowmove', dialog.id, screenSize.width - width, 0)
+    const corner = await until('the dialog to move', async () => {
+      const bounds = await this.bounds(dialog)
+      return bounds.x + width >= screenSize.width - 2 && bounds
+    })
+    const button = [corner.x + width - acceptButton.x, corner.y + height - acceptButton.y]
+    await until('the file dialog to close', async () => {
+      if ((await this.windows()).every(({ id }) => id !== dialog.id)) return true
+      await this.xdotool('mousemove', ...button, 'click', 1)
+      return false
+    })
   }
 
   /** Presses keys in turn, named as X names them: `ctrl+n`, `Return`, `alt+F4`. */

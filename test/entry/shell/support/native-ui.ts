@@ -1,13 +1,10 @@
 /** Works the app's menus and file dialogs with the keyboard and the mouse. The main process is only asked what they hold. */
 import type { Locator } from '@playwright/test'
 import { noteHash } from '../../../../src-shared/ipc/note-address.ts'
-import { screenSize, type XWindow } from './display.ts'
+import type { XWindow } from './display.ts'
 import type { Machine } from './machine.ts'
 import { Shell } from './shell.ts'
 import { until } from './until.ts'
-
-/** From a file dialog's lower right corner to its last button. */
-const acceptButton = { x: 40, y: 24 } as const
 
 export class NativeUi {
   readonly shell: Shell
@@ -172,19 +169,7 @@ export class NativeUi {
       await display.keys(title === 'Save' ? 'ctrl+a' : 'ctrl+l')
       await display.type(path)
     }
-    // GTK ignores the button until it has read the folder. At the screen's edge, one click too many misses the app's window.
-    const { width, height } = await display.bounds(dialog)
-    await display.xdotool('windowmove', dialog.id, screenSize.width - width, 0)
-    const corner = await until('the dialog to move', async () => {
-      const bounds = await display.bounds(dialog)
-      return bounds.x + width >= screenSize.width - 2 && bounds
-    })
-    const button = [corner.x + width - acceptButton.x, corner.y + height - acceptButton.y]
-    await until('the file dialog to close', async () => {
-      if ((await display.windows()).every(({ id }) => id !== dialog.id)) return true
-      await display.xdotool('mousemove', ...button, 'click', 1)
-      return false
-    })
+    await display.clickAccept(dialog)
   }
 
   async fileDialog(title: string): Promise<XWindow> {
