@@ -231,6 +231,27 @@ for (const { kind, call, first, rest, option } of [
   })
 }
 
+test('the page says when held keys have arrived, so that a click cuts none off', async ({
+  page,
+  device,
+  note,
+}) => {
+  const sentence = 'Ask Anna about the lake and the boat'
+  await note.open(source)
+  const release = holdBack(device, 'notes/create')
+  await followLink(page)
+  await page.keyboard.type(sentence)
+  const clicked = page.getByRole('searchbox').click()
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 20; frame++) await new Promise(requestAnimationFrame)
+  })
+  await expect(page.locator('body')).toHaveAttribute('data-holds-keys')
+  release()
+  await clicked
+  await expect.poll(texts(device)).toEqual([source, sentence])
+  await expect(page.locator('body')).not.toHaveAttribute('data-holds-keys')
+})
+
 test('a wait for a device that hangs ends by a click, by Escape, or in time', async ({
   page,
   device,

@@ -115,7 +115,7 @@ test('Enter right after the last letter opens the first result', async ({ page, 
   await page.goto(device.open)
   await expect(page.getByRole('option').first()).toBeVisible()
   await field(page).fill('plum')
-  await field(page).press('Enter')
+  await page.keyboard.press('Enter')
   await expect(page.locator('.cm-content')).toHaveText('Plum cake')
   await expect(page.getByRole('listbox')).toBeFocused()
 })

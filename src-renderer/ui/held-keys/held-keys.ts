@@ -63,6 +63,7 @@ export function keysWaitFor(work: Promise<boolean>, options?: WaitOptions): void
 export function runWhen(isReady: () => boolean, action: () => void): void {
   if (isReady()) return action()
   held.unshift(action)
+  markBody()
   progressAt = performance.now()
   keysWaitUntil(() => (isReady() ? 'over' : 'waiting'))
 }
@@ -87,6 +88,12 @@ export function canMoveOn(): boolean {
 export function hold(input: HeldInput | (() => void)): void {
   progressAt = performance.now()
   held.push(input)
+  markBody()
+}
+
+/** Tells a program that drives the window whether its keys have arrived. */
+function markBody(): void {
+  document.body.toggleAttribute('data-holds-keys', held.length > 0)
 }
 
 /** Runs a command from the native menu, which has no key event, in order with the held keys. */
@@ -126,6 +133,7 @@ function checkWaits(): void {
 export function giveUp(): void {
   const text = heldText()
   held = []
+  markBody()
   waits.clear()
   removeField()
   offer(text, true)
@@ -156,6 +164,7 @@ async function deliver(): Promise<void> {
     }
   } finally {
     isDelivering = false
+    markBody()
     progressAt = performance.now()
   }
   offer(textOf(refused), false)

@@ -1,4 +1,5 @@
 import { test as base, expect } from '@playwright/test'
+import { actAfterKeys } from './after-keys.ts'
 
 /** The `test` of all browser tests. It fails if any page of the browser throws, also one that several tests share. */
 export const test = base.extend<{ noPageErrors: undefined }, { pageErrors: string[] }>({
@@ -8,7 +9,7 @@ export const test = base.extend<{ noPageErrors: undefined }, { pageErrors: strin
       // `browser.newPage` and the `page` fixture come through here too.
       const newContext = browser.newContext.bind(browser)
       browser.newContext = async (options) =>
-        (await newContext(options)).on('weberror', (thrown) => {
+        (await newContext(options)).on('page', actAfterKeys).on('weberror', (thrown) => {
           errors.push(thrown.error().stack || String(thrown.error()))
         })
       await use(errors)

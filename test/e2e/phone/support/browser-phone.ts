@@ -13,6 +13,7 @@ import {
   type Worker,
 } from '@playwright/test'
 import { confirmPhone, invitePhone, rootPemOf } from '../../../support/phones.ts'
+import { actAfterKeys } from '../../support/after-keys.ts'
 import { findTestBrowser } from '../../support/chromium.ts'
 import type { TestDevice } from '../../support/test-device.ts'
 import type { PhoneNetwork, Route } from './phone-network.ts'
@@ -208,5 +209,6 @@ export class BrowserPhone {
         this.errors.push(message.text())
     })
     this.page = this.context.pages()[0] ?? (await this.context.newPage())
+    actAfterKeys(this.page)
   }
 }

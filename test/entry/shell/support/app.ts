@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { finished } from 'node:stream/promises'
 import { type Browser, chromium, type Page } from '@playwright/test'
 import { type ApiClient, findRunningDevice } from '../../../../src-main/entry/serve/api-client.ts'
+import { actAfterKeys } from '../../../e2e/support/after-keys.ts'
 import { hangMs, until } from './until.ts'
 
 /** Turns the debugger's address, as the app prints it, into one that the test can connect to. */
@@ -67,8 +68,10 @@ export class App {
   }
 
   /** Waits for the page of the window with this index, in the order of opening. */
-  page(index = 0): Promise<Page> {
-    return this.until(`page ${index}`, async () => (await this.pages())[index])
+  async page(index = 0): Promise<Page> {
+    const page = await this.until(`page ${index}`, async () => (await this.pages())[index])
+    actAfterKeys(page)
+    return page
   }
 
   async #connect(): Promise<Browser> {
