@@ -7,13 +7,13 @@ import type { UnconfirmedEdits } from '../session/unconfirmed.ts'
 import { useNotices } from '../ui/announce.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
-import { undelivered } from '../ui/held-keys/held-keys.ts'
-import { useStore } from '../ui/store.ts'
+import { holdsText, undelivered } from '../ui/held-keys/held-keys.ts'
+import { useStore, when } from '../ui/store.ts'
 import { useLayout } from '../workspace/layout-store.ts'
 import { useRouter } from '../workspace/router.ts'
 import './undelivered-keys.css'
 
-/** Closing the window would drop the offered text, so it asks first. */
+/** Closing the window would drop text that is held or offered, so it asks first. */
 export function guardUndelivered(unconfirmed: UnconfirmedEdits): void {
   const isUnsaved = (): boolean => undelivered.get() !== null
   unconfirmed.addFile({
@@ -21,6 +21,12 @@ export function guardUndelivered(unconfirmed: UnconfirmedEdits): void {
     problem: () => (isUnsaved() ? t('What you typed wasn’t written anywhere.') : null),
     flush: () => Promise.resolve(),
     subscribe: undelivered.subscribe,
+  })
+  unconfirmed.addFile({
+    isUnsaved: holdsText.get,
+    problem: () => null,
+    flush: () => new Promise((resolve) => when(holdsText, () => !holdsText.get(), resolve)),
+    subscribe: holdsText.subscribe,
   })
 }
 

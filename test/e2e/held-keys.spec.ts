@@ -27,6 +27,8 @@ function holdBack(device: TestDevice, call: CallName): () => void {
 
 const followLink = (page: Page) => press(page, 'ControlOrMeta+End', 'ArrowLeft', 'Alt+Enter')
 const offer = (page: Page) => page.getByRole('dialog', { name: 'Typed text' })
+const asksBeforeClosing = (page: Page) =>
+  page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
 const texts = (device: TestDevice) => async () =>
   Promise.all((await device.notes()).map(({ id }) => device.text(id)))
 
@@ -124,12 +126,22 @@ test('if the note cannot be created, the text is offered and written nowhere els
   await expect(offer(page).getByRole('textbox')).toHaveValue('Call\nthe plumber')
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
   expect(await texts(device)()).toEqual([impossible])
-  const asksBeforeClosing = () =>
-    page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
-  expect(await asksBeforeClosing()).toBe(true)
+  expect(await asksBeforeClosing(page)).toBe(true)
   await offer(page).getByRole('button', { name: 'Save as a new note' }).click()
   await expect.poll(texts(device)).toEqual([impossible, 'Call\nthe plumber'])
-  await expect.poll(asksBeforeClosing).toBe(false)
+  await expect.poll(() => asksBeforeClosing(page)).toBe(false)
+})
+
+test('closing the page asks first while typed text is held', async ({ page, device, note }) => {
+  await note.open(source)
+  const release = holdBack(device, 'notes/create')
+  await followLink(page)
+  expect(await asksBeforeClosing(page)).toBe(false)
+  await page.keyboard.type('Call Anna')
+  expect(await asksBeforeClosing(page)).toBe(true)
+  release()
+  await expect.poll(texts(device)).toEqual([source, 'Call Anna'])
+  await expect.poll(() => asksBeforeClosing(page)).toBe(false)
 })
 
 test('the strip of waiting keys grows with its lines', async ({ page, device, note }) => {

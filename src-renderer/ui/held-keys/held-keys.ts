@@ -26,6 +26,9 @@ export const undelivered = createStore<{
   readonly isInterrupted: boolean
 } | null>(null)
 
+/** Whether the queue has typed text, which is nowhere else yet. */
+export const holdsText = createStore(false)
+
 const waits = new Set<Wait>()
 /** A function is a command that waits its turn. */
 let held: (HeldInput | (() => void))[] = []
@@ -63,7 +66,7 @@ export function keysWaitFor(work: Promise<boolean>, options?: WaitOptions): void
 export function runWhen(isReady: () => boolean, action: () => void): void {
   if (isReady()) return action()
   held.unshift(action)
-  markBody()
+  publishQueue()
   progressAt = performance.now()
   keysWaitUntil(() => (isReady() ? 'over' : 'waiting'))
 }
@@ -88,11 +91,12 @@ export function canMoveOn(): boolean {
 export function hold(input: HeldInput | (() => void)): void {
   progressAt = performance.now()
   held.push(input)
-  markBody()
+  publishQueue()
 }
 
-/** Tells a program that drives the window whether its keys have arrived. */
-function markBody(): void {
+function publishQueue(): void {
+  holdsText.set(heldText().trim() !== '')
+  // Tells a program that drives the window whether its keys have arrived.
   document.body.toggleAttribute('data-holds-keys', held.length > 0)
 }
 
@@ -133,7 +137,7 @@ function checkWaits(): void {
 export function giveUp(): void {
   const text = heldText()
   held = []
-  markBody()
+  publishQueue()
   waits.clear()
   removeField()
   offer(text, true)
@@ -164,7 +168,7 @@ async function deliver(): Promise<void> {
     }
   } finally {
     isDelivering = false
-    markBody()
+    publishQueue()
     progressAt = performance.now()
   }
   offer(textOf(refused), false)

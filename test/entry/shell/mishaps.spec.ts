@@ -87,6 +87,33 @@ test('links follow a first line that is being typed at a quit', async ({ machine
   await expect.poll(async () => (await next.notes.all()).join()).toContain('[[Garden shed]]')
 })
 
+test('a quit waits for keys whose note is still opening', async ({ machine }) => {
+  const shell = Shell.start(machine, [], {
+    // The daily note opens only once the app has asked whether to wait.
+    prepare: ({ electron: { ipcMain, dialog } }) => {
+      const asked = Promise.withResolvers<void>()
+      dialog.showMessageBox = async () => {
+        asked.resolve()
+        return { response: 0, checkboxChecked: false }
+      }
+      const handle = ipcMain.handle.bind(ipcMain)
+      ipcMain.handle = (channel, listener) =>
+        handle(channel, async (event, ...args) => {
+          if (args[0] === 'daily/open') await asked.promise
+          return listener(event, ...args)
+        })
+    },
+  })
+  const page = await shell.opened()
+  await expect(page.locator('.cm-content')).toBeFocused()
+  await shell.choose('app', 'go.today')
+  await expect(page.getByLabel('Typed text')).toBeFocused()
+  await page.keyboard.type('Long day')
+  expect(await shell.quit()).toBe(0)
+  const next = await start(machine)
+  await expect.poll(() => next.shell.app.texts()).toEqual(['Long day'])
+})
+
 test('closing the window saves what is typed in every field', async ({ machine }) => {
   const running = await start(machine)
   const cases = await addCases(running.notes, fields)
