@@ -207,7 +207,8 @@ export class Phone {
       events.notes(ids)
     }
     const status = (): void => {
-      this.#changed()
+      // The guest runs a moment before the phone counts as paired, and a page reloads if it hears "unpaired".
+      if (this.device !== null) this.#changed()
       events.status()
     }
     return {

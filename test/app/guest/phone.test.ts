@@ -1,6 +1,7 @@
 /** A phone's engine with a real host, over TLS on loopback. */
 
 import { Readable } from 'node:stream'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, expect, onTestFinished, test } from 'vitest'
 import { addText } from '../../../src-main/core/attachments/text-files.ts'
 import type { DialPorts } from '../../../src-main/features/guests/host-socket.ts'
@@ -46,8 +47,9 @@ async function paired(body = groceries) {
   }
   let disk = new LyingDisk()
   /** After a power cut. */
-  const restart = async (network: 'online' | 'offline'): Promise<TestPhone> => {
+  const restart = async (network: 'online' | 'offline', prepare?: (disk: LyingDisk) => void) => {
     disk = disk.copy().crash(() => false)
+    prepare?.(disk)
     await running.pop()?.engine.close()
     const phone = new TestPhone(disk, network === 'online' ? online : offline, origin)
     running.push(phone)
@@ -69,6 +71,26 @@ async function paired(body = groceries) {
   )
   return { host, id, phone, restart }
 }
+
+test('a paired phone with a slow storage never reports that it is unpaired', async () => {
+  const { id, restart } = await paired()
+  const before = await restart('offline')
+  const { text, version } = value(await before.call('notes/open', { id }))
+  const steps = [{ author: 'pane', changes: diff(text, `${text}- [ ] milk\n`) }]
+  value(await before.call('notes/push', { id, version, steps }))
+  const phone = await restart('offline', (disk) => {
+    const names = disk.names.bind(disk)
+    // This folder is read last, while the guest already runs.
+    disk.names = async (dir) => {
+      if (dir === 'files/new') await sleep(1_500)
+      return names(dir)
+    }
+  })
+  const kinds = new Set()
+  phone.engine.events.subscribe(({ name, event }) => name === 'guest' && kinds.add(event.kind))
+  await phone.shows('the unsent note', ({ badges }) => id in badges)
+  expect([...kinds]).toEqual(['paired'])
+})
 
 test('what a phone draws without a network merges with its host’s strokes', async () => {
   const { host, id, restart } = await paired(pluginFile([shape('box')]))
