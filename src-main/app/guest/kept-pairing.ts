@@ -18,12 +18,15 @@ export class KeptPairing {
   readonly #changed: () => void
   readonly #stopClock: () => void
   #stored: StoredPairing
+  /** As of the last write that has ended. */
+  #written: StoredPairing
   #writing: Promise<void> = Promise.resolve()
 
   constructor(ports: Ports, stored: StoredPairing, guest: Guest, changed: () => void) {
     const { origin, lastContact } = stored
     this.#ports = ports
     this.#stored = stored
+    this.#written = stored
     this.#changed = changed
     const follow = () => this.#followLink()
     this.link = new HostLink({
@@ -37,10 +40,12 @@ export class KeptPairing {
     this.#stopClock = ports.clock.every(contactEveryMs, follow)
   }
 
+  /** The first sync's end and a revocation show only once a start without a network would show them too. */
   get status(): Pick<PairedGuest, 'hostName' | 'connection' | 'lastContact' | 'isFirstSync'> {
-    const { hostName, lastContact, isRevoked, hasSynced } = this.#stored
-    const connection = isRevoked ? 'revoked' : this.link.status.connection
-    return { hostName, connection, lastContact, isFirstSync: !hasSynced }
+    const { hostName, lastContact, isRevoked } = this.#stored
+    const whileRevoked = this.#written.isRevoked ? 'revoked' : 'offline'
+    const connection = isRevoked ? whileRevoked : this.link.status.connection
+    return { hostName, connection, lastContact, isFirstSync: !this.#written.hasSynced }
   }
 
   /** Resolves when that is durable, or has failed: the phone works without it, and the next change writes all. */
@@ -52,6 +57,10 @@ export class KeptPairing {
     this.#writing = this.#writing
       .then(() => writeJsonFile(disk, pairingFile, next))
       .catch((error: unknown) => log.warn(`app: cannot store the pairing: ${error}`))
+      .then(() => {
+        this.#written = next
+        this.#changed()
+      })
     this.#changed()
     return this.#writing
   }

@@ -33,8 +33,10 @@ const groceries = '# Groceries\n\n- [ ] tea\n'
 const isSynced = ({ connection, isFirstSync, badges }) =>
   connection === 'connected' && !isFirstSync && Object.keys(badges).length === 0
 
+type Prepare = (disk: LyingDisk) => void
+
 /** A host with one note, and its phone. */
-async function paired(body = groceries) {
+async function paired(body = groceries, prepareFirst?: Prepare) {
   const host = await house.start('Laptop', undefined, servingPhones())
   const { id } = applied(await host.notes.create({ body }, wait))
   const { origin, code, port } = await invitePhone(host)
@@ -47,7 +49,7 @@ async function paired(body = groceries) {
   }
   let disk = new LyingDisk()
   /** After a power cut. */
-  const restart = async (network: 'online' | 'offline', prepare?: (disk: LyingDisk) => void) => {
+  const restart = async (network: 'online' | 'offline', prepare?: Prepare) => {
     disk = disk.copy().crash(() => false)
     prepare?.(disk)
     await running.pop()?.engine.close()
@@ -55,20 +57,12 @@ async function paired(body = groceries) {
     running.push(phone)
     return phone
   }
-  const phone = await restart('online')
+  const phone = await restart('online', prepareFirst)
   const pairing = phone.call('guest/pair', { code, name: 'Phone' })
   await until('the phone waits for the host', () => phone.heard('guest')?.kind === 'confirming')
   await confirmPhone(host)
   value(await pairing)
   await phone.shows('the first sync', isSynced)
-  await until('that is stored', () =>
-    disk
-      .copy()
-      .crash(() => false)
-      .files()
-      .get('pairing.json')
-      .includes('"hasSynced":true'),
-  )
   return { host, id, phone, restart }
 }
 
@@ -90,6 +84,24 @@ test('a paired phone with a slow storage never reports that it is unpaired', asy
   phone.engine.events.subscribe(({ name, event }) => name === 'guest' && kinds.add(event.kind))
   await phone.shows('the unsent note', ({ badges }) => id in badges)
   expect([...kinds]).toEqual(['paired'])
+})
+
+test('with a slow storage, a first sync and a revocation that were shown outlast a power cut', async () => {
+  const slowDown: Prepare = (disk) => {
+    const rename = disk.rename.bind(disk)
+    disk.rename = async (from, to) => {
+      if (to === 'pairing.json') await sleep(500)
+      return rename(from, to)
+    }
+  }
+  const { host, restart } = await paired(groceries, slowDown)
+  const statusOffline = async () => (await restart('offline')).call('guest/status', null)
+  expect(await statusOffline()).toMatchObject({ isFirstSync: false })
+  const phone = await restart('online', slowDown)
+  await phone.shows('the connection', isSynced)
+  value(await host.phones.revoke(phone.engine.device.guest.id))
+  await phone.shows('the revocation', ({ connection }) => connection === 'revoked')
+  expect(await statusOffline()).toMatchObject({ connection: 'revoked' })
 })
 
 test('what a phone draws without a network merges with its host’s strokes', async () => {
