@@ -28,6 +28,7 @@ export function phoneBridge(nextWorker: () => EngineWorker): WindowBridge {
     after,
     now: () => performance.now(),
     random: () => Math.random(),
+    waitsWhileSilent: true,
   })
   let cancelWatch = (): void => {}
   bridge.connection.subscribe(() => {

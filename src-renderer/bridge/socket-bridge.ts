@@ -45,6 +45,8 @@ export interface SocketPorts {
   now(): number
   /** In [0, 1). */
   random(): number
+  /** Calls to a silent process wait instead of failing. Only for an owner that closes the socket if the silence lasts. */
+  readonly waitsWhileSilent?: boolean
 }
 
 export interface SocketLike {
@@ -90,6 +92,8 @@ class ReconnectingBridge implements SocketBridge {
   #cancelRetry: (() => void) | null = null
   #stopHeartbeat: () => void = () => {}
   #install: string | null = null
+  /** The last socket that has answered as the right device. */
+  #verified: SocketLike | null = null
 
   constructor(token: string | null, ports: SocketPorts) {
     this.#token = token
@@ -105,7 +109,8 @@ class ReconnectingBridge implements SocketBridge {
       )
     }
     const socket = this.#socket
-    if (socket === null || this.connection.get().kind !== 'open') {
+    const mayWait = this.#ports.waitsWhileSilent === true && socket === this.#verified
+    if (socket === null || (this.connection.get().kind !== 'open' && !mayWait)) {
       return Promise.reject(new LostConnection('not connected to Quire'))
     }
     return this.#send(socket, name, request)
@@ -162,6 +167,7 @@ class ReconnectingBridge implements SocketBridge {
       return this.connection.set({ kind: 'elsewhere' })
     }
     this.#install = install
+    this.#verified = socket
     this.#markOpen()
     this.#stopHeartbeat = startHeartbeat({
       ping: () => this.#send(socket, 'status/alive', null),

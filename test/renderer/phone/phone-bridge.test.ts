@@ -74,6 +74,23 @@ test('a worker that was only busy stays', async () => {
   expect(state()).toEqual(['open', false])
 })
 
+test('a call to a busy worker waits for it, and fails only if the worker is replaced', async () => {
+  const { bridge, first, state } = await start()
+  first.isFrozen = true
+  await vi.advanceTimersByTimeAsync(beatMs + silenceMsMax)
+  expect(state()).toEqual(['lost', false])
+  const answered = bridge.call('status/alive', null)
+  first.thaw()
+  expect(await answered).toEqual({ install: 'x' })
+
+  first.isFrozen = true
+  await vi.advanceTimersByTimeAsync(beatMs + silenceMsMax)
+  const lost = expect(bridge.call('status/alive', null)).rejects.toThrow(LostConnection)
+  await vi.advanceTimersByTimeAsync(workerSilenceMsMax)
+  await lost
+  await expect(bridge.call('status/alive', null)).rejects.toThrow(LostConnection)
+})
+
 test('“Try again” replaces a silent worker, and leaves one that answers', async () => {
   const { bridge, first, state } = await start()
   bridge.retryNow()
