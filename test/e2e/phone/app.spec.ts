@@ -50,6 +50,7 @@ test('a phone pairs after a wrong code, and once it is revoked saves its unsent 
   await phone.type('\neggs, more eggs\n')
   await phone.attach('list.txt', 'text/plain', Buffer.from('milk and milk'))
   await expect(phone.text).toContainText('list')
+  await expect(phone.text.locator('.file-waiting')).toHaveCount(0)
   const { phones } = await phonesOf(host.api)
   expect(phones).toMatchObject([{ name: 'Anna’s phone' }])
   value(await host.api.phones.revoke(phones[0].id))
@@ -96,6 +97,8 @@ test('a shared text becomes one note, offline too, and only by a tap', async ({ 
     await page.getByRole('link').tap()
     await expect(dialog).toContainText('Buy now')
     await dialog.getByRole('button', { name: 'Discard' }).tap()
+    // The page takes the dialog's entry out of the history, which would end the next navigation.
+    await page.waitForFunction(() => !history.state?.depth)
   })
 
   await page.goto(shareUrl('Soup & bread', 'So so good: https://example.org/soup?for=4'))

@@ -24,6 +24,7 @@ test('offline, Back saves every field, and an app that was ended offers its draf
     await phone.showList()
   }
 
+  await expect(phone.row('Not saved yet')).toHaveCount(0)
   await phone.row('Attic').click()
   await phone.page.getByRole('button', { name: 'Tag', exact: true }).click()
   await phone.freezeWorker()
