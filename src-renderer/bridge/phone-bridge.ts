@@ -1,23 +1,17 @@
 /** The window's transport on a phone: the frames of a window's socket, exchanged with the engine's worker. */
 import { portableFileName } from '../../src-shared/files/choosing.ts'
-import { unknownType } from '../../src-shared/files/media.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import {
-  after,
-  type Exported,
-  errorMessage,
-  openOutside,
-  saveBlob,
-  type WindowBridge,
-} from './bridge.ts'
+import { after, type Exported, errorMessage, openOutside, type WindowBridge } from './bridge.ts'
 import type { EngineWorker } from './engine-worker.ts'
 import { type SocketLike, socketBridge } from './socket-bridge.ts'
 
 /** A worker that has not answered for so long is replaced, in ms: a phone may end it without a word. */
 export const workerSilenceMsMax = 30_000
 
+type ShareFile = (content: BlobPart, name: string) => Promise<Exported>
+
 /** `nextWorker` is called at once, and again whenever the worker must be replaced. */
-export function phoneBridge(nextWorker: () => EngineWorker): WindowBridge {
+export function phoneBridge(nextWorker: () => EngineWorker, shareFile: ShareFile): WindowBridge {
   let socket: SocketLike | null = null
   const bridge = socketBridge('', {
     connect: () => {
@@ -54,10 +48,9 @@ export function phoneBridge(nextWorker: () => EngineWorker): WindowBridge {
     unlock: () => null,
     exportNotes: async () => ({ kind: 'failed', message: notHere }),
     filesAt: '/files/',
-    saveFile: ({ hash, name }) => saveBytes(readFile(hash), name),
+    saveFile: ({ hash, name }) => saveBytes(readFile(hash), name, shareFile),
     readFile,
-    saveHtml: async (title, html) =>
-      saveBlob(new Blob([html], { type: unknownType }), portableFileName(`${title}.html`)),
+    saveHtml: (title, html) => shareFile(html, portableFileName(`${title}.html`)),
     savePdf: null,
     chooseFolder: null,
     pickFiles: null,
@@ -74,14 +67,14 @@ export function phoneBridge(nextWorker: () => EngineWorker): WindowBridge {
   }
 }
 
-/** A blob's address has the app's origin, so its type must be one that no browser shows as a page. */
 async function saveBytes(
   reading: Promise<Uint8Array<ArrayBuffer> | null>,
   name: string,
+  shareFile: ShareFile,
 ): Promise<Exported> {
   try {
     const bytes = await reading
-    if (bytes !== null) return saveBlob(new Blob([bytes], { type: unknownType }), name)
+    if (bytes !== null) return await shareFile(bytes, name)
     return {
       kind: 'failed',
       message: t('This file isn’t on this phone yet. Try again when your computer is in reach.'),

@@ -12,6 +12,7 @@ import { isPlaced, standalone, stayInBrowser } from './home-screen.ts'
 import { lockPage } from './page-lock.ts'
 import { countRestarts } from './restarts.ts'
 import { Elsewhere, HomeScreenFirst, Installing, NotInstalled, Setup } from './setup-screens.tsx'
+import { shareFile } from './share-sheet.tsx'
 import { keepShared } from './shared-text.ts'
 import { followUpdates, installApp } from './updates.ts'
 import './phone.css'
@@ -48,7 +49,7 @@ export async function boot(
   const bridge = phoneBridge(() => {
     restarts.add()
     return started.pop() ?? startWorker()
-  })
+  }, shareFile)
   const { isFailing } = restarts
   const guest = followGuest(bridge)
   const updates = followUpdates(guest)

@@ -3,11 +3,12 @@ import { tryToStore } from '../ui/storage.ts'
 
 const key = 'quire.stays-in-browser'
 
-/** Android may turn the tab itself into the installed app. */
-export const standalone = matchMedia('(display-mode: standalone)')
+/** Android may turn the tab itself into the installed app. An installed app on iOS may report `fullscreen` (WebKit bug 264218). */
+export const standalone = matchMedia('(display-mode: standalone), (display-mode: fullscreen)')
 
 export function isPlaced(): boolean {
-  return standalone.matches || localStorage.getItem(key) !== null
+  const isOnIosHomeScreen = 'standalone' in navigator && navigator.standalone === true
+  return isOnIosHomeScreen || standalone.matches || localStorage.getItem(key) !== null
 }
 
 export function stayInBrowser(): void {

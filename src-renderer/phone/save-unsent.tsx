@@ -1,8 +1,8 @@
 import { useState } from 'react'
-import { unknownType } from '../../src-shared/files/media.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { errorMessage, saveBlob, type WindowBridge } from '../bridge/bridge.ts'
+import { errorMessage, type WindowBridge } from '../bridge/bridge.ts'
 import { Button } from '../ui/button.tsx'
+import { sharedFileText, shareFile } from './share-sheet.tsx'
 
 /** Downloads the notes and attachments that may be only on this phone. It deletes nothing. */
 export function SaveUnsent({ bridge }: { readonly bridge: WindowBridge }) {
@@ -10,8 +10,7 @@ export function SaveUnsent({ bridge }: { readonly bridge: WindowBridge }) {
   const save = async (): Promise<string> => {
     const zip = await bridge.call('guest/unsent', null)
     if (zip === null) return t('No unsent notes')
-    saveBlob(new Blob([zip.bytes], { type: unknownType }), zip.name)
-    return t('Look for “{name}” in your downloads.', { name: zip.name })
+    return sharedFileText(await shareFile(zip.bytes, zip.name))
   }
   return (
     <>

@@ -38,7 +38,7 @@ async function start() {
       worker.crash = resolve
     })
     return { worker: worker as unknown as Worker, ready: Promise.resolve(), crashed }
-  })
+  }, vi.fn())
   await vi.advanceTimersByTimeAsync(0)
   const state = () => [bridge.connection.get().kind, ...workers.map(({ isEnded }) => isEnded)]
   return { bridge, first: workers[0] as FakeWorker, state }
