@@ -4,6 +4,9 @@ import { connect, type Server } from 'node:net'
 import { type Lan, makeLan } from '../../../lan/namespaces.ts'
 import { TcpProxy } from '../../../support/tcp-proxy.ts'
 
+/** What the host's name resolves to in the phone's namespace. */
+export const namedAddress = '127.0.0.2'
+
 /** Opens a port, and hands it to the parent process. */
 const listenAndHandOver = `
   const server = require('node:net').createServer()
