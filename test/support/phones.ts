@@ -23,7 +23,7 @@ import { LyingDisk } from './lying-disk.ts'
 import { unassignedPort } from './tcp-proxy.ts'
 
 /** A device in this process that was opened with `servingPhones`, or a real process. */
-type AnyHost = Pick<Device, 'phones'> | HeadlessDevice
+export type AnyHost = Pick<Device, 'phones'> | HeadlessDevice
 
 const builtWindow = resolve(import.meta.dirname, '../../dist/renderer')
 const nothing = (): void => undefined

@@ -11,7 +11,8 @@ const run = promisify(execFile)
 const root = resolve(import.meta.dirname, '../..')
 const cache = join(tmpdir(), `quire-releases-${process.getuid?.() ?? 'user'}`)
 
-type BuildKind = 'headless' | 'whole'
+/** The first two use today's packages. `whole` installs those of its own lockfile, so it needs the npm registry. */
+type BuildKind = 'headless' | 'windowed' | 'whole'
 
 /** Oldest first. */
 export const releases = ['7101224', '64d3656', '1b9a311', '7250330', '85a4073'] as const
@@ -32,17 +33,14 @@ export async function releaseOrSkip(
   return releaseProgram(commit)
 }
 
-/**
- * The release's `serve.js`, built on first use. Of several processes one builds and the others wait. A `whole` build has its
- * window and the packages of its own lockfile, so it needs the npm registry.
- */
+/** The release's `serve.js`, built on first use. Of several processes one builds and the others wait. */
 export async function releaseProgram(
   commit: string,
   kind: BuildKind = 'headless',
 ): Promise<string> {
   const reason = unavailableReason(commit)
   if (reason !== null) throw new Error(reason)
-  const folder = join(cache, `${commit}-${process.version}${kind === 'whole' ? '-whole' : ''}`)
+  const folder = join(cache, `${commit}-${process.version}${kind === 'headless' ? '' : `-${kind}`}`)
   const program = join(folder, 'dist/serve.js')
   const lock = `${folder}.lock`
   await mkdir(cache, { recursive: true })
@@ -69,8 +67,10 @@ async function build(commit: string, folder: string, kind: BuildKind): Promise<v
     await mkdir(source)
     await run('git', ['archive', '--output', archive, commit], { cwd: root })
     await run('tar', ['-xf', archive, '-C', source])
-    if (kind === 'headless') await borrowPackages(source)
-    else await run('npm', ['ci', '--ignore-scripts', '--no-audit'], { cwd: source })
+    if (kind === 'whole')
+      await run('npm', ['ci', '--ignore-scripts', '--no-audit'], { cwd: source })
+    else await borrowPackages(source)
+    if (kind === 'headless') await emptyWindow(source)
     const { scripts } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'))
     const script = scripts.build.replace(/^tsx /, '')
     await run(process.execPath, ['--import', 'tsx', script], { cwd: source })
@@ -88,9 +88,12 @@ async function build(commit: string, folder: string, kind: BuildKind): Promise<v
   }
 }
 
-/** Uses today's packages. The window is replaced by an empty page: its packages may be gone. */
 async function borrowPackages(source: string): Promise<void> {
   await symlink(realpathSync(join(root, 'node_modules')), join(source, 'node_modules'), 'junction')
+}
+
+/** The packages of an old window may be gone. */
+async function emptyWindow(source: string): Promise<void> {
   await writeFile(join(source, 'src-renderer/index.html'), '<!doctype html><title>Quire</title>')
   // From 0.5.0 on, the build looks for the script of the phone's page.
   await mkdir(join(source, 'src-renderer/public'), { recursive: true })
@@ -100,7 +103,7 @@ async function borrowPackages(source: string): Promise<void> {
   )
   await writeFile(
     join(source, 'src-renderer/vite.config.ts'),
-    'export default { root: import.meta.dirname }',
+    `export default ${JSON.stringify({ root: join(source, 'src-renderer') })}`,
   )
 }
 

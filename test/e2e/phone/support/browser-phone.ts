@@ -12,20 +12,22 @@ import {
   type Page,
   type Worker,
 } from '@playwright/test'
-import { confirmPhone, invitePhone, rootPemOf } from '../../../support/phones.ts'
+import { type AnyHost, confirmPhone, invitePhone, rootPemOf } from '../../../support/phones.ts'
 import { actAfterKeys } from '../../support/after-keys.ts'
 import { findTestBrowser } from '../../support/chromium.ts'
-import type { TestDevice } from '../../support/test-device.ts'
-import type { PhoneNetwork, Route } from './phone-network.ts'
 
-/** What the host's name resolves to in the phone's namespace. */
-const namedAddress = '127.0.0.2'
+import { namedAddress, type PhoneNetwork, type Route } from './phone-network.ts'
+
+interface Host {
+  readonly api: AnyHost
+  readonly name: string
+}
 
 const { defaultBrowserType: _, ...pixel } = devices['Pixel 7']
 
 /** Chromium as a phone, with a profile and a store of certificates of its own, and HTTPS to a real device. */
 export class BrowserPhone {
-  readonly host: TestDevice
+  readonly host: Host
   /** Uncaught errors, bugs that the worker has logged, and what a content security policy has blocked. */
   readonly errors: string[] = []
   context!: BrowserContext
@@ -37,7 +39,7 @@ export class BrowserPhone {
   readonly #home = mkdtempSync(join(tmpdir(), 'quire-phone-'))
   #isOffline = false
 
-  private constructor(network: PhoneNetwork, host: TestDevice, options: BrowserContextOptions) {
+  private constructor(network: PhoneNetwork, host: Host, options: BrowserContextOptions) {
     this.#network = network
     this.host = host
     this.#options = options
@@ -46,7 +48,7 @@ export class BrowserPhone {
   /** Turns the host's listener on, and installs its root. The app is not opened yet. */
   static async start(
     network: PhoneNetwork,
-    host: TestDevice,
+    host: Host,
     options: BrowserContextOptions = {},
   ): Promise<BrowserPhone> {
     const phone = new BrowserPhone(network, host, options)
