@@ -4,8 +4,13 @@ import { haltedBy } from '../../core/cluster/failure.ts'
 import type { FeatureParts } from '../membership/feature-parts.ts'
 import { closeFiles, startNotes } from '../membership/stored-notes.ts'
 import { GuestTicker } from './guest-ticker.ts'
+import type { LogScrubber } from './log-scrubber.ts'
 
-type Parts = FeatureParts & { readonly hostId: DeviceId; readonly logFetcher: LogFetcher }
+type Parts = FeatureParts & {
+  readonly hostId: DeviceId
+  readonly logFetcher: LogFetcher
+  readonly logScrubber: LogScrubber
+}
 
 /** Starts, ticks and stops the parts of a guest's membership. */
 export class GuestLifecycle {
@@ -48,6 +53,7 @@ export class GuestLifecycle {
     attachments.tick()
     debounced.tick()
     confirmed.tick()
+    this.#parts.logScrubber.tick()
   }
 
   /** The stored state can leave out the texts of a new snapshot. A member sees to that when it closes, which a phone never does. */
@@ -110,6 +116,7 @@ export class GuestLifecycle {
     parts.confirmed.save()
     parts.attachments.close()
     await parts.links.settled()
+    await parts.logScrubber.settled()
     await closeFiles(parts)
   }
 

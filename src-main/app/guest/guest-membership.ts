@@ -23,6 +23,7 @@ import type { MemberOptions } from '../membership/membership-options.ts'
 import { createNoteParts } from '../membership/note-parts.ts'
 import { createReplicationParts } from '../membership/replication-parts.ts'
 import { GuestLifecycle } from './guest-lifecycle.ts'
+import { LogScrubber } from './log-scrubber.ts'
 
 export interface GuestMembership extends FeatureParts {
   readonly hostId: DeviceId
@@ -90,16 +91,20 @@ function assemble(
     caughtUp,
     broken: halt,
   })
-  const lifecycle: GuestLifecycle = new GuestLifecycle({ ...features, hostId, logFetcher })
+  const logScrubber = new LogScrubber(features, halt)
+  const lifecycle: GuestLifecycle = new GuestLifecycle({
+    ...features,
+    hostId,
+    logFetcher,
+    logScrubber,
+  })
   beginViews(features)
   return {
     ...features,
     hostId,
     lifecycle,
-    machineEvents: machineEvents(
-      features,
-      { membersChanged: () => options.events.status() },
-      views,
+    machineEvents: logScrubber.following(
+      machineEvents(features, { membersChanged: () => options.events.status() }, views),
     ),
   }
 }

@@ -38,6 +38,12 @@ export interface Journal {
   readonly isLogLong?: boolean
   /** The newest whole snapshot, for restore and for transfer. Null when there is none. */
   openSnapshot(): Promise<SnapshotReader | null>
+  /** The same in one part, so that its bytes hold no record that was replaced or deleted. It may need the space of a copy. */
+  openFlatSnapshot(): Promise<SnapshotReader | null>
+  /** What is stored up to this index holds text that was deleted for good. Snapshots have one part until `scrub` succeeds. */
+  erase(index: number): void
+  /** Removes the spare snapshot, and the log that the newest one covers. False: it takes a newer snapshot to be rid of that text. */
+  scrub(): Promise<boolean>
   /** Starts receiving another member's snapshot. The current snapshot and log are not affected. */
   receiveSnapshot(metadata: SnapshotMetadata): Promise<SnapshotReceiver>
   /** Durably makes a snapshot that raft accepted the current one. The log then starts after it. */

@@ -33,6 +33,9 @@ export const closedJournal: Journal = {
   openSnapshot: async () => null,
   receiveSnapshot: reject,
   installSnapshot: reject,
+  openFlatSnapshot: reject,
+  erase: () => undefined,
+  scrub: reject,
   close: async () => undefined,
 }
 

@@ -68,7 +68,7 @@ export class HistoryFiles {
     const known = this.#files.get(id)
     if (known !== undefined) return known
     // One directory listing saves two failed opens for each new note of an import.
-    this.#listed ??= new Set((await this.#disk.names(this.#dir)).map(noteIdIn))
+    this.#listed ??= new Set(await this.noteIds())
     return this.#listed.has(id) ? this.#scan(id, () => undefined) : noFile
   }
 
@@ -97,6 +97,11 @@ export class HistoryFiles {
   /** Bytes of a file; fewer at its end. */
   read(name: string, from: number, to: number): Promise<Uint8Array> {
     return this.#disk.read(name, from, to)
+  }
+
+  /** Notes that have any file. */
+  async noteIds(): Promise<readonly NoteId[]> {
+    return (await this.#disk.names(this.#dir)).map(noteIdIn)
   }
 
   /** Notes that have a file without a gap. */

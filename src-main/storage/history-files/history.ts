@@ -103,6 +103,12 @@ export class History {
     this.#writer.remove(id)
   }
 
+  /** Writes what waits, and removes the files of these notes: a start does not replay a purge that a snapshot covers. */
+  async sweep(purged: ReadonlyMap<NoteId, unknown>): Promise<void> {
+    for (const id of await this.#files.noteIds()) if (purged.has(id)) this.purged(id)
+    await this.flush()
+  }
+
   /** The note's history, as far as this device has it. */
   async read(note: Note): Promise<NoteHistory> {
     return historyOf(note, await this.frames(note.id), this.#authorOf)

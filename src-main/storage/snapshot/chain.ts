@@ -31,6 +31,11 @@ export interface SnapshotFile {
 /** All the files that one snapshot needs, newest first; the last has no parent. */
 export type Chain = readonly SnapshotFile[]
 
+/** Older parts also hold the records that newer ones replace or delete. */
+export function isFlat(chain: Chain): boolean {
+  return chain.flatMap(({ parts }) => parts).length <= 1
+}
+
 /**
  * Receives each record as soon as its checksum is verified. The records are valid only if the whole read succeeds. Copy the
  * bytes to keep them: they are a view that keeps the whole read buffer alive.

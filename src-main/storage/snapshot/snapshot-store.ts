@@ -1,11 +1,18 @@
 import type { SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import type { FrozenState } from '../../consensus/replica/ports.ts'
 import type { Disk } from '../disk/disk.ts'
-import { isTransient, removeIfThere, syncDirOrFail, temporarySuffix } from '../disk/durable.ts'
-import type { Chain } from './chain.ts'
+import {
+  isTransient,
+  removeForGood,
+  removeIfThere,
+  syncDirOrFail,
+  temporarySuffix,
+  unlessTransient,
+} from '../disk/durable.ts'
+import type { Chain, SnapshotFile } from './chain.ts'
 import { ChainReader } from './snapshot-reader.ts'
 import { type SnapshotPointers, snapshotName, snapshotSetMax } from './snapshot-set.ts'
-import { writeSnapshot } from './snapshot-writer.ts'
+import { type SnapshotContent, writeSnapshot } from './snapshot-writer.ts'
 
 /** Tracks which snapshot files are current, which are being read, and which can be deleted. */
 export class SnapshotStore {
@@ -17,6 +24,7 @@ export class SnapshotStore {
   readonly #readers = new Map<ChainReader, Chain>()
   /** Files that have their final name but no record in the log yet. */
   readonly #awaited = new Set<string>()
+  #copies = 0
 
   constructor(disk: Disk, chains: readonly Chain[]) {
     this.#disk = disk
@@ -39,14 +47,37 @@ export class SnapshotStore {
   }
 
   /** Durably writes a snapshot on top of `base`. The log does not reference it yet. */
-  async write(metadata: SnapshotMetadata, state: FrozenState, base: Chain): Promise<Chain> {
+  async write(
+    metadata: SnapshotMetadata,
+    state: FrozenState,
+    base: Chain,
+    isFlat = false,
+  ): Promise<Chain> {
     const name = snapshotName(metadata)
     const records = state.records(base[0]?.pointer.index ?? 0)
     const temporary = `${name}${temporarySuffix}`
-    const file = await writeSnapshot(this.#disk, temporary, { metadata, records, chain: base })
+    const file = await this.#writeFile(temporary, { metadata, records, chain: base, isFlat })
     await this.name(temporary, name)
     const parent = base.findIndex((older) => older.pointer.index === file.parent?.index)
     return [file, ...(parent === -1 ? [] : base.slice(parent))]
+  }
+
+  /** Copies a snapshot into one part. The copy is removed when its reader closes, or by the next start. */
+  async readFlat(chain: Chain, metadata: SnapshotMetadata): Promise<ChainReader> {
+    const name = `${snapshotName(metadata)}-flat-${++this.#copies}${temporarySuffix}`
+    const file = await this.#writeFile(name, { metadata, records: [], chain, isFlat: true })
+    const copy = { ...file, name, parts: file.parts.map((part) => ({ ...part, file: name })) }
+    return new ChainReader(this.#disk, [copy], metadata, () => removeIfThere(this.#disk, name))
+  }
+
+  async #writeFile(temporary: string, content: SnapshotContent): Promise<SnapshotFile> {
+    try {
+      return await writeSnapshot(this.#disk, temporary, content)
+    } catch (cause) {
+      // Half a snapshot would keep the last free space from the edits.
+      if (isTransient(cause)) await unlessTransient(removeForGood(this.#disk, temporary))
+      throw cause
+    }
   }
 
   async name(temporary: string, name: string): Promise<void> {

@@ -16,6 +16,14 @@ const foldFactor = 2
 
 type FrozenRecords = ReturnType<FrozenState['records']>
 
+export interface SnapshotContent {
+  readonly metadata: SnapshotMetadata
+  readonly records: FrozenRecords
+  readonly chain: Chain
+  /** All older files are merged into the new one, whatever their size. */
+  readonly isFlat?: boolean
+}
+
 const nothing = new Uint8Array(0)
 
 /** Writes one part to a new file in small chunks, so that the event loop is not blocked. */
@@ -85,7 +93,7 @@ class PartWriter {
 export async function writeSnapshot(
   disk: Disk,
   temporary: string,
-  content: { metadata: SnapshotMetadata; records: FrozenRecords; chain: Chain },
+  content: SnapshotContent,
 ): Promise<SnapshotFile> {
   await removeIfThere(disk, temporary)
   const writer = new PartWriter(disk, temporary)
@@ -96,7 +104,7 @@ export async function writeSnapshot(
     writer.put(bytes === null ? frameTypes.deleted : frameTypes.record, key, bytes ?? nothing)
     if (writer.isDue) await writer.flush()
   }
-  const parent = await fold(disk, writer, { seen, chain: content.chain })
+  const parent = await fold(disk, writer, { ...content, seen })
   writer.put(frameTypes.foot, '', encodeFoot(writer.frames, parent))
   await writer.flush()
   await syncOrFail(disk, temporary)
@@ -111,11 +119,11 @@ export async function writeSnapshot(
 async function fold(
   disk: Disk,
   writer: PartWriter,
-  older: { seen: Set<string>; chain: Chain },
+  older: SnapshotContent & { seen: Set<string> },
 ): Promise<Pointer | null> {
   const rest = [...older.chain]
   for (let next = rest[0]; next !== undefined; next = rest[0]) {
-    if (next.size > foldFactor * writer.size && rest.length < chainFilesMax) break
+    if (!older.isFlat && next.size > foldFactor * writer.size && rest.length < chainFilesMax) break
     rest.shift()
     for (const part of next.parts) {
       // The oldest part has no parent, so its tombstones can be dropped.

@@ -29,6 +29,8 @@ export type LogAppend =
       readonly snapshotSet: SnapshotPointers
       readonly isInstalled: boolean
     }
+  /** Ends the segment before it is full. */
+  | { readonly kind: 'seal' }
 
 interface Waiting {
   readonly append: LogAppend
@@ -108,6 +110,7 @@ export class JournalWriter {
   }
 
   #expect(append: LogAppend): void {
+    if (append.kind === 'seal') return
     if (append.kind === 'snapshots') {
       const index = append.snapshotSet[0]?.index ?? 0
       if (append.isInstalled || index > this.#expected) this.#expected = index
@@ -180,12 +183,13 @@ export class JournalWriter {
     let end = this.#end
     for (const { append } of appends) {
       if (append.kind === 'snapshots') end = this.#encodeSnapshotSet(end, append)
-      else end = this.#encodeSave(end, append)
+      else if (append.kind === 'save') end = this.#encodeSave(end, append)
     }
     if (end.hardState !== this.#end.hardState) {
       batch.add(recordTypes.hardState, encodeHardState(end.hardState))
     }
-    const isSealed = end.offset + batch.length >= this.#options.segmentBytesMax
+    const isFull = end.offset + batch.length >= this.#options.segmentBytesMax
+    const isSealed = isFull || appends.some(({ append }) => append.kind === 'seal')
     if (isSealed) batch.add(recordTypes.sealed, encodeSeal(end.lastIndex))
     return { ...end, offset: end.offset + batch.length, link: batch.link, isSealed }
   }

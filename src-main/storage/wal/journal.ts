@@ -18,7 +18,7 @@ import {
 } from '../disk/durable.ts'
 import type { JournalNotice } from '../framing/errors.ts'
 import { spareCheckMs, spareSegmentsMax } from '../framing/limits.ts'
-import type { Chain } from '../snapshot/chain.ts'
+import { type Chain, isFlat } from '../snapshot/chain.ts'
 import { SnapshotDamaged } from '../snapshot/frame-reader.ts'
 import { FileReceiver, StagedFile } from '../snapshot/snapshot-receiver.ts'
 import { snapshotName } from '../snapshot/snapshot-set.ts'
@@ -48,6 +48,8 @@ export class DiskJournal implements Journal {
   /** Snapshots are written and installed one at a time. */
   #turn: Promise<unknown> = Promise.resolve()
   #received = 0
+  /** See `erase`; 0: nothing waits for a scrub. */
+  #erasedUpTo = 0
   /** Snapshots that the log may or may not reference, because the disk was full during the append. */
   readonly #doubtful: Chain[] = []
   #checkSpare: (() => Promise<void>) | null
@@ -108,6 +110,38 @@ export class DiskJournal implements Journal {
   async openSnapshot(): Promise<SnapshotReader | null> {
     this.#checkOpen()
     return this.#read(this.#parts.snapshotStore.newest)
+  }
+
+  async openFlatSnapshot(): Promise<SnapshotReader | null> {
+    this.#checkOpen()
+    const { snapshotStore } = this.#parts
+    const chain = snapshotStore.newest
+    const reader = this.#read(chain)
+    if (reader === null || isFlat(chain)) return reader
+    return snapshotStore.readFlat(chain, reader.metadata).finally(() => reader.close())
+  }
+
+  erase(index: number): void {
+    this.#erasedUpTo = Math.max(this.#erasedUpTo, index)
+  }
+
+  async scrub(): Promise<boolean> {
+    this.#checkOpen()
+    return this.#inTurn(async () => {
+      const { snapshotStore, log, segments } = this.#parts
+      const { newest, newestIndex } = snapshotStore
+      if (newestIndex < Math.max(1, this.#erasedUpTo) || !isFlat(newest)) return false
+      // Only whole segments can be removed.
+      await log.append({ kind: 'seal' })
+      const snapshotSet = snapshotSetOf([newest])
+      await log.append({ kind: 'snapshots', snapshotSet, isInstalled: false })
+      snapshotStore.adopt([newest])
+      await this.#release(newestIndex)
+      await snapshotStore.sweep()
+      const isClean = segments.every(({ firstIndex }) => firstIndex > this.#erasedUpTo)
+      if (isClean) this.#erasedUpTo = 0
+      return isClean
+    })
   }
 
   async receiveSnapshot(metadata: SnapshotMetadata): Promise<SnapshotReceiver> {
@@ -193,7 +227,12 @@ export class DiskJournal implements Journal {
   ): Promise<{ chain: Chain; isAlone: boolean }> {
     const { snapshotStore, notify } = this.#parts
     try {
-      const chain = await snapshotStore.write(metadata, state, snapshotStore.newest)
+      const chain = await snapshotStore.write(
+        metadata,
+        state,
+        snapshotStore.newest,
+        this.#erasedUpTo > 0,
+      )
       return { chain, isAlone: false }
     } catch (cause) {
       if (!(cause instanceof SnapshotDamaged)) throw cause

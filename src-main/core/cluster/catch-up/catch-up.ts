@@ -4,6 +4,7 @@ import type { Journal, Log } from '../../../consensus/replica/ports.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
 import type { Peers } from '../../../network/transport/peer-requests.ts'
+import { deletionsIn } from '../../state/deletions.ts'
 import type { StateMachine } from '../../state/machine.ts'
 import { isDifference } from '../failure.ts'
 import type { GuestPeers } from '../guest-peers.ts'
@@ -52,6 +53,7 @@ export function createCatchUp(ports: CatchUpPorts): {
     // A log that is ahead of a member's has that member's addition, unless it has forked.
     mayGiveTo: (id) =>
       takesPart() && (guests.isAdmitted(id) || (isInLog(id) && partners().includes(id))),
+    withheldUpTo: (id) => (guests.isAdmitted(id) ? deletionsIn(machine.state).upTo : 0),
   })
   const logFetcher = new LogFetcher({
     ...ports,

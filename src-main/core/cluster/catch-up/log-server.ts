@@ -20,6 +20,9 @@ export const logRequest = 'log/read'
 /** Request for a chunk of the snapshot that `logRequest` named. A short chunk is the last. */
 export const snapshotRequest = 'log/snapshot'
 
+/** What is applied after this index is always given as a snapshot. */
+const beforeAnyLog = -1
+
 const indexSchema = z.int().min(0).max(logIndexMax)
 const logSchema = z.object({ after: indexSchema })
 const snapshotSchema = z.object({
@@ -28,12 +31,14 @@ const snapshotSchema = z.object({
 })
 
 export interface LogServerPorts {
-  readonly replica: Pick<Replica, 'appliedAfter'>
-  readonly journal: Pick<Journal, 'openSnapshot'>
+  readonly replica: Pick<Replica, 'appliedAfter' | 'snapshot'>
+  readonly journal: Pick<Journal, 'openSnapshot' | 'openFlatSnapshot'>
   readonly peers: Peers
   readonly clock: Clock
   readonly log: Log
   mayGiveTo(id: DeviceId): boolean
+  /** Up to this index, the log may hold deleted text that this peer should not download; 0: it gets all. */
+  withheldUpTo(id: DeviceId): number
 }
 
 /** An open reader keeps its files, so a transfer outlasts newer snapshots. */
@@ -50,13 +55,10 @@ export class LogServer {
 
   constructor(ports: LogServerPorts) {
     this.#ports = ports
-    const { peers, replica, mayGiveTo } = ports
-    peers.on(logRequest, logSchema, ({ after }, from) => {
-      if (!mayGiveTo(from)) return fail(notGiven)
-      const committed = replica.appliedAfter(after, BigInt(from), appendBytesMax)
-      if (committed?.type !== 'MsgSnap') this.#end(from)
-      return ok(committed && encodeMessage(committed))
-    })
+    const { peers, mayGiveTo } = ports
+    peers.on(logRequest, logSchema, ({ after }, from) =>
+      mayGiveTo(from) ? this.#read(from, after) : fail(notGiven),
+    )
     peers.on(snapshotRequest, snapshotSchema, ({ index, offset }, from) =>
       mayGiveTo(from) ? this.#chunk(from, index, offset) : fail(notGiven),
     )
@@ -64,6 +66,32 @@ export class LogServer {
 
   close(): void {
     for (const id of [...this.#uploads.keys()]) this.#end(id)
+  }
+
+  #read(to: DeviceId, after: number): PeerReply | Promise<PeerReply> {
+    const { replica, withheldUpTo } = this.#ports
+    const committed = replica.appliedAfter(after, BigInt(to), appendBytesMax)
+    const isSnapshot = committed?.type === 'MsgSnap'
+    const withheld = after === 0 || isSnapshot ? withheldUpTo(to) : 0
+    if (withheld > 0) return this.#offerSnapshot(to, withheld)
+    if (!isSnapshot) this.#end(to)
+    return ok(committed && encodeMessage(committed))
+  }
+
+  /** Takes a snapshot first, unless the newest one reaches `index` [V24]. */
+  async #offerSnapshot(to: DeviceId, index: number): Promise<PeerReply> {
+    const { replica, log } = this.#ports
+    const newest = (): PeerReply => {
+      const offer = replica.appliedAfter(beforeAnyLog, BigInt(to), appendBytesMax)
+      const isNewEnough = offer !== null && (offer.snapshot?.metadata.index ?? 0) >= index
+      return isNewEnough ? ok(encodeMessage(offer)) : fail(notGiven)
+    }
+    try {
+      if (!newest().ok) await replica.snapshot()
+    } catch (error) {
+      log.warn(`app: cannot take a snapshot for ${to}: ${String(error)}`)
+    }
+    return newest()
   }
 
   async #chunk(to: DeviceId, index: number, offset: number): Promise<PeerReply> {
@@ -82,11 +110,11 @@ export class LogServer {
   }
 
   #uploadTo(id: DeviceId, index: number): Upload {
-    const { journal, clock } = this.#ports
+    const { journal, clock, withheldUpTo } = this.#ports
     if (this.#uploads.get(id)?.index !== index) this.#end(id)
     const upload = this.#uploads.get(id) ?? {
       index,
-      reader: journal.openSnapshot(),
+      reader: withheldUpTo(id) > 0 ? journal.openFlatSnapshot() : journal.openSnapshot(),
       stopClock: () => undefined,
     }
     upload.stopClock()

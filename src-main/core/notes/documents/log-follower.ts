@@ -8,6 +8,7 @@ import { handleResult } from '../../../logic/edits/rejected-commands.ts'
 import { resend } from '../../../logic/edits/sending.ts'
 import type { Applied } from '../../../logic/replicated/apply-entry.ts'
 import { changedSinceSeen } from '../../../logic/replicated/purging.ts'
+import { deletesText } from '../../state/deletions.ts'
 import type { CarriedNotes } from '../carrying/carried-notes.ts'
 import type { LongMerges, Merging } from './long-merges.ts'
 import {
@@ -20,10 +21,6 @@ import {
 import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
 
 type AppliedToNote = Extract<Applied, { kind: 'note' }>
-
-function deletesText({ command, result }: AppliedToNote): boolean {
-  return result.kind === 'applied' && ['note.purge', 'note.forget'].includes(command.kind)
-}
 
 /** Brings the open notes up to date with what the group has applied, and merges their pending edits with it. */
 export class LogFollower {
