@@ -128,6 +128,7 @@ export const slow = [
   'features/import/apply/batches.test.ts',
   'features/import/apply/large-notes.test.ts',
   'features/import/apply/reimport-property.test.ts',
+  'features/import/apply/twins.test.ts',
   'features/import/changed-canvases.test.ts',
   'features/import/drawings.test.ts',
   'features/import/mirrored-vault.test.ts',

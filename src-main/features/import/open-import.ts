@@ -128,7 +128,7 @@ async function open(
     source: upload.source,
     formats: detected.map(({ importer: { format, label } }) => ({ format, label })),
     codePage,
-    listing: isWhole ? { top: unpacking.top } : null,
+    listing: isWhole ? { top: unpacking.top, isVault: unpacking.isVault } : null,
     items: () => itemsOf([...notices, ...rejected], detected),
   }
 }

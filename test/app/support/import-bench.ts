@@ -86,10 +86,14 @@ export class ImportBench {
     return this.#agreeingTo(importing)
   }
 
-  async importZip(bytes: AsyncIterable<Uint8Array>, source = ''): Promise<ImportReport> {
+  async importZip(
+    bytes: AsyncIterable<Uint8Array>,
+    source = '',
+    fileName = '',
+  ): Promise<ImportReport> {
     // In one piece: the lying disk remembers every write that was not synced.
     const whole = await buffer(bytes)
-    const zip = { name: 'import.zip', bytes: Readable.from([whole]), source }
+    const zip = { name: 'import.zip', bytes: Readable.from([whole]), source, fileName }
     const importing = withItems(new WatchedDisk(), zip, (members, { listing }) =>
       this.#importer(source, listing).import(members),
     )

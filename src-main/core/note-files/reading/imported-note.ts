@@ -4,6 +4,8 @@ export interface ImportedNote {
   readonly path: string
   /** The note's id in its app. A repeated import finds the note by it, and otherwise by source and path. */
   readonly key?: string | undefined
+  /** The export has no id for it. The key is made of its time and name, which other notes may share. */
+  readonly isKeyGuessed?: boolean
   /** Null: derived from the text and the path. */
   readonly title: string | null
   readonly text: string

@@ -34,6 +34,15 @@ export interface NoteTexts {
   revisionOf?(id: NoteId, text: string): Promise<number | null>
 }
 
+/** The text of its last import, then the present one if that differs. */
+export async function versionsOf(
+  note: Pick<KnownNote, 'id' | 'origin'>,
+  texts: NoteTexts,
+): Promise<readonly string[]> {
+  const both = [await importedText(note, texts), await texts.text(note.id)]
+  return [...new Set(both)].filter((text) => text !== null)
+}
+
 /** The text that the note's file had at its last import. */
 export async function importedText(
   { id, origin }: Pick<KnownNote, 'id' | 'origin'>,

@@ -4,13 +4,14 @@ import { countsOf, pushTo } from '../../../../src-shared/base/collections.ts'
 import { nameOf } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
-import { importedText, type NoteTexts } from '../../../core/note-files/reading/known-note.ts'
+import { type NoteTexts, versionsOf } from '../../../core/note-files/reading/known-note.ts'
 import {
   type FileToMatch,
   matchFiles,
   type NoteToMatch,
 } from '../../../logic/matching/match-files.ts'
 import type { FileName, KnownFile, KnownFiles } from './known-files.ts'
+import { NumberedFiles } from './numbered-files.ts'
 import { RewrittenFiles } from './rewritten-files.ts'
 import { compare, type SameNote } from './same-note.ts'
 import { type Listing, toFilePath, toOriginPath, type Vault, Vaults } from './vaults.ts'
@@ -20,11 +21,14 @@ export interface HeldFile extends FileName {
   text(): Promise<string>
 }
 
-export interface Match {
+interface Match {
   readonly note: KnownNote
   /** The new path for the note's origin, if the file has moved. */
   readonly movedTo: string | null
 }
+
+/** `unsure`: it may be a note's file, but nothing shows which note's. */
+export type Matched = Match | 'unsure' | null
 
 interface Member {
   readonly vault: Vault
@@ -38,6 +42,7 @@ export class FileMatcher {
   readonly #known: KnownFiles
   readonly #texts: NoteTexts
   readonly #rewritten: RewrittenFiles
+  readonly #numbered: NumberedFiles
   readonly #members = new Map<KnownNote, Member>()
   readonly #membersByPath = new Map<string, KnownNote[]>()
   readonly #sizes = new Map<Vault, number>()
@@ -51,6 +56,7 @@ export class FileMatcher {
     this.#known = known
     this.#texts = texts
     this.#rewritten = new RewrittenFiles(known.all, source, listing)
+    this.#numbered = new NumberedFiles(known.all, texts, source, listing)
     if (listing === null) return
     const vaults = new Vaults(source, listing)
     for (const note of known.all) {
@@ -93,11 +99,13 @@ export class FileMatcher {
   /** Whether the rest of the listing may change which note the file is. */
   dependsOnRest(file: FileName): boolean {
     if (this.mayHaveMoves || this.#rewritten.hasNoteAt(file)) return true
+    if (this.#numbered.hasNotesFor(file)) return true
     return this.#members.size > 0 && this.#known.hasNameOf(file.path)
   }
 
   /** Among the notes at the file's path only, because it is not known which files are gone. */
-  async matchAtPath(file: HeldFile): Promise<Match | null> {
+  async matchAtPath(file: HeldFile & Pick<KnownFile, 'entry'>): Promise<Matched> {
+    if (file.entry === null && this.#numbered.hasTwinsFor(file)) return 'unsure'
     const at = this.#known.at(file)
     const notes = [...new Set([...at, ...this.#known.mirrored(file)])]
       .filter(({ origin }) => origin !== null)
@@ -112,7 +120,7 @@ export class FileMatcher {
   async matchRest<F extends HeldFile>(
     held: readonly F[],
     unread: readonly string[],
-  ): Promise<ReadonlyMap<F, Match>> {
+  ): Promise<ReadonlyMap<F, Matched>> {
     const rejected = new Set(unread.map((path) => path.normalize()))
     const files = held.map(toMatch)
     const fileAt = new Map<KnownNote, string>()
@@ -141,15 +149,15 @@ export class FileMatcher {
     const vaults = this.#recognized([...trial.values()], fileCount)
     const final = isSure ? trial : await match((vault) => vaults.includes(vault), false)
     this.#vaults = vaults
-    const matches = new Map<F, Match>()
-    for (const [{ file }, { note }] of final) {
+    const notes = new Map([...final].map(([{ file }, { note }]) => [file, note]))
+    const unmatched = held.filter((file) => !notes.has(file))
+    const found = new Set([...this.#found, ...notes.values()])
+    for (const [file, note] of this.#rewritten.match(unmatched, found)) notes.set(file, note)
+    const unsure = await this.#numbered.correct(held, notes, (note) => !this.#found.has(note))
+    const matches = new Map<F, Matched>([...unsure].map((file) => [file, 'unsure']))
+    for (const [file, note] of notes) {
       this.#found.add(note)
       matches.set(file, { note, movedTo: this.#movedTo(file, note) })
-    }
-    const unmatched = held.filter((file) => !matches.has(file))
-    for (const [file, note] of this.#rewritten.match(unmatched, this.#found)) {
-      this.#found.add(note)
-      matches.set(file, { note, movedTo: null })
     }
     return matches
   }
@@ -171,6 +179,7 @@ export class FileMatcher {
   #movedTo(file: HeldFile, note: KnownNote): string | null {
     const member = this.#members.get(note)
     if (member === undefined || note.origin === null) return null
+    if (this.#numbered.isRenumbered(file, note)) return null
     const isInPlace = member.paths.includes(file.path.normalize()) || this.#known.at(file).has(note)
     return isInPlace ? null : toOriginPath(member.vault, file.path)
   }
@@ -181,12 +190,9 @@ export class FileMatcher {
     paths: readonly string[],
     originPath: string | null,
   ): Candidate {
-    const { id, origin } = note
+    const { origin } = note
     const hashes = origin === null ? [] : [contentKey(origin.imported.text, origin.path)]
-    const versions = async () => {
-      const texts = [await importedText(note, this.#texts), await this.#texts.text(id)]
-      return [...new Set(texts)].filter((text) => text !== null)
-    }
+    const versions = () => versionsOf(note, this.#texts)
     return { note, file, paths, originPath, hashes, versions }
   }
 }

@@ -1,17 +1,24 @@
-/** The files and attachments of an import that wait until its listing is complete, because they may have moved. */
+/** The files and attachments of an import that wait until its listing is complete, because they may have moved or have twins. */
 import { type FileRecord, sourceOf } from '../../../../src-shared/files/file.ts'
 import type { Converted } from '../../../core/note-files/reading/note-metadata.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
 import type { Address } from './attachment-importer.ts'
 import type { HeldFile } from './file-matcher.ts'
+import type { Claim } from './keyed-notes.ts'
 import type { KnownFile } from './known-files.ts'
 import { toOriginPath, type Vault } from './vaults.ts'
 
-/** In UTF-16 units. Beyond it a Markdown file is read again when it is needed, and a converted note is matched by its path at once. */
+/** In UTF-16 units. Beyond it a Markdown file is read again when it is needed, and a converted note is matched by its key or path at once. */
 export const heldLengthMax = 16 * 1024 * 1024
 
 export interface HeldNote extends HeldFile, Omit<KnownFile, 'text'> {
   readonly converted: Converted | undefined
+  /** Only of a note with a key. */
+  readonly claim?: Claim
+}
+
+export function isKeyed(held: HeldNote): held is HeldNote & { readonly claim: Claim } {
+  return held.claim !== undefined
 }
 
 export interface HeldAttachment {
@@ -29,7 +36,7 @@ export class HeldItems {
 
   /** False if there is no room for it. */
   hold(
-    { text, ...file }: KnownFile,
+    { text, ...file }: KnownFile & Pick<HeldNote, 'claim'>,
     converted: Converted | undefined,
     reread: (() => Promise<string>) | undefined,
   ): boolean {

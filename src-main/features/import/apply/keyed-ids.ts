@@ -1,30 +1,43 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 
-/** Derives note ids from the ids of another app. The formula must never change, or later imports would double their notes. */
+/**
+ * The note ids that follow from one key of another app. The formula must never change, or later imports would double their notes.
+ *
+ * Each note with the key has a slot, which says nothing about which note it is. A slot whose note was trashed or purged gets a new id.
+ */
 export class KeyedIds {
-  readonly #isLive: (id: NoteId) => boolean
+  /** The ids that notes had before this import: for each slot, oldest first. */
+  readonly given: (readonly NoteId[])[] = []
+  readonly #key: string
   readonly #isGiven: (id: NoteId) => boolean
-  /** How often each key has occurred in this import. */
-  readonly #occurrences = new Map<string, number>()
+  #slot = 0
 
-  /** `isLive`: the note exists outside the trash. `isGiven`: any note has or had the id. */
-  constructor(isLive: (id: NoteId) => boolean, isGiven: (id: NoteId) => boolean) {
-    this.#isLive = isLive
+  /** `isGiven`: any note has or had the id. */
+  constructor(key: string, isGiven: (id: NoteId) => boolean) {
+    this.#key = key
     this.#isGiven = isGiven
+    for (;;) {
+      const { given } = this.#idsIn(this.given.length)
+      if (given.length === 0) break
+      this.given.push(given)
+    }
   }
 
-  /**
-   * The id of the note with this key, or else a free one. If the note was trashed or purged here, it is imported again under
-   * another id. Null: it is deleted in both apps.
-   */
-  next(key: string, isTrashed: boolean): NoteId | null {
-    const occurrence = this.#occurrences.get(key) ?? 0
-    this.#occurrences.set(key, occurrence + 1)
-    for (let generation = 0; ; generation++) {
-      const id = textHash(`${key}\n${occurrence}\n${generation}`).slice(0, 32)
-      if (this.#isLive(id) || !this.#isGiven(id)) return id
-      if (isTrashed) return null
+  /** The id for a new note. `isLive`: a note outside the trash has the id. */
+  next(isLive: (id: NoteId) => boolean): NoteId {
+    for (;;) {
+      const { given, free } = this.#idsIn(this.#slot++)
+      if (!given.some(isLive)) return free
+    }
+  }
+
+  #idsIn(slot: number): { readonly given: readonly NoteId[]; readonly free: NoteId } {
+    const given: NoteId[] = []
+    for (;;) {
+      const id = textHash(`${this.#key}\n${slot}\n${given.length}`).slice(0, 32)
+      if (!this.#isGiven(id)) return { given, free: id }
+      given.push(id)
     }
   }
 }

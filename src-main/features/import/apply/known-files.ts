@@ -24,6 +24,8 @@ export interface KnownFile extends FileName, MarkdownText, Pick<SourceFile, 'mod
   readonly derived?: ParsedText | undefined
   /** The id that follows from the note's id in another app. No other note matches then. */
   readonly keyedId?: NoteId | undefined
+  /** That note keeps its path, though the file has another. */
+  readonly keepsPlace?: boolean
 }
 
 /** An index of the existing notes by source and path. */

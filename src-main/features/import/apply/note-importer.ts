@@ -28,16 +28,17 @@ import { type DecodingPorts, decodeFile } from '../reader/decoded-file.ts'
 import type { AttachmentItem, NoteItem, ReadItem, TextItem } from '../reader/read-items.ts'
 import { turns } from '../turns.ts'
 import type { Address, AttachmentImporter } from './attachment-importer.ts'
-import { FileMatcher, type Match } from './file-matcher.ts'
-import { addressesIn, type HeldAttachment, HeldItems, isInVaults } from './held-items.ts'
+import { FileMatcher, type Matched } from './file-matcher.ts'
+import { addressesIn, type HeldAttachment, HeldItems, isInVaults, isKeyed } from './held-items.ts'
 import { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
-import { KeyedIds } from './keyed-ids.ts'
+import { type Identity, KeyedNotes } from './keyed-notes.ts'
 import { type KnownFile, KnownFiles } from './known-files.ts'
 import { NoteWriter, type WriterPorts } from './note-writer.ts'
 import { compare } from './same-note.ts'
 import type { ImportControl } from './staged-imports.ts'
 import { Tasks } from './tasks.ts'
+import { unsureTwin } from './twins.ts'
 import type { Listing } from './vaults.ts'
 
 export interface ImporterPorts extends WriterPorts, DecodingPorts {
@@ -58,7 +59,7 @@ export class NoteImporter {
   readonly #isWhole: boolean
   readonly #control: ImportControl
   readonly #seen = new Set<string>()
-  readonly #keyedIds: KeyedIds
+  readonly #keyed: KeyedNotes
   readonly #matcher: FileMatcher
   readonly #writer: NoteWriter
   readonly #held = new HeldItems()
@@ -71,7 +72,7 @@ export class NoteImporter {
     this.#source = source
     this.#isWhole = listing !== null
     this.#control = ports.control ?? { done: 0, isCancelled: false }
-    this.#keyedIds = new KeyedIds((id) => known.get(id) !== undefined, ports.isGiven)
+    this.#keyed = new KeyedNotes(known, ports)
     this.#matcher = new FileMatcher(known, ports, source, listing)
     this.#writer = new NoteWriter(ports, known, listing?.top ?? '')
   }
@@ -124,10 +125,13 @@ export class NoteImporter {
     const { attachments } = this.#held
     const notes = this.#held.notes.splice(0)
     const rejected = report.refused.map(({ path }) => path)
-    const matches = await this.#matcher.matchRest(notes, rejected)
+    const identities = await this.#keyed.identifyRest(notes.filter(isKeyed))
+    const keyless = notes.filter((held) => !isKeyed(held))
+    const matches = await this.#matcher.matchRest(keyless, rejected)
     const { vaults, hasFoundAny } = this.#matcher
     // Two folders may have one name.
-    const mayReplace = hasFoundAny || (!this.#hasNotes && this.#source !== '')
+    const hasKeyed = [...identities.values()].some(({ kind }) => kind === 'known')
+    const mayReplace = hasFoundAny || hasKeyed || (!this.#hasNotes && this.#source !== '')
     for (const held of attachments.splice(0)) {
       const addresses = addressesIn(held.isFixed ? [] : vaults, held.named)
       await this.#name(held, addresses, mayReplace, report)
@@ -139,8 +143,11 @@ export class NoteImporter {
       if (this.#control.isCancelled) break
       const { converted, ...file } = held
       const [place] = addressesIn(vaults, file)
+      const identity = isKeyed(held) && identities.get(held)
       const write = (text: string) =>
-        this.#write({ ...file, text }, matches.get(held) ?? null, report, converted, place)
+        identity
+          ? this.#keyedNote({ ...file, text }, identity, report, converted)
+          : this.#write({ ...file, text }, matches.get(held) ?? null, report, converted, place)
       await tasks.add(held.text().then(write))
       await slice()
     }
@@ -197,13 +204,7 @@ export class NoteImporter {
   async #note(item: NoteItem, report: Report): Promise<void> {
     const { note, source = this.#source, derived } = item
     const { path, text: _text, ...rest } = note
-    const { key, trashed = false } = rest
-    const keyedId =
-      key === undefined ? undefined : this.#keyedIds.next(`${source}\n${key}`, trashed)
-    if (keyedId === null) {
-      this.#control.done++
-      return void report.unchanged.push(displayPath(path))
-    }
+    const claim = note.key === undefined ? null : this.#keyed.claim(source, note)
     const { title, tags, text, warnings } = validMetadata(note)
     const hash = await offloadFor(this.#ports.offload, text.length).run(textHash, text)
     const file = {
@@ -213,10 +214,30 @@ export class NoteImporter {
       bom: false,
       hash,
       entry: null,
-      keyedId,
       derived: text === note.text ? derived : undefined,
     }
-    await this.#text(file, report, { ...rest, title, tags, warnings })
+    const converted = { ...rest, title, tags, warnings }
+    if (claim === null) return this.#text(file, report, converted)
+    if (claim.kind !== 'claim') return this.#keyedNote(file, claim, report, converted)
+    const identity = this.#keyed.identify(claim, hash)
+    this.#hasNotes = true
+    if (identity === null && this.#held.hold({ ...file, claim }, converted, undefined)) return
+    await this.#keyedNote(file, identity ?? this.#keyed.identifyNow(claim), report, converted)
+  }
+
+  async #keyedNote(
+    file: KnownFile,
+    identity: Identity,
+    report: Report,
+    converted: Converted | undefined,
+  ): Promise<void> {
+    if (identity.kind === 'deleted') {
+      this.#control.done++
+      return void report.unchanged.push(displayPath(file.path))
+    }
+    if (identity.kind === 'new' && identity.isUnsure) report.warn(file.path, [unsureTwin])
+    const keepsPlace = identity.kind === 'known' && identity.keepsPlace
+    await this.#text({ ...file, keyedId: identity.id, keepsPlace }, report, converted)
   }
 
   /** The normalized path; null if it was rejected. */
@@ -285,12 +306,14 @@ export class NoteImporter {
 
   async #write(
     file: KnownFile,
-    match: Match | null,
+    matched: Matched,
     report: Report,
     converted: Converted | undefined,
     place: Address = file,
   ): Promise<void> {
     this.#control.done++
+    if (matched === 'unsure') report.warn(file.path, [unsureTwin])
+    const match = matched === 'unsure' ? null : matched
     const same = match && (await compare(file, match.note, this.#ports))
     if (same === null) await this.#writer.create(file, report, converted, place)
     else await this.#writer.update(file, same, report, match?.movedTo)

@@ -153,7 +153,7 @@ export class NoteWriter {
 function placeOf(file: KnownFile, { note: { id, origin, path } }: SameNote): VaultPath {
   const exported = file.entry?.id === id ? file.entry.origin : null
   if (exported !== null) return { source: exported.source, path: exported.path }
-  if (origin === null || (file.keyedId === id && path !== file.path))
+  if (origin === null || (file.keyedId === id && !file.keepsPlace && path !== file.path))
     return { source: file.source, path: file.path }
   return { source: origin.imported.source, path: origin.path }
 }

@@ -6,6 +6,8 @@ import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
 export interface Listing {
   /** The folder of an archive that holds all its files; "" if there is none. */
   readonly top: string
+  /** It has the settings folder of Obsidian. */
+  readonly isVault?: boolean
 }
 
 /** The notes of one earlier import, or of the mirror, that may come from the same folder as this import. */

@@ -165,6 +165,7 @@ function* convert(note: EnexNote, path: string, titles: Titles): Generator<Impor
       path,
       // Evernote exports no ids.
       key: [folderOf(path), fields.get('created'), titleOf(note)].join('\n'),
+      isKeyGuessed: true,
       title: titleOf(note) || 'Untitled',
       text: withProperties(text && `${text}\n`, properties),
       tags,

@@ -183,6 +183,7 @@ function* convert(
   yield* missing.itemsOf({
     path,
     key: properties.id ?? `${folderOf(path)}\n${title}`,
+    isKeyGuessed: properties.id === undefined,
     title: title || 'Untitled',
     text,
     tags,

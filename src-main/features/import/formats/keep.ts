@@ -29,6 +29,8 @@ import { Missing, withLineFeeds } from '../text/rewriting.ts'
 
 const withoutExtension = (path: string): string => joinPath(folderOf(path), stemOf(path))
 const isLabels = ({ path }: SourceEntry): boolean => nameOf(path) === 'Labels.txt'
+/** Takeout numbers the files of notes with one title. */
+const counter = /\(\d+\)$/
 /** The keys may follow a long text. */
 const sniffedBytes = 1024 * 1024
 
@@ -164,7 +166,11 @@ function* convert(
   yield* missing.itemsOf({
     path,
     // Keep exports no ids.
-    key: createdAt === undefined ? `${name}\n${updatedAt}` : asText(note.createdTimestampUsec),
+    key:
+      createdAt === undefined
+        ? `${name.replace(counter, '')}\n${updatedAt}`
+        : asText(note.createdTimestampUsec),
+    isKeyGuessed: true,
     title,
     text: parts.filter((part) => part !== '').join('\n\n'),
     tags: asObjects(note.labels).map((label) => asText(label.name)),

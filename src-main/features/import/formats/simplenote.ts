@@ -55,6 +55,7 @@ export const simplenote: Importer = {
           missing.itemsOf({
             path,
             key: asText(note.id) || `${note.creationDate}\n${title}`,
+            isKeyGuessed: asText(note.id) === '',
             title,
             text: text.includes('simplenote:')
               ? outsideCode(text, (part) => part.replace(link, resolve))

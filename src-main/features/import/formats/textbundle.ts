@@ -163,6 +163,7 @@ function* convert(
 ): Generator<ImportItem> {
   const key =
     bear === null ? undefined : asText(bear.uniqueIdentifier) || `${bear.creationDate}\n${title}`
+  const isKeyGuessed = bear !== null && asText(bear.uniqueIdentifier) === ''
   const assets = new Addresses<string>()
   for (const entry of bundle.assets) {
     const file = entryPath(entry, `${key ?? path}${entry.path.slice(bundle.folder.length)}`)
@@ -197,7 +198,18 @@ function* convert(
   const pinned = Boolean(bear?.pinned)
   const trashed = Boolean(bear?.trashed)
   yield* missing.itemsOf(
-    { path, key, title, text, tags, ...dates, pinned, archived: Boolean(bear?.archived), trashed },
+    {
+      path,
+      key,
+      isKeyGuessed,
+      title,
+      text,
+      tags,
+      ...dates,
+      pinned,
+      archived: Boolean(bear?.archived),
+      trashed,
+    },
     metadata.warnings,
   )
 }
