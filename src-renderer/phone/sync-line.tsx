@@ -5,6 +5,7 @@ import { useDialogs } from '../ui/dialogs.tsx'
 import { useStore } from '../ui/store.ts'
 import { createStoredFlag } from '../ui/stored.ts'
 import { useNow } from '../ui/time.ts'
+import { HostNotice } from './host-notice.tsx'
 import { usePhone } from './phone-state.ts'
 import { SyncDialog } from './sync-dialog.tsx'
 import { contactText, evictionText, unsentText } from './sync-texts.ts'
@@ -27,6 +28,7 @@ export function SyncLine() {
   const isWaiting = guest.connection === 'revoked' || (guest.connection === 'offline' && unsent > 0)
   return (
     <div className="phone-status">
+      <HostNotice guest={guest} />
       <UpdateOffer updates={phone.updates} isNeeded={guest.needsUpdate} />
       {mayBeEvicted && !isKnown ? (
         <div className="phone-advice">

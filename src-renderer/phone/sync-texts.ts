@@ -12,6 +12,7 @@ export function contactText(guest: PairedGuest, now: number): string {
   const { hostName: host, connection, lastContact, isFirstSync } = guest
   if (connection === 'revoked') return t('{host} no longer syncs with this phone', { host })
   if (connection === 'connected') {
+    if (guest.hostProblem) return t('Not syncing with {host}', { host })
     return isFirstSync
       ? t('Getting your notes from {host}…', { host })
       : t('Connected to {host}', { host })

@@ -106,6 +106,11 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
       return message('activity.trouble-ended', 'This device works normally again')
     case 'edits-lost':
       return message('activity.edits-lost', 'Some unsynced edits couldn’t be read at the start')
+    case 'older-copy':
+      return message(
+        'activity.older-copy',
+        'This device’s data seems to be an older copy. A phone sends back what is missing',
+      )
     case 'mirror-failed':
       return withReason(message('activity.mirror-failed', 'The mirror paused'), reason)
     case 'mirror-skipped':

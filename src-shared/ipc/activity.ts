@@ -26,6 +26,7 @@ const problemKinds = [
   'edits-lost',
   'mirror-failed',
   'mirror-skipped',
+  'older-copy',
 ] as const
 
 /** Stored and public: only ever added to. */

@@ -7,6 +7,15 @@ import type { UserError } from '../i18n/fields.ts'
 /** Where a note's last edit is, with the attachments that it links to. `unsaved`: the disk refuses it. */
 export type GuestBadge = 'unsaved' | 'only-here' | 'on-host' | 'synced'
 
+/**
+ * Why a host that answers does not sync. `removed`: from its group. `stopped`: it has a problem that it shows itself. `behind`: it
+ * lacks what the phone has, and cannot ask its group. `forked`: it has lost that, and the phone is about to merge. `replaced`: it
+ * was erased or restored, and knows nothing of the phone's group.
+ */
+export const hostProblems = ['removed', 'stopped', 'behind', 'forked', 'replaced'] as const
+
+export type HostProblem = (typeof hostProblems)[number]
+
 export type GuestStatus =
   | { readonly kind: 'unpaired' }
   /** The code is sent, and the user has to confirm on the host. */
@@ -25,6 +34,10 @@ export interface PairedGuest {
   readonly isFirstSync: boolean
   /** The log has an entry that only a later version reads. Edits are still saved. */
   readonly needsUpdate: boolean
+  /** As of the last contact. */
+  readonly hostProblem: HostProblem | null
+  /** When the phone last merged in what its host had lost; ISO 8601 UTC. */
+  readonly mergedAt: string | null
   /** Only the notes that are not `synced`. */
   readonly badges: Readonly<Record<NoteId, GuestBadge>>
 }

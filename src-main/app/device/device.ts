@@ -119,7 +119,13 @@ export class Device {
     })
     this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
     const table = ports.guestTable ?? ports.storedPhones
-    this.guests = new GuestHost({ table, clock, log, member: () => this.#hostingMember() })
+    this.guests = new GuestHost({
+      table,
+      clock,
+      log,
+      member: () => this.#hostingMember(),
+      forked: () => this.activity.record({ kind: 'older-copy' }),
+    })
     this.#memberships = this.#makeMemberships()
     const memberships = this.#memberships
     this.#notices = new Notices({ memberships, settings, caution })

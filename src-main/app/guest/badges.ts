@@ -11,8 +11,10 @@ export class Badges {
     for (const id of ids) this.#changed.add(id)
   }
 
-  /** Call for each membership that becomes the current one. */
-  reset({ documents, attachments }: Guest['current']): void {
+  /** Call for each membership that becomes the current one, and when its standing with the host changes. */
+  reset({ current, standing }: Pick<Guest, 'current' | 'standing'>): void {
+    const { machine, documents, attachments } = current
+    if (standing.shared !== null) this.changed(machine.state.notes.keys())
     this.changed(this.#unsynced.keys())
     this.changed(Array.from(documents.withPending(), ({ noteId }) => noteId))
     this.changed(attachments.links.noteIds())

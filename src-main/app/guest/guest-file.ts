@@ -10,7 +10,7 @@ import { type JsonFile, readJsonFile, writeJsonFile } from '../../storage/disk/j
 
 export const groupDirs = ['group-a', 'group-b'] as const
 
-const recordSchema = z.object({
+const firstSchema = z.object({
   id: deviceIdSchema,
   /** The host's id in the group that the guest follows. It changes with each of the host's memberships. */
   hostId: deviceIdSchema,
@@ -19,9 +19,23 @@ const recordSchema = z.object({
   dir: z.enum(groupDirs),
 })
 
+const recordSchema = firstSchema.extend({
+  /** The id by which the host knows the log in `dir`. */
+  copy: z.string(),
+  /** See `PairedGuest`. */
+  mergedAt: z.string().nullable(),
+})
+
 export type StoredGuest = Readonly<z.infer<typeof recordSchema>>
 
-const guestFile: JsonFile<StoredGuest> = { path: 'guest.json', version: 1, schema: recordSchema }
+const guestFile: JsonFile<StoredGuest> = {
+  path: 'guest.json',
+  version: 2,
+  schema: recordSchema,
+  migrations: {
+    1: firstSchema.transform((first) => ({ ...first, copy: first.hostId, mergedAt: null })),
+  },
+}
 
 export function otherDir({ dir }: StoredGuest): StoredGuest['dir'] {
   return dir === 'group-a' ? 'group-b' : 'group-a'
@@ -39,6 +53,16 @@ export async function readGuest(disk: Disk): Promise<Outcome<StoredGuest | null,
   const read = await readJsonFile(disk, guestFile)
   if (read.ok) return read
   return fail(read.error.kind === 'newer' ? newerFile(guestFile.path) : damaged(guestFile.path))
+}
+
+/** As `readGuest`, but edits without a record do not pass for an empty disk [V17]. */
+export async function findGuest(disk: Disk): ReturnType<typeof readGuest> {
+  const found = await readGuest(disk)
+  if (!found.ok || found.value !== null) return found
+  for (const dir of groupDirs) {
+    if ((await disk.names(`${dir}/outbox`)).length > 0) return fail(damaged(guestFile.path))
+  }
+  return found
 }
 
 export function damaged(file: string): RecoverError {

@@ -4,12 +4,12 @@ import { fail } from '../../../src-shared/base/outcome.ts'
 import type { RequestChannel } from '../../features/guests/request-channel.ts'
 import type { MemberNetwork } from '../membership/membership-options.ts'
 
-/** The connection to the host, if the host has this id now. */
-export type ChannelTo = (hostId: DeviceId) => RequestChannel | null
-
 /** A network with one peer, which carries only requests. */
-export function guestNetwork(hostId: DeviceId, channelTo: ChannelTo): MemberNetwork {
-  const channel = (id: DeviceId) => (id === hostId ? channelTo(id) : null)
+export function guestNetwork(
+  hostId: DeviceId,
+  channelToHost: () => RequestChannel | null,
+): MemberNetwork {
+  const channel = (id: DeviceId) => (id === hostId ? channelToHost() : null)
   const nothing = (): void => undefined
   const never = (): void => assert(false, '[V11] a guest sends nothing but requests')
   return {

@@ -1,4 +1,3 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { removeFiles } from '../../core/data-dir/layout.ts'
@@ -9,6 +8,7 @@ import {
   prefetchedFiles,
   surplusContents,
 } from '../../features/guests/file-budget.ts'
+import type { RequestChannel } from '../../features/guests/request-channel.ts'
 import { aliasOf } from '../../logic/edits/parcels/slots.ts'
 import type { Credential } from '../../network/identity/credential.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
@@ -17,7 +17,7 @@ import type { MemberEvents, MemberOptions } from '../membership/membership-optio
 import { appVersion } from '../version.ts'
 import { damaged, type StoredGuest } from './guest-file.ts'
 import { type GuestMembership, openGuestMembership } from './guest-membership.ts'
-import { type ChannelTo, guestNetwork } from './guest-network.ts'
+import { guestNetwork } from './guest-network.ts'
 
 export interface GuestPorts
   extends Pick<
@@ -37,16 +37,19 @@ export interface GuestPorts
   readonly events: Pick<MemberEvents, 'notes' | 'status' | 'stepped' | 'applied' | 'files'> & {
     /** The guest has all that its host has applied. Comes at each poll. */
     caughtUp?(): void
-    /** The guest has followed its host into another group. */
+    /** `Guest.standing` has changed, and with it any badge. */
+    standing?(): void
+    /** The guest has followed its host to another log. */
     replaced(before: GuestMembership, now: GuestMembership): void
   }
 }
 
 /** How a membership reaches what outlives it. */
 export interface GuestWiring {
-  readonly channelTo: ChannelTo
+  /** The connection to the host, if the host has found that this copy fits its log. */
+  channelFor(copy: string): RequestChannel | null
   /** Only the current membership's events are passed on. */
-  isCurrent(hostId: DeviceId): boolean
+  isCurrent(copy: string): boolean
 }
 
 /** A guest proves itself to its host by a token. */
@@ -101,9 +104,9 @@ export async function dropSurplus(
 }
 
 function openIn(ports: GuestPorts, stored: StoredGuest, wiring: GuestWiring): Opening {
-  const { id: nodeId, hostId, clusterId, dir } = stored
+  const { id: nodeId, hostId, clusterId, dir, copy } = stored
   const { events } = ports
-  const isCurrent = () => wiring.isCurrent(hostId)
+  const isCurrent = () => wiring.isCurrent(copy)
   const options: MemberOptions = {
     ...ports,
     disk: diskUnder(ports.disk, dir),
@@ -113,7 +116,7 @@ function openIn(ports: GuestPorts, stored: StoredGuest, wiring: GuestWiring): Op
     prefetched: (records) => prefetchedFiles(records, ports.fileBudget ?? fileBudget),
     hasNoteFiles: false,
     beginning: { kind: 'guest' },
-    network: () => guestNetwork(hostId, wiring.channelTo),
+    network: () => guestNetwork(hostId, () => wiring.channelFor(copy)),
     isPresenceOn: () => false,
     notices: [],
     events: {

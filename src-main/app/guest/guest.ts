@@ -5,10 +5,9 @@ import type { GuestBadge } from '../../../src-shared/ipc/guest.ts'
 import { removeFiles } from '../../core/data-dir/layout.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import { badgeOf } from '../../features/guests/badge.ts'
-import type { Brought } from '../../features/guests/guest-table.ts'
-import { moveUnsent } from '../../features/guests/moving.ts'
 import {
   carryingRequests,
+  erasedRequest,
   type Greeting,
   greetingSchema,
   helloRequest,
@@ -23,14 +22,7 @@ import {
 import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import type { PeerReply } from '../../network/transport/peer-requests.ts'
 import { isTransient } from '../../storage/disk/durable.ts'
-import {
-  damaged,
-  groupDirs,
-  otherDir,
-  readGuest,
-  type StoredGuest,
-  writeGuest,
-} from './guest-file.ts'
+import { findGuest, otherDir, type StoredGuest, writeGuest } from './guest-file.ts'
 import type { GuestMembership } from './guest-membership.ts'
 import {
   dropSurplus,
@@ -39,45 +31,46 @@ import {
   openEmpty,
   openStored,
 } from './guest-storage.ts'
+import { logCopyOf, Move, servedCopy, type Target } from './move.ts'
+import { hostReplaced, KeptStanding, type Standing, standingIn } from './standing.ts'
 
 /** A guest that is connected, but does not follow its host's group yet, greets it again after this long. */
 const greetAgainMs = 1_000
+/** One that follows it does so at this interval, to compare their states and to hear of a removal. */
+const checkAgainMs = 5_000
 const greetingMs = 10_000
 /** More versions than a membership's documents reach in one run [D3]. */
 export const versionFloorStep = 2 ** 32
 
 interface Link {
   readonly channel: RequestChannel
-  /** Null until the host has answered a greeting. */
-  hostId: DeviceId | null
-}
-
-/** The membership that is prepared in the host's new group. */
-interface Next {
-  readonly stored: StoredGuest
-  readonly member: GuestMembership
-  readonly index: number
-  readonly brought: Brought
+  /** The copy of the log that the host serves, according to its last greeting. */
+  copy: string | null
+  greetedAt: number
+  /** What the next membership must reach. A later connection may be to a host with another log. */
+  target: Target | null
 }
 
 /** A guest through all its connections and groups. It holds the current membership, and replaces it when the host has another. */
 export class Guest {
   readonly #ports: GuestPorts
+  readonly #standing: KeptStanding
   #stored: StoredGuest
   #member: GuestMembership | null = null
-  #next: Next | null = null
+  #next: Move | null = null
   #link: Link | null = null
   #approaching: Promise<void> | null = null
   #switching: Promise<unknown> | null = null
   #stopClock: () => void = () => undefined
   readonly #wiring: GuestWiring = {
-    channelTo: (hostId) => (this.#link?.hostId === hostId ? this.#link.channel : null),
-    isCurrent: (hostId) => this.#member?.hostId === hostId,
+    channelFor: (copy) => (this.#link?.copy === copy ? this.#link.channel : null),
+    isCurrent: (copy) => this.#member !== null && this.#stored.copy === copy,
   }
 
   private constructor(ports: GuestPorts, stored: StoredGuest) {
     this.#ports = ports
     this.#stored = stored
+    this.#standing = new KeptStanding(ports)
   }
 
   /** Makes a guest of this host, on a disk that holds none. Its id is new, or comes from a pairing that was just made [V16]. */
@@ -85,11 +78,11 @@ export class Guest {
     ports: GuestPorts,
     pairing: Pick<Greeting, 'hostId' | 'clusterId'> & { readonly id?: DeviceId },
   ): Promise<Outcome<Guest, RecoverError>> {
-    const found = await Guest.#read(ports)
+    const found = await findGuest(ports.disk)
     if (!found.ok) return found
     assert(found.value === null, '[V17] a guest is not created over another')
     const { id = newDeviceId(ports.random), hostId, clusterId } = pairing
-    const stored = { id, hostId, clusterId, dir: 'group-a' } as const
+    const stored = { id, hostId, clusterId, dir: 'group-a', copy: hostId, mergedAt: null } as const
     const guest = new Guest(ports, stored)
     const opened = await openEmpty(ports, stored, guest.#wiring)
     if (!opened.ok) return opened
@@ -99,24 +92,15 @@ export class Guest {
 
   /** Needs no network. Null: the disk holds no guest. */
   static async open(ports: GuestPorts): Promise<Outcome<Guest | null, RecoverError>> {
-    const found = await Guest.#read(ports)
+    const found = await findGuest(ports.disk)
     if (!found.ok) return found
     if (found.value === null) return ok(null)
     const guest = new Guest(ports, found.value)
     const opened = await openStored(ports, found.value, guest.#wiring)
     if (!opened.ok) return opened
+    await guest.#standing.load()
     await guest.#removeOther()
     return ok(await guest.#start(opened.value))
-  }
-
-  /** Edits without a record must not pass for an empty disk [V17]. */
-  static async #read({ disk }: GuestPorts): ReturnType<typeof readGuest> {
-    const found = await readGuest(disk)
-    if (!found.ok || found.value !== null) return found
-    for (const dir of groupDirs) {
-      if ((await disk.names(`${dir}/outbox`)).length > 0) return fail(damaged('guest.json'))
-    }
-    return found
   }
 
   get id(): DeviceId {
@@ -135,13 +119,22 @@ export class Guest {
     return this.current
   }
 
-  /** It is connected, and in the same group as its host. */
+  /** It is connected, and has the same log as its host. */
   get isFollowing(): boolean {
-    return this.#link?.hostId === this.#stored.hostId
+    return this.#link?.copy === this.#stored.copy
+  }
+
+  get standing(): Standing {
+    return this.#standing.of(this.#stored.copy)
+  }
+
+  /** See `PairedGuest`. */
+  get mergedAt(): string | null {
+    return this.#stored.mergedAt
   }
 
   badge(id: NoteId): GuestBadge {
-    return badgeOf(this.current, id)
+    return badgeOf(this.current, id, this.standing.shared)
   }
 
   /** Talks to the host over this socket, in place of the former one. */
@@ -158,7 +151,7 @@ export class Guest {
         this.current.lifecycle.disconnected()
       },
     })
-    this.#link = { channel, hostId: null }
+    this.#link = { channel, copy: null, greetedAt: 0, target: null }
     this.#approach()
     return channel
   }
@@ -172,13 +165,14 @@ export class Guest {
     this.#stopClock()
     this.#link?.channel.close()
     await this.#approaching
+    await this.#standing.settled()
     await this.#next?.member.lifecycle.close()
     await this.current.lifecycle.close()
   }
 
   async #start(member: GuestMembership): Promise<Guest> {
     await member.lifecycle.start()
-    await dropSurplus(this.#ports, member)
+    if (this.standing.shared === null) await dropSurplus(this.#ports, member)
     member.lifecycle.takeOver()
     this.#member = member
     this.#stopClock = this.#ports.clock.every(greetAgainMs, () => this.#approach())
@@ -186,6 +180,10 @@ export class Guest {
   }
 
   #answer(name: string, body: unknown): PeerReply | Promise<PeerReply> {
+    if (name === erasedRequest) {
+      this.#standing.set(this.#stored.copy, hostReplaced)
+      return ok(null)
+    }
     if (!carryingRequests.has(name)) return fail(notAllowed)
     if (!this.isFollowing) return fail(notNow)
     return this.current.peers.handleFromPeer(this.#stored.hostId, name, body)
@@ -194,7 +192,8 @@ export class Guest {
   /** Takes the next step towards following the host. */
   #approach(): void {
     const link = this.#link
-    if (link === null || this.isFollowing || this.#approaching !== null) return
+    if (link === null || this.#approaching !== null) return
+    if (this.isFollowing && this.#ports.clock.now() - link.greetedAt < checkAgainMs) return
     if (this.current.self.isLeaving) return
     this.#approaching = this.#greet(link)
       .catch((error: unknown) => this.#ports.log.warn(`app: cannot follow the host yet: ${error}`))
@@ -204,28 +203,34 @@ export class Guest {
   }
 
   async #greet(link: Link): Promise<void> {
-    const follows = this.#stored.hostId
-    const hello = { follows, reads: commandVersion }
+    const copies = [logCopyOf(this.#stored, this.current)]
+    if (this.#next !== null) copies.push(logCopyOf(this.#next.stored, this.#next.member))
+    const hasPending = [...this.current.documents.withPending()].length > 0
+    const hello = { follows: this.#stored.hostId, reads: commandVersion, copies, hasPending }
     const response = await link.channel.request(helloRequest, hello, greetingMs)
     const greeting = response.ok ? greetingSchema.safeParse(response.value).data : undefined
     if (greeting === undefined || link !== this.#link) return
-    const { hostId, clusterId, move } = greeting
-    link.hostId = hostId
-    if (hostId === follows) return this.current.lifecycle.connected()
-    if (this.#next?.stored.hostId !== hostId) await this.#dropNext()
-    if (this.#next === null && move !== null) {
-      const stored = { ...this.#stored, hostId, clusterId, dir: otherDir(this.#stored) }
-      const versionFloor = this.current.documents.versionFloor + versionFloorStep
-      const opened = await openEmpty({ ...this.#ports, versionFloor }, stored, this.#wiring)
-      if (!opened.ok) throw new Error(opened.error.message)
-      this.#next = { stored, member: opened.value, ...move }
-      await opened.value.lifecycle.start()
-    }
-    const next = this.#next
-    if (next === null) return
+    const wasFollowing = this.isFollowing
+    link.copy = servedCopy(copies, greeting)
+    link.greetedAt = this.#ports.clock.now()
+    link.target ??= greeting.move
+    this.#standing.set(this.#stored.copy, standingIn(greeting))
+    if (this.isFollowing && !wasFollowing) this.current.lifecycle.connected()
+    if (this.#next?.stored.copy !== link.copy) await this.#dropNext()
+    if (this.isFollowing) link.target = null
+    if (link.target === null) return
+    if (this.#next !== null) return this.#advance(this.#next, link.target)
+    const versionFloor = this.current.documents.versionFloor + versionFloorStep
+    const from = { stored: this.#stored, member: this.current }
+    const next = await Move.open({ ...this.#ports, versionFloor }, this.#wiring, from, greeting)
+    this.#next = next
+    await next.member.lifecycle.start()
+  }
+
+  async #advance(next: Move, target: Target): Promise<void> {
     if (next.member.self.failure?.kind === 'halted') return this.#dropNext()
-    if (next.member.machine.index < next.index) return
-    const switching = this.#switchTo(next).finally(() => {
+    if (!(await next.prepare(target, this.standing.shared))) return
+    const switching = this.#switchTo(next, target).finally(() => {
       this.#switching = null
     })
     this.#switching = switching.catch(() => undefined) // `#approach` reports the error
@@ -234,16 +239,16 @@ export class Guest {
   }
 
   /** A crash before the record is written leaves the former membership as it was, and the move begins anew. */
-  async #switchTo({ stored, member, brought }: Next): Promise<void> {
+  async #switchTo(next: Move, target: Target): Promise<void> {
+    const { member } = next
     const before = this.current
     before.self.isLeaving = true
     let isWriting = false
     try {
-      await moveUnsent(before, member, brought)
-      for (const { noteId } of before.documents.handover()) await member.texts.load(noteId)
-      assert(!member.proposer.isStopped, 'the next membership has saved the edits')
+      const stored = await next.takeFrom(before, target, this.standing.shared)
       isWriting = true
       await writeGuest(this.#ports.disk, stored)
+      this.#stored = stored
     } catch (error) {
       // After a failed sync it is unknown which membership a restart finds, so both must stay as they are.
       if (isWriting && !isTransient(error)) before.lifecycle.halt(error)
@@ -254,8 +259,7 @@ export class Guest {
       throw error
     }
     // The host does not know yet that the guest follows it.
-    if (this.#link !== null) this.#link.hostId = null
-    this.#stored = stored
+    if (this.#link !== null) Object.assign(this.#link, { copy: null, target: null })
     this.#member = member
     this.#next = null
     member.lifecycle.takeOver()

@@ -77,7 +77,14 @@ export class Phone {
     if (state.kind !== 'paired') return state
     const { guest } = state.device
     const needsUpdate = guest.current.self.failure?.kind === 'outdated'
-    return { kind: 'paired', ...state.pairing.status, needsUpdate, badges: this.#badges.of(guest) }
+    return {
+      kind: 'paired',
+      ...state.pairing.status,
+      needsUpdate,
+      hostProblem: guest.standing.problem,
+      mergedAt: guest.mergedAt,
+      badges: this.#badges.of(guest),
+    }
   }
 
   /** Emits the status if it has changed. Call before a window learns of an edit, so that no badge claims too much [V13]. */
@@ -188,8 +195,14 @@ export class Phone {
 
   async #follow(member: GuestMembership): Promise<void> {
     this.device?.startLinks(member)
-    this.#badges.reset(member)
+    this.#resetBadges()
     await this.#save({ versionFloor: member.documents.versionFloor })
+  }
+
+  #resetBadges(): void {
+    if (this.device === null) return
+    this.#badges.reset(this.device.guest)
+    this.#changed()
   }
 
   async #save(change: Partial<StoredPairing>): Promise<void> {
@@ -225,6 +238,7 @@ export class Phone {
           void this.#save({ hasSynced: true })
           void this.device?.hostRenames.fetch()
         },
+        standing: () => this.#resetBadges(),
         replaced: (before, now) => {
           void this.#follow(now)
           notes([...before.machine.state.notes.keys(), ...now.machine.state.notes.keys()])

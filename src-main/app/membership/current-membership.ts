@@ -235,7 +235,7 @@ export class CurrentMembership {
   }
 
   /** Opens a membership on `disk`. Only the current one's events reach the device. */
-  openOn(
+  async openOn(
     disk: Disk,
     identity: Identity,
     beginning: MemberOptions['beginning'],
@@ -246,7 +246,8 @@ export class CurrentMembership {
     const self = { ...identity, version: appVersion, isJoining: beginning.kind === 'join' }
     const channel = this.ports.channel(identity.credential)
     const memberListener = this.#listenerShare()
-    return openMembership({
+    const guests = disk === this.ports.disk ? this.ports.guests : undefined
+    const opened = await openMembership({
       ...this.ports,
       disk,
       version: appVersion,
@@ -255,7 +256,7 @@ export class CurrentMembership {
       beginning,
       readsPdfs: true,
       isBeside: disk !== this.ports.disk,
-      guests: disk === this.ports.disk ? this.ports.guests : undefined,
+      guests,
       outdatedGuests: () => this.ports.guests?.outdated() ?? [],
       network: (wiring) =>
         new PeerNetwork({ ...wiring, self, listener: memberListener, channel, clock, random, log }),
@@ -274,5 +275,7 @@ export class CurrentMembership {
           isCurrent() && events.removed({ id: identity.nodeId, index, by }),
       },
     })
+    if (opened.ok) await guests?.begin(opened.value)
+    return opened
   }
 }

@@ -93,7 +93,10 @@ export function createNoteParts(
     peers: parts.carriers,
     isRemoved,
     failed,
-    mayBring: (from, author) => parts.guests.mayBring(from, author),
+    mayBring: (from, author) => {
+      if (author === parts.selfId) parts.guests.returned(from)
+      return parts.guests.mayBring(from, author)
+    },
     notes: documents.carried,
     pending: () => proposer.pending,
     isCutOff: () => parts.contact.isCutOff,

@@ -3,8 +3,10 @@
  * itself. Raft cannot cope with such a leader, nor with a follower that lacks what it acknowledged. So both cases are detected here,
  * before the message that reveals them reaches raft.
  */
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Message } from '../../consensus/raft/message.ts'
 import type { BasicStatus } from '../../consensus/raft/status.ts'
+import type { LogPosition } from '../../logic/replicated/chain.ts'
 
 /** Request by which a follower tells its leader that the leader's log has forked. */
 export const forkedRequest = 'group/forked'
@@ -35,4 +37,17 @@ export function provesLeadersFork(
 ): boolean {
   if (type !== 'MsgApp' || term < local.hardState.term || index > local.applied) return false
   return (termAt(index) ?? logTerm) !== logTerm
+}
+
+export interface TermSource {
+  term(index: number): Outcome<number, unknown>
+  snapshotMetadata(): LogPosition
+}
+
+/** On a host: this log cannot have had a guest's last entry. Terms never fall, which also speaks for compacted entries. */
+export function contradictsLog({ index, term }: LogPosition, log: TermSource): boolean {
+  const own = log.term(index)
+  if (own.ok) return own.value !== term
+  const snapshot = log.snapshotMetadata()
+  return index < snapshot.index && term > snapshot.term
 }

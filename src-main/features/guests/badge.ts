@@ -6,23 +6,29 @@ import { carriersOf } from '../../core/notes/carrying/carrier-rules.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import { markdownOfDocument } from '../../core/notes/writes/replacements.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
 import { draftOfDocument } from '../../logic/edits/document.ts'
 import { authoredCommands } from '../../logic/edits/parcels/handover.ts'
 
 export interface BadgeParts {
+  readonly machine: Pick<StateMachine, 'state'>
   readonly selfId: DeviceId
   readonly hostId: DeviceId
   readonly documents: Pick<Documents, 'pending' | 'isUnsaved'>
   readonly attachments: Pick<Attachments, 'names' | 'links' | 'isUnconfirmedBy'>
 }
 
-/** In doubt it claims less [V13]. */
-export function badgeOf(parts: BadgeParts, id: NoteId): GuestBadge {
-  const { selfId, hostId, documents, attachments } = parts
+/** In doubt it claims less [V13]. `shared`: the host is known to have the log only up to this index [V22]; null: all of it. */
+export function badgeOf(parts: BadgeParts, id: NoteId, shared: number | null): GuestBadge {
+  const { selfId, hostId, machine, documents, attachments } = parts
   if (documents.isUnsaved(id)) return 'unsaved'
   const files = filesOf(parts, id)
   if (files.some((file) => attachments.isUnconfirmedBy(hostId, file))) return 'only-here'
   const pending = documents.pending(id)?.pending
+  if (shared !== null) {
+    const isLater = (machine.state.notes.get(id)?.index ?? 0) > shared
+    if (isLater || pending !== undefined) return 'only-here'
+  }
   if (pending === undefined) {
     return files.every(({ changedAt }) => Number.isFinite(changedAt)) ? 'synced' : 'on-host'
   }

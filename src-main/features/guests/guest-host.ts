@@ -1,24 +1,24 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import { logRequest, logSchema } from '../../core/cluster/catch-up/log-server.ts'
 import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { Carrier } from '../../core/notes/carrying/carrier.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import { commandVersion } from '../../logic/replicated/command-codec.ts'
-import type { Identity } from '../../network/identity/identity.ts'
 import type { RequestResult } from '../../network/transport/network.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 import { Allowance } from './allowance.ts'
-import type { GuestTable } from './guest-table.ts'
+import { Greeter, type GreeterPorts, type GreetingMember, type Visit } from './greeter.ts'
 import { broughtOf } from './moving.ts'
 import {
   carryingRequests,
+  erasedRequest,
   firstGuestFormat,
-  type Greeting,
+  fits,
   helloRequest,
   helloSchema,
   notAllowed,
@@ -27,35 +27,32 @@ import {
   tooMany,
 } from './protocol.ts'
 import { type MessageSocket, RequestChannel, type SocketListener } from './request-channel.ts'
+import { ServedCopies, type ServedLog } from './served-copies.ts'
 
 /** Admitted at one time. */
 export const guestsMax = 16
 
 /** What serving guests needs of the membership. */
-export interface HostingMember {
-  readonly selfId: DeviceId
-  readonly identity: Pick<Identity, 'clusterId'>
-  readonly machine: Pick<StateMachine, 'state' | 'index'>
+export interface HostingMember extends GreetingMember {
+  readonly machine: Pick<StateMachine, 'state' | 'index' | 'hashes'>
   readonly documents: Pick<Documents, 'withPending' | 'flush'>
   readonly peers: Pick<Peers, 'handleFromPeer'>
   readonly carrier: Pick<Carrier, 'onConnectionChange'>
   readonly attachments: Pick<Attachments, 'onPeerConnected'>
 }
 
-export interface GuestHostPorts {
-  readonly table: GuestTable
+export interface GuestHostPorts extends GreeterPorts {
   readonly clock: Clock
-  readonly log: Log
   /** Null while the device starts, switches to another group or closes. */
   member(): HostingMember | null
 }
 
-interface Connection {
-  readonly id: DeviceId
-  readonly channel: RequestChannel
+interface Connection extends Visit {
   /** A connection never sees the logs of two memberships. */
   readonly member: HostingMember
   stage: 'new' | 'moving' | 'following'
+  /** The greeting has named the guest's copies. */
+  hasCopies: boolean
 }
 
 /** Serves a device's guests, and enforces their rights [V14]. The caller authenticates them. */
@@ -63,9 +60,18 @@ export class GuestHost implements GuestPeers {
   readonly #ports: GuestHostPorts
   readonly #connections = new Map<DeviceId, Connection>()
   readonly #allowances = new Map<DeviceId, Allowance>()
+  readonly #served: ServedCopies
+  readonly #greeter: Greeter
 
   constructor(ports: GuestHostPorts) {
     this.#ports = ports
+    this.#served = new ServedCopies(ports.table)
+    this.#greeter = new Greeter(ports, this.#served, this.#connections)
+  }
+
+  /** Call when a membership's files are open, and before it starts. */
+  async begin(log: ServedLog): Promise<void> {
+    await Promise.all(this.#admitted().map((id) => this.#served.begin(id, log)))
   }
 
   /** False: the id is or was a guest's or a member's [V16], there are `guestsMax` already, or the device is busy. */
@@ -83,6 +89,7 @@ export class GuestHost implements GuestPeers {
       lastContact: null,
       isRevoked: false,
       brought: {},
+      served: {},
     })
     return true
   }
@@ -113,10 +120,11 @@ export class GuestHost implements GuestPeers {
         this.#allowanceOf(id).take(bytes) ? this.#answer(connection, name, body) : fail(tooMany),
       closed: () => {
         this.#connections.delete(id)
+        void this.#served.end(id, connection.reach)
         member.carrier.onConnectionChange(id)
       },
     })
-    const connection: Connection = { id, channel, member, stage: 'new' }
+    const connection: Connection = { id, channel, member, stage: 'new', hasCopies: false, reach: 0 }
     this.#connections.set(id, connection)
     return channel
   }
@@ -131,8 +139,12 @@ export class GuestHost implements GuestPeers {
    */
   async leave(member: HostingMember, isErasing: boolean): Promise<void> {
     const { table } = this.#ports
-    // Erasing removes the table, so a full disk need not stop it.
-    if (isErasing) await Promise.allSettled(this.#admitted().map((id) => this.revoke(id)))
+    if (isErasing) {
+      for (const { channel } of this.#connections.values())
+        void channel.request(erasedRequest, null, 0)
+      // Erasing removes the table, so a full disk need not stop it.
+      await Promise.allSettled(this.#admitted().map((id) => this.revoke(id)))
+    }
     this.disconnectAll()
     if (this.hasAny()) await member.documents.flush()
     for (const id of this.#admitted()) {
@@ -169,7 +181,13 @@ export class GuestHost implements GuestPeers {
 
   mayBring(from: DeviceId, author: DeviceId): boolean {
     const record = this.#ports.table.get(from)
+    if (record?.turn?.kind === 'overtaken') return false
     return record === undefined || (!record.isRevoked && author === from)
+  }
+
+  /** A guest may not bring it under that name [V14], but a move makes it the guest's own. */
+  returned(from: DeviceId): void {
+    if (this.#connections.get(from)?.hasCopies) void this.#greeter.turns.requireMove(from)
   }
 
   online(): readonly DeviceId[] {
@@ -201,23 +219,35 @@ export class GuestHost implements GuestPeers {
     if (member !== this.#ports.member()) return fail(notNow)
     if (name === helloRequest) return this.#greet(connection, body)
     if (stage === 'new' || (isCarrying && stage !== 'following')) return fail(notNow)
+    if (name === logRequest) return this.#readLog(connection, body)
     return member.peers.handleFromPeer(id, name, body)
   }
 
-  #greet(connection: Connection, body: unknown): PeerReply {
+  /** A guest of 0.5.0 shows only here how much it has. After a fork it gets nothing, and so keeps its notes until it is updated. */
+  async #readLog(connection: Connection, body: unknown): Promise<PeerReply> {
+    const { id, member, hasCopies } = connection
+    const index = logSchema.safeParse(body).data?.after
+    if (!hasCopies && index !== undefined) {
+      const copy = { id: member.selfId, hostId: member.selfId, index }
+      const verdict = await this.#greeter.judge(connection, copy)
+      if (verdict.kind !== 'fits') return fail(notNow)
+    }
+    const reply = await member.peers.handleFromPeer(id, logRequest, body)
+    connection.reach = Math.max(connection.reach, member.machine.index)
+    return reply
+  }
+
+  async #greet(connection: Connection, body: unknown): Promise<PeerReply> {
     const { id, member } = connection
     const hello = helloSchema.safeParse(body)
     if (!hello.success) return fail({ kind: 'malformed', message: 'The request is malformed.' })
-    const { follows, reads } = hello.data
+    const { follows, reads, copies } = hello.data
     this.recordFormat(id, reads).catch(() => undefined) // the table repeats its write
-    const isFollowing = follows === member.selfId
+    connection.hasCopies = copies.length > 0
+    const greeting = await this.#greeter.answer(connection, hello.data)
+    const isFollowing = follows === member.selfId && fits(greeting.verdicts[0])
     if (isFollowing && connection.stage !== 'following') member.attachments.onPeerConnected()
     connection.stage = isFollowing ? 'following' : 'moving'
-    const brought = isFollowing ? undefined : this.#ports.table.get(id)?.brought[follows]
-    // While anything is pending here, what the host brought along may not be in the log yet.
-    const isSettled = [...member.documents.withPending()].length === 0
-    const move = brought && isSettled ? { index: member.machine.index, brought } : null
-    const { selfId: hostId, identity } = member
-    return ok({ hostId, clusterId: identity.clusterId, move } satisfies Greeting)
+    return ok(greeting)
   }
 }

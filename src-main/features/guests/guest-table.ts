@@ -3,6 +3,20 @@ import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 /** For each note, the last seq of a guest that its host had applied or held when it left a group. */
 export type Brought = Readonly<Record<NoteId, number>>
 
+/** How much of a log the host has given to one of a guest's copies. */
+export interface Served {
+  readonly hostId: DeviceId
+  /** Nothing beyond this. Null: the guest is connected, or was when the host stopped. */
+  readonly index: number | null
+  /** The copy is known to have been equal to the host's log. One that 0.5.0 has served may have forked unnoticed. */
+  readonly isCompared: boolean
+}
+
+/** `merging`: the guest leaves the copy `from`, or hands over what it has taken from there. `overtaken`: it must move before it hands anything over. */
+export type MergeTurn =
+  | { readonly kind: 'merging'; readonly from: string }
+  | { readonly kind: 'overtaken' }
+
 export interface GuestRecord {
   readonly id: DeviceId
   readonly name: string
@@ -16,6 +30,10 @@ export interface GuestRecord {
   readonly isRevoked: boolean
   /** By the id that the host had in each group that it has left. */
   readonly brought: Readonly<Record<DeviceId, Brought>>
+  /** By the copy's id. Absent: an earlier release wrote the record. */
+  readonly served?: Readonly<Record<string, Served>> | undefined
+  /** Only after a fork, until the guest has nothing pending. */
+  readonly turn?: MergeTurn | undefined
 }
 
 /** A host's guests. The table belongs to the device, and outlives its memberships. */

@@ -65,7 +65,7 @@ export async function moveUnsent(
   to.attachments.rescueAll()
 }
 
-async function moveFiles(from: MovingGuest, { attachments }: MovingGuest): Promise<void> {
+export async function moveFiles(from: MovingGuest, { attachments }: MovingGuest): Promise<void> {
   const { unshared, carried } = from.attachments.naming
   const shared = carried.additions.filter(({ client }) => client === from.selfId)
   for (const file of [...unshared, ...shared.map((addition) => addition.file)]) {
@@ -83,13 +83,24 @@ async function moveNote(
   to: MovingGuest,
   broughtSeq: number,
 ): Promise<void> {
-  const { noteId, client, pending } = document
+  const { client, pending } = document
   const { carried } = sealedQueue(pending)
   if (carried === undefined) return
   const rest = filtered(
     carried,
     ({ command }) => command.client === client && command.seq > broughtSeq,
   )
+  await moveParcels(document, file, to, rest)
+}
+
+/** Makes `rest`, which is what the host lacks of the document, pending in the next membership. */
+export async function moveParcels(
+  document: Document,
+  file: DataFile | null,
+  to: MovingGuest,
+  rest: ParcelList,
+): Promise<void> {
+  const { noteId, client } = document
   if (rest.parcels.length === 0) return
   await to.texts.load(noteId)
   const { state } = to.machine

@@ -9,23 +9,61 @@ import { unloggedRequest } from '../../core/notes/renaming/rename-feed.ts'
 import { clusterIdSchema, deviceIdSchema } from '../../network/identity/schemas.ts'
 import type { PeerError } from '../../network/transport/member-messages.ts'
 
-/** A guest's first request on each connection. */
+/** A guest's first request on each connection. It is repeated, because the host's situation may change. */
 export const helloRequest = 'guest/hello'
 
 /** What the first release with guests reads. Its greeting names no format. */
 export const firstGuestFormat = 4
+
+/** The last thing that a host says before it is erased. */
+export const erasedRequest = 'guest/erased'
+
+const indexSchema = z.int().min(0)
+
+/** One of a guest's logs, with its last entry. */
+const copySchema = z.object({
+  /** Random; the host's id for a guest's first copy, and for those that 0.5.0 has made. */
+  id: z.string().regex(/^[0-9a-f]{1,16}$/),
+  hostId: deviceIdSchema,
+  index: indexSchema,
+  term: indexSchema.optional(),
+  /** The hash of what is applied. */
+  state: z.object({ index: indexSchema, hash: z.string() }).optional(),
+})
+
+export type LogCopy = z.infer<typeof copySchema>
+
+const verdictSchema = z.union([
+  /** `isCompared`: the states have been found equal, now or earlier. */
+  z.object({ kind: z.literal('fits'), isCompared: z.boolean() }),
+  /** The host vouches for the copy only up to index `shared`. `behind`: its group may have the rest. */
+  z.object({ kind: z.enum(['forked', 'behind']), shared: indexSchema }),
+])
+
+export type Verdict = z.infer<typeof verdictSchema>
+
+/** A release that gives no verdict serves any copy. */
+export function fits(verdict: Verdict | undefined): boolean {
+  return verdict === undefined || verdict.kind === 'fits'
+}
 
 export const helloSchema = z.object({
   /** The host's id in the group whose log the guest has. */
   follows: deviceIdSchema,
   /** The newest format that the guest reads. */
   reads: z.int().min(firstGuestFormat).default(firstGuestFormat),
+  /** The current one, and the next during a move. 0.5.0 names none. */
+  copies: z.array(copySchema).max(2).default([]),
+  /** The current one has edits that are not committed. */
+  hasPending: z.boolean().default(false),
 })
+
+export type Hello = z.infer<typeof helloSchema>
 
 export const greetingSchema = z.object({
   hostId: deviceIdSchema,
   clusterId: clusterIdSchema,
-  /** For a guest that follows a former id. Null: it follows this one, or cannot move yet. */
+  /** For a guest that follows a former id, or a lost log. Null: it need not move, or cannot yet. */
   move: z
     .object({
       /** The log up to here has all that the host brought along. */
@@ -33,6 +71,10 @@ export const greetingSchema = z.object({
       brought: z.record(z.string(), z.int().min(0)),
     })
     .nullable(),
+  /** One for each of the guest's copies. 0.5.0 gives none. */
+  verdicts: z.array(verdictSchema).default([]),
+  /** See `HostProblem`. */
+  obstacle: z.enum(['removed', 'stopped', 'replaced']).nullable().default(null),
 })
 
 export type Greeting = z.infer<typeof greetingSchema>

@@ -55,6 +55,7 @@ const icons: Readonly<Record<ActivityKind, LucideIcon>> = {
   'backup-failed': TriangleAlert,
   trouble: TriangleAlert,
   'edits-lost': TriangleAlert,
+  'older-copy': TriangleAlert,
   'mirror-failed': TriangleAlert,
   'mirror-skipped': TriangleAlert,
 }

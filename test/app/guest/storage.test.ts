@@ -121,7 +121,7 @@ const newer = Buffer.from('{"version":2}')
 const garbage = Buffer.from('garbage')
 
 test.each([
-  ['guest.json', 'newer', newer],
+  ['guest.json', 'newer', Buffer.from('{"version":3}')],
   ['pairing.json', 'newer', newer],
   ['guest.json', 'damaged', garbage],
   ['pairing.json', 'damaged', garbage],

@@ -104,22 +104,25 @@ test('a host keeps canvases as attachments until its phone reads data notes, als
   expect(errorOf(added).message).toContain('Old phone')
 })
 
-test('a list of phones of version 1 holds back format 5 from the founder’s record on', async () => {
-  const dir = await house.newDir()
-  const phone = { tokenHash: '', isRevoked: false, lastContact: at, brought: {} }
-  const guests = [
-    { ...phone, id: '41', name: 'In use' },
-    { ...phone, id: '42', name: 'Never connected', lastContact: null },
-  ]
-  mkdirSync(join(dir, 'phones'))
-  writeFileSync(
-    join(dir, 'phones/phones.json'),
-    JSON.stringify({ version: 1, listener: null, guests }),
-  )
-  const host = await house.start('Laptop', dir)
-  expect(host.guests.outdated()).toEqual([{ name: 'In use', reads: 4 }])
-  expect((await host.member()).machine.state.members.get(host.id).reads).toBe(4)
-})
+test.each([1, 2])(
+  'a list of phones of version %i holds back format 5 from the founder’s record on',
+  async (version) => {
+    const dir = await house.newDir()
+    const phone = { tokenHash: '', isRevoked: false, lastContact: at, brought: {} }
+    const guests = [
+      { ...phone, id: '41', name: 'In use' },
+      { ...phone, id: '42', name: 'Never connected', lastContact: null },
+    ]
+    mkdirSync(join(dir, 'phones'))
+    writeFileSync(
+      join(dir, 'phones/phones.json'),
+      JSON.stringify({ version, listener: null, guests }),
+    )
+    const host = await house.start('Laptop', dir)
+    expect(host.guests.outdated()).toEqual([{ name: 'In use', reads: 4 }])
+    expect((await host.member()).machine.state.members.get(host.id).reads).toBe(4)
+  },
+)
 
 test('an earlier release cannot join once there is a data note, even before the switch', () => {
   const group = (size: number) => ({

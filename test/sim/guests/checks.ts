@@ -33,6 +33,16 @@ export async function checkPhone(world: GuestsWorld, phone: Phone): Promise<void
     world.accuse('a guest does not halt', member.self.failure.message)
   for (const fault of writing.faultsOn(member, screens)) world.accuse(`on ${phone.name}`, fault)
   const isHostWhole = host !== null && host === (await world.memberOf(world.host))
+  // A full disk may have kept the phone from storing what it was told, so only a greeting in this run counts.
+  const isFollowing = guest.isFollowing && phone.cable?.isUp
+  const isTold = !phone.isUnaware || isFollowing
+  if (isFollowing && hasBadges(phone, ['synced', 'only-here', 'unsaved'])) phone.isUnaware = false
+  for (const word of isTold && isHostWhole && host.isAlone() ? writing.words : []) {
+    const { noteId, text, deleted } = word
+    if (deleted !== null || writing.purged.has(noteId) || phone.badge(noteId) !== 'synced') continue
+    if (timesIn(screens.get(noteId) ?? '', word) > timesIn(hostScreens.get(noteId) ?? '', word))
+      world.accuse('the host has every synced text', `${text} on ${phone.name}`)
+  }
   for (const word of writing.words) {
     const { writer, noteId, text, file } = word
     if (writer !== phone || word.written === 'maybe' || writing.purged.has(noteId)) continue
@@ -40,7 +50,7 @@ export async function checkPhone(world: GuestsWorld, phone: Phone): Promise<void
     const isShown =
       timesIn(member.documents.get(noteId)?.text ?? screens.get(noteId) ?? '', word) > 0
     if (!isShown && word.deleted === null) world.accuse('a phone keeps its edits', text)
-    if (badge !== 'on-host' && badge !== 'synced') continue
+    if (phone.isUnaware || (badge !== 'on-host' && badge !== 'synced')) continue
     world.count(badge)
     word.written = 'handed-over'
     if (word.deleted === 'saved' && !isShown) word.deleted = 'handed-over'

@@ -198,5 +198,5 @@ test('a guest whose storage is incomplete or newer does not start, and its edits
   expect(await errorAfter('group-a/wal/', null)).toBe('damaged')
   expect(await errorAfter('guest.json', null)).toBe('damaged')
   expect(await errorAfter('guest.json', '{"version":1}')).toBe('damaged')
-  expect(await errorAfter('guest.json', '{"version":2}')).toBe('newer')
+  expect(await errorAfter('guest.json', '{"version":3}')).toBe('newer')
 })

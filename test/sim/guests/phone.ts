@@ -42,6 +42,8 @@ export class Phone {
   isRevoked = false
   /** The browser has deleted its storage. */
   isEvicted = false
+  /** Its host was put back, and its badges may still rest on what the host had said before. */
+  isUnaware = false
   crashes = 0
   moves = 0
   #badges = new Badges()
@@ -79,7 +81,7 @@ export class Phone {
 
   #follow(guest: Guest): void {
     this.guest = guest
-    this.#badges.reset(guest.current)
+    this.#badges.reset(guest)
   }
 
   /** As the app shows it: it is worked out again only after an event. */
@@ -136,8 +138,9 @@ export class Phone {
     const nothing = (): void => undefined
     const badges = new Badges()
     this.#badges = badges
-    const replaced: GuestPorts['events']['replaced'] = (_, now) => {
-      badges.reset(now)
+    const standing = () => this.guest && badges.reset(this.guest)
+    const replaced = (): void => {
+      standing()
       this.moves++
       world.log(`${name} has followed its host`)
     }
@@ -157,6 +160,7 @@ export class Phone {
         stepped: nothing,
         applied: nothing,
         files: nothing,
+        standing,
         replaced,
       },
     }

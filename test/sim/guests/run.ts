@@ -9,6 +9,7 @@ import {
   quietMsMax,
   unsettled,
 } from './checks.ts'
+import { backUp, endings, loseHost, putBack } from './lost-host.ts'
 import type { Phone } from './phone.ts'
 import { GuestsWorld } from './world.ts'
 
@@ -26,6 +27,8 @@ const episodes = [
   'rejoin',
   'revoke',
   'evict',
+  'put-back',
+  'put-back',
 ] as const
 type Episode = (typeof episodes)[number]
 
@@ -50,15 +53,19 @@ export async function runEpisodes(
   for (const kind of script ?? Array(3 + dice.below(4)).fill(null)) {
     if (world.violations.length > 0) break
     await world.run(1_000 + dice.below(5_000))
-    await episode(world, kind)
-    if (!dice.chance(25)) continue
+    const chosen = kind ?? dice.pick(episodes)
+    const isPutBack = chosen === 'put-back'
+    await episode(world, chosen)
+    // What only one phone has must arrive before that phone may be lost.
+    if (!dice.chance(25) && !isPutBack) continue
     stop()
-    await handOver(world)
+    await handOver(world, isPutBack)
     stop = live(world)
   }
   await world.run(dice.below(3_000))
   stop()
   await settle(world)
+  if (script === null && world.violations.length === 0) await loseHost(world, dice.pick(endings))
   const { schedule, violations, phones, counts } = world
   const moves = phones.reduce((sum, phone) => sum + phone.moves, 0)
   return {
@@ -129,11 +136,11 @@ async function accident(world: GuestsWorld, phone: Phone): Promise<void> {
   }
 }
 
-async function episode(world: GuestsWorld, kind: Episode | null): Promise<void> {
+async function episode(world: GuestsWorld, kind: Episode): Promise<void> {
   const { dice, host } = world
   const other = world.remaining.find((machine) => machine !== host)
   const phone = dice.pick(world.served)
-  switch (kind ?? dice.pick(episodes)) {
+  switch (kind) {
     case 'trip':
       world.isolate(host)
       return world.run(4_000 + dice.below(6_000))
@@ -162,7 +169,24 @@ async function episode(world: GuestsWorld, kind: Episode | null): Promise<void> 
       return void (await world.addPhone())
     case 'evict':
       return phone && evict(world, phone)
+    case 'put-back':
+      if (other) await world.recover()
+      return goBack(world)
   }
+}
+
+/** The only computer's folder is put back, perhaps twice, while everybody writes. */
+async function goBack(world: GuestsWorld): Promise<void> {
+  const { dice, host } = world
+  await calm(world)
+  const backup = backUp(world)
+  // Both logs then go on in the same term.
+  if (dice.chance(50)) world.crash(host, 100)
+  for (let times = dice.pick([1, 1, 2]); times > 0; times--) {
+    await world.run(2_000 + dice.below(12_000))
+    await putBack(world, backup)
+  }
+  await world.run(dice.below(8_000))
 }
 
 /** The badges are believed, and the host loses its power in the same moment. */
@@ -198,17 +222,20 @@ function keepInContact(world: GuestsWorld): void {
 }
 
 /** In quiet contact the host gets every edit, also without a majority. */
-async function handOver(world: GuestsWorld): Promise<void> {
+async function handOver(world: GuestsWorld, endsLevel: boolean): Promise<void> {
   world.log('quiet contact')
   const isDone = async () => {
     world.start(world.host)
     keepInContact(world)
     const host = await world.memberOf(world.host)
-    // These two wait for a majority; see the limits in the module's README.
+    // These wait for a majority; see the limits in the module's README.
     const waits = ({ guest }: Phone) =>
       guest &&
       host?.self.leaderId === null &&
-      (guest.current.hostId !== host.selfId || guest.current.machine.index > host.machine.index)
+      (guest.standing.problem === 'forked' ||
+        guest.current.hostId !== host.selfId ||
+        guest.current.machine.index > host.machine.index)
+    if (endsLevel) return (await unsettled(world)) === null
     return world.served.every((phone) => waits(phone) || hasBadges(phone, ['on-host', 'synced']))
   }
   world.count('quietContacts')

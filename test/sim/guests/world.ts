@@ -12,12 +12,13 @@ export class GuestsWorld extends JoiningWorld {
   readonly phones: Phone[] = []
   readonly writing = new Writing(this)
   readonly counts: Record<string, number> = {}
+  /** It outlives the host's crashes, as a stored table would. */
+  guestTable = guestTableInMemory()
 
   constructor(seed: number, log?: (line: string) => void) {
     super(seed, log)
-    // It outlives the host's crashes, as a stored table would.
-    const guestTable = guestTableInMemory()
-    this.optionsOf = ({ number }) => (number === 1 ? { limits, guestTable } : { limits })
+    this.optionsOf = ({ number }) =>
+      number === 1 ? { limits, guestTable: this.guestTable } : { limits }
     this.host = this.add()
   }
 

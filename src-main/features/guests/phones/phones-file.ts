@@ -33,6 +33,17 @@ interface Stored {
   readonly guests: readonly GuestRecord[]
 }
 
+const servedSchema = z.object({
+  hostId: deviceIdSchema,
+  index: z.int().min(0).nullable(),
+  isCompared: z.boolean(),
+})
+
+const turnSchema = z.union([
+  z.object({ kind: z.literal('merging'), from: z.string() }),
+  z.object({ kind: z.literal('overtaken') }),
+])
+
 const storedSchema = z.object({
   listener: listenerSchema.nullable(),
   guests: z.array(
@@ -44,16 +55,18 @@ const storedSchema = z.object({
       reads: z.int().min(1).optional(),
       lastContact: z.string().refine(isWallTime).nullable(),
       brought: z.record(z.string(), z.record(z.string(), z.int().min(0))),
+      served: z.record(z.string(), servedSchema).optional(),
+      turn: turnSchema.optional(),
     }),
   ),
 })
 
 export const phonesFile: JsonFile<Stored> = {
   path: `${phonesDir}/phones.json`,
-  version: 2,
+  version: 3,
   schema: storedSchema,
-  // Version 1 lacks only `reads`.
-  migrations: { 1: storedSchema },
+  // Version 2 lacks only `served` and `turn`, and version 1 also `reads`.
+  migrations: { 1: storedSchema, 2: storedSchema },
 }
 
 interface Ports {

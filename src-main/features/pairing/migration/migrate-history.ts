@@ -98,7 +98,7 @@ export async function migrateDiverged(
 }
 
 /** The part of a command that needs no revision of the text. */
-function metadataCommands(
+export function metadataCommands(
   command: NoteCommand,
   isOpenThere: (receipt: number) => boolean,
 ): NoteCommand[] {
@@ -121,7 +121,7 @@ function metadataCommands(
 }
 
 /** Equal for a pending command that was sent under two ids of a device. */
-function withoutSender(command: NoteCommand): string {
+export function withoutSender(command: NoteCommand): string {
   const { kind, at } = command
   if (kind === 'note.set') return `${kind} ${at} ${command.field} ${command.value}`
   return `${kind} ${at}`

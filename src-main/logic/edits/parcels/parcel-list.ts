@@ -77,6 +77,13 @@ export function filtered(list: ParcelList, keeps: (parcel: Parcel) => boolean): 
   return { start: rest.start, parcels: repacked(rest.start, kept()) }
 }
 
+/** The parcels of `later` must be ordered behind those of `list`. */
+export function appended(list: ParcelList, later: ParcelList): ParcelList {
+  if (list.parcels.length === 0) return later
+  const parcels = [...list.parcels, ...repacked(textAfterParcels(list), unpacked(later))]
+  return { start: list.start, parcels }
+}
+
 /** The lists have no parcel in common. */
 export function combined(list: ParcelList, arriving: ParcelList): ParcelList {
   const [first] = arriving.parcels

@@ -1,0 +1,149 @@
+/** Moves what only a guest has, from a log that its host has lost into the host's present one [V21]. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
+import { migrateFiles, nameIn, type Relink } from '../../../core/attachments/migrate-files.ts'
+import { moveFiles, moveParcels } from '../../../features/guests/moving.ts'
+import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+import { openDocument } from '../../../logic/edits/opening.ts'
+import { loadedNote } from '../../../logic/replicated/state.ts'
+import type { GuestMembership } from '../guest-membership.ts'
+import { lostParcels } from './lost-parcels.ts'
+import { type NoteSide, sideOf } from './note-side.ts'
+
+/** A history that does not come in this many rounds is one that the host lacks. Each round follows an answered greeting. */
+export const historyRoundsMax = 3
+
+/** In its methods, `shared` is an index up to which the host is known to have had the lost log. */
+export class LostLog {
+  readonly #from: GuestMembership
+  readonly #to: GuestMembership
+  readonly #failedRounds = new Map<NoteId, number>()
+
+  constructor(from: GuestMembership, to: GuestMembership) {
+    this.#from = from
+    this.#to = to
+  }
+
+  /** The host's histories tell which edits it has. False: call it again. */
+  async fetchHistories(shared: number): Promise<boolean> {
+    const { texts, history, fetcher, network, hostId } = this.#to
+    let isDone = true
+    for (const id of this.#doubtful(shared)) {
+      const failed = this.#failedRounds.get(id) ?? 0
+      const note = await texts.note(id)
+      if (note === undefined || failed === historyRoundsMax) continue
+      if (sideOf(note, await history.frames(id)).hasStepsAfter(0) || (await fetcher.fetch(id)))
+        continue
+      if (!network.isOnline(hostId)) return false
+      this.#failedRounds.set(id, failed + 1)
+      isDone = false
+    }
+    return isDone
+  }
+
+  /** Resolves when all is durable in the new membership. False: the host had lost nothing that was committed. */
+  async bringBack(shared: number): Promise<boolean> {
+    const files = await this.#lostFiles(shared)
+    const relink = await this.#nameAgain(files)
+    await moveFiles(this.#from, this.#to)
+    let hasFound = files.length > 0
+    for (const id of this.#doubtful(shared)) {
+      if (await this.#bringNote(id, shared, relink)) hasFound = true
+    }
+    if (await this.#trashAgain(shared)) hasFound = true
+    this.#to.attachments.rescueAll()
+    return hasFound
+  }
+
+  /** The host is still in the group, so both logs count their indices alike, and keep their tombstones. */
+  get #isSameGroup(): boolean {
+    return this.#from.identity.clusterId === this.#to.identity.clusterId
+  }
+
+  /** The notes of which the host may lack something. */
+  #doubtful(shared: number): ReadonlySet<NoteId> {
+    const { machine, documents } = this.#from
+    const ids = new Set(Array.from(documents.withPending(), ({ noteId }) => noteId))
+    for (const { id, index, chain } of machine.state.notes.values()) {
+      const isOther = this.#to.machine.state.notes.get(id)?.chain !== chain
+      if (isOther && (this.#isSameGroup || index > shared)) ids.add(id)
+    }
+    return ids
+  }
+
+  async #bringNote(noteId: NoteId, shared: number, relink: Relink): Promise<boolean> {
+    const from = this.#from
+    const to = this.#to
+    const mine = await readSide(from, noteId)
+    const theirs = await readSide(to, noteId)
+    const opening = {
+      noteId,
+      client: from.selfId,
+      note: mine?.note ?? null,
+      pending: null,
+      version: 0,
+    }
+    const document = from.documents.pending(noteId) ?? openDocument(opening)
+    const purged = to.machine.state.purged.get(noteId) ?? null
+    const sides = { mine, theirs, purged, shared, isSameGroup: this.#isSameGroup }
+    const { list, hasLost } = lostParcels(document, sides, relink)
+    await moveParcels(document, from.attachments.dataFiles.of(noteId), to, list)
+    return hasLost
+  }
+
+  /**
+   * The backup may have notes that were deleted permanently later. A guest may not repeat that [V14], so they go to Trash, unless
+   * they were edited after the lost log's end. False: there are none.
+   */
+  async #trashAgain(shared: number): Promise<boolean> {
+    const { texts, documents, clock } = this.#to
+    const { notes, purged } = this.#from.machine.state
+    const endedAt =
+      Array.from(notes.values(), ({ updatedAt }) => updatedAt)
+        .sort()
+        .at(-1) ?? ''
+    let hasFound = false
+    for (const { id, index } of purged.values()) {
+      const note = index > shared ? await texts.note(id) : undefined
+      if (note === undefined || note.trashed) continue
+      const isUnchanged = this.#isSameGroup && note.index <= shared
+      const open = isUnchanged || note.updatedAt <= endedAt ? documents.find(id) : null
+      const trashed = open && applyMetadataEdit(open.document, { kind: 'trash' }, clock.wall())
+      if (open === null || !trashed?.ok) continue
+      await documents.edit(open, trashed.value)
+      hasFound = true
+    }
+    return hasFound
+  }
+
+  /** Only those whose bytes are here. A content that the host has deleted or replaced is still in its table. */
+  async #lostFiles(shared: number): Promise<readonly FileRecord[]> {
+    const { machine, options } = this.#from
+    const here = await options.contents.hashes()
+    const { files } = this.#to.machine.state
+    const known = new Set(Array.from(files.values(), ({ hash }) => hash))
+    const isLost = (file: FileRecord): boolean =>
+      file.changedAt > shared && !(files.has(fileKey(file)) && known.has(file.hash))
+    return [...machine.state.files.values()].filter(
+      (file) => file.state === 'active' && here.has(file.hash) && isLost(file),
+    )
+  }
+
+  /** As the pending files of a member that rejoins its group. The host may have given a name to another content. */
+  #nameAgain(files: readonly FileRecord[]): Promise<Relink> {
+    const { clusterId } = this.#to.identity
+    const last = { clusterId, state: this.#from.machine.state, pendingFiles: files.map(nameIn) }
+    const noData = { records: [], arrived: new Map(), isDone: () => false }
+    return migrateFiles(last, this.#to, { index: 0, notes: [] }, async () => noData)
+  }
+}
+
+async function readSide(
+  { history, texts, machine }: GuestMembership,
+  id: NoteId,
+): Promise<NoteSide | null> {
+  const frames = await history.frames(id)
+  await texts.load(id)
+  const note = loadedNote(machine.state, id)
+  return note === undefined ? null : sideOf(note, frames)
+}

@@ -1,0 +1,94 @@
+/** All that a guest has of one note and its host lacks, in order: lost versions, lost metadata, pending edits and repaired links. */
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { Relink } from '../../../core/attachments/migrate-files.ts'
+import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import { sealedQueue } from '../../../logic/edits/parcels/carrying.ts'
+import type { ParcelList } from '../../../logic/edits/parcels/parcel.ts'
+import { appended, filtered } from '../../../logic/edits/parcels/parcel-list.ts'
+import { withoutSides } from '../../../logic/edits/queue.ts'
+import { lostMetadata } from './lost-metadata.ts'
+import { lostClock, lostText } from './lost-text.ts'
+import { type NoteSide, type Sides, Stamps } from './note-side.ts'
+
+const none: ParcelList = { start: '', parcels: [] }
+
+/** The parcels still need seqs. `hasLost`: some of them had been committed. */
+export function lostParcels(
+  document: Document,
+  sides: Sides,
+  relink: Relink,
+): { readonly list: ParcelList; readonly hasLost: boolean } {
+  const { client } = document
+  const stamps = new Stamps(sides.theirs)
+  const committed = sides.mine === null ? none : lostCommitted(sides.mine, sides, stamps, client)
+  const all = appended(committed, lackingPending(document, stamps))
+  const { start, parcels } = appended(all, relinking(document, all, relink))
+  const fitted = parcels.map((parcel) => ({
+    ...parcel,
+    command: { ...withoutPositions(parcel.command), client },
+  }))
+  return { list: { start, parcels: fitted }, hasLost: committed.parcels.length > 0 }
+}
+
+function lostCommitted(mine: NoteSide, sides: Sides, stamps: Stamps, client: DeviceId): ParcelList {
+  if (sides.theirs === null && staysDeleted(mine, sides, client)) return none
+  const text = lostText(mine, sides, stamps)
+  const first = text.parcels[0]?.command
+  const created = first?.kind === 'note.create' ? { ...first, trashed: false } : mine.note
+  const commands = lostMetadata(mine, sides.theirs?.note ?? created, sides, stamps)
+  const metadata = commands.map((command) => ({ command, clock: lostClock }))
+  return { start: text.start, parcels: [...text.parcels, ...metadata] }
+}
+
+/** Of a deleted note, only text that was typed on this phone and never reached the deleted one is rescued, as if it were pending. */
+function staysDeleted({ note, history }: NoteSide, sides: Sides, client: DeviceId): boolean {
+  const { purged, shared, isSameGroup } = sides
+  // A join leaves the tombstones behind.
+  if (purged === null) return !isSameGroup && note.index <= shared
+  if (shared === 0) return true
+  return [...history.known.values()].every(
+    ({ version }) => version.deviceId !== client || version.index <= shared,
+  )
+}
+
+/** The host may have lost its own parcels too, so those of all authors count. */
+function lackingPending({ pending }: Document, stamps: Stamps): ParcelList {
+  const carried = pending.commands.length === 0 ? none : (sealedQueue(pending).carried ?? none)
+  const lacking = new Set(
+    carried.parcels.filter(
+      ({ command }) => command.kind !== 'note.resolve' && !stamps.take(command),
+    ),
+  )
+  return filtered(carried, (parcel) => lacking.has(parcel))
+}
+
+/** Follows the attachments that have got another name. */
+function relinking(document: Document, { parcels }: ParcelList, relink: Relink): ParcelList {
+  const { noteId, client, text } = document
+  const last = parcels.at(-1)
+  const draft = draftOfDocument(document)
+  if (last === undefined || draft === null) return none
+  const relinked = relink(draft)
+  if (relinked === text) return none
+  const header = { noteId, client, seq: 0, at: draft.updatedAt }
+  const command: NoteCommand = {
+    kind: 'note.change',
+    ...header,
+    base: 1,
+    changes: diff(text, relinked),
+  }
+  return { start: text, parcels: [{ command, clock: last.clock + 1 }] }
+}
+
+/** Indices and revisions of the lost log mean something else in the present one. */
+function withoutPositions({
+  seen: _seen,
+  replaces: _replaces,
+  ...command
+}: NoteCommand): NoteCommand {
+  if (command.kind !== 'note.change') return command
+  const { resolves: _resolves, receipt, ...change } = command
+  return receipt === undefined ? change : { ...change, receipt: withoutSides(1) }
+}

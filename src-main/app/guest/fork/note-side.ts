@@ -1,0 +1,73 @@
+/** A note in each of two logs that have forked. */
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import { withoutSender } from '../../../features/pairing/migration/migrate-history.ts'
+import { raisesRev } from '../../../logic/edits/queue.ts'
+import type { HistoryFrame, StepFrame } from '../../../storage/history-files/frames.ts'
+import { historyOf, type NoteHistory } from '../../../storage/history-files/note-history.ts'
+
+export interface NoteSide {
+  readonly note: Note
+  readonly history: NoteHistory
+  /** The commands that changed it, as far as known. */
+  readonly steps: readonly StepFrame[]
+  /** Whether `steps` has all that are kept after this log index. */
+  hasStepsAfter(index: number): boolean
+}
+
+export interface Sides {
+  /** In the lost log. Null: its creation is pending. */
+  readonly mine: NoteSide | null
+  readonly theirs: NoteSide | null
+  /** The host's tombstone. */
+  readonly purged: Purged | null
+  /** The host has had the lost log up to this index at least. */
+  readonly shared: number
+  readonly isSameGroup: boolean
+}
+
+export function sideOf(note: Note, frames: readonly HistoryFrame[]): NoteSide {
+  const steps = frames.filter((frame) => frame.kind === 'step')
+  const lastGap = frames.findLast((frame) => frame.kind === 'gap')?.index ?? 0
+  const unknownUpTo = (steps.at(-1)?.index ?? 0) < note.index ? note.index : lastGap
+  return {
+    note,
+    steps,
+    history: historyOf(note, frames),
+    hasStepsAfter: (index) => unknownUpTo <= index,
+  }
+}
+
+/**
+ * The edits that a note has had, known by their times: both logs may have used one seq, and an edit that was brought back has
+ * another author. Each stands for one edit of the other side.
+ */
+export class Stamps {
+  readonly #counts = new Map<string, number>()
+
+  constructor(side: NoteSide | null) {
+    const versions = Array.from(side?.history.known.values() ?? [], ({ version }) => version.at)
+    const others = side?.steps.flatMap(({ command }) =>
+      raisesRev(command) ? [] : withoutSender(command),
+    )
+    for (const stamp of [...versions, ...(others ?? [])]) {
+      this.#counts.set(stamp, (this.#counts.get(stamp) ?? 0) + 1)
+    }
+  }
+
+  /** False: the note has no further version of that time. */
+  takeVersion(at: string): boolean {
+    return this.#take(at)
+  }
+
+  /** False: the note has not had this command. */
+  take(command: NoteCommand): boolean {
+    return this.#take(raisesRev(command) ? command.at : withoutSender(command))
+  }
+
+  #take(stamp: string): boolean {
+    const count = this.#counts.get(stamp) ?? 0
+    this.#counts.set(stamp, count - 1)
+    return count > 0
+  }
+}

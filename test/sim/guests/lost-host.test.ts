@@ -1,0 +1,412 @@
+/** A phone whose host has lost what it had served, or can serve it no longer. */
+import { expect, test } from 'vitest'
+import { historyRoundsMax } from '../../../src-main/app/guest/fork/lost-log.ts'
+import { dataKindField } from '../../../src-shared/base/data-kind.ts'
+import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { hasBadges } from './checks.ts'
+import { blank, Home, id, now } from './home.ts'
+import { backUp, loseHost, putBack } from './lost-host.ts'
+import { limits } from './phone.ts'
+import type { Member } from './writing.ts'
+
+const otherId = 'b'.repeat(32)
+const plan = 'Take 10 mg\n\n- tea\n- tea\n\nCall Ann\n'
+const snapshotEntries = 2 * limits.snapshots.entries
+
+async function create(home: Home, member: Member, note: object, noteId?: string) {
+  await home.done(member.writes().create({ ...blank, ...note }, now, noteId))
+}
+
+async function edit(home: Home, member: Member, edits: readonly object[], noteId = id) {
+  for (const each of edits) {
+    expect((await home.done(member.writes().editMetadata(noteId, each, now))).ok).toBe(true)
+    await home.run(200)
+  }
+}
+
+async function growLog(home: Home, entries: number) {
+  for (let at = 0; at < entries; at++) await create(home, await home.computer(), { body: `${at}` })
+  await home.run(1_000)
+}
+
+async function onHost(home: Home, noteId = id) {
+  return (await home.computer()).machine.state.notes.get(noteId)
+}
+
+async function goBack(home: Home, backup) {
+  await putBack(home, backup)
+  await home.waitFor(() => home.isLed())
+  return home.computer()
+}
+
+async function restartHost(home: Home) {
+  home.end(home.host, false)
+  home.start(home.host)
+  await home.waitFor(() => home.isLed())
+}
+
+/** The phone has synced "Take 5 mg" and a new note, in the term that the backup will use again. */
+async function withLaterEdits() {
+  const home = await Home.withNote(plan)
+  const backup = backUp(home)
+  await restartHost(home)
+  await home.replace(home.guest.current, '10 mg', '5 mg')
+  await create(home, await home.computer(), { body: 'From the laptop' }, otherId)
+  await home.sync()
+  return { home, backup }
+}
+
+const merged = 'Take 5 mg\n\n- tea\n- milk\n- tea\n\nCall Bob\n'
+
+async function forked() {
+  const { home, backup } = await withLaterEdits()
+  await home.replace(await goBack(home, backup), 'Ann', 'Bob')
+  await home.replace(home.guest.current, '- tea\n', '- tea\n- milk\n')
+  return { home, backup }
+}
+
+async function expectMerged(home: Home) {
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({ body: merged, conflicts: [] })
+  expect(await onHost(home, otherId)).toMatchObject({ body: 'From the laptop', rev: 1 })
+  expect(home.guest.standing.problem).toBeNull()
+  expect(home.guest.mergedAt).not.toBeNull()
+}
+
+test.each([
+  ['shorter', 0],
+  ['as long', 1],
+  ['longer', 4],
+  ['compacted', snapshotEntries],
+])(
+  'the host’s folder is put back, and its log is %s: both say so, and what only the phone has is merged in [V20] [V21]',
+  async (_, entries) => {
+    const { home } = await forked()
+    await growLog(home, entries)
+    const { index, term } = home.guest.current.replica.logEnd
+    expect((await home.computer()).replica.logEnd).toEqual({ index: index + entries - 1, term })
+    home.phone.connect()
+    await home.waitFor(() => home.guest.standing.problem === 'forked')
+    expect([id, otherId].map((each) => home.phone.badge(each))).toEqual(['only-here', 'only-here'])
+    await expectMerged(home)
+    const { events } = await home.done(home.host.device.activity.list())
+    expect(events.filter(({ kind }) => kind === 'older-copy')).toMatchObject([{ count: 1 }])
+  },
+)
+
+test('a merge that is cut off at any write loses nothing, doubles nothing and claims nothing [V21] [V22]', async () => {
+  const { home } = await forked()
+  const { phone } = home
+  phone.connect()
+  await home.waitFor(() => phone.disk.files().has('standing.json'))
+  await home.leave()
+  for (let changes = 0; home.guest.mergedAt === null; changes++) {
+    expect(phone.badge(otherId)).toBe('only-here')
+    phone.changesLeft = changes
+    phone.connect()
+    await home.waitFor(() => home.guest?.mergedAt !== null)
+    await home.restartPhone()
+    expect(await home.textOn(home.guest.current)).toContain('5 mg\n\n- tea\n- milk\n- tea\n')
+  }
+  expect(phone.crashes).toBeGreaterThan(20)
+  await expectMerged(home)
+})
+
+test('a folder that is put back twice, and then exchanged for a later backup, gets everything once', async () => {
+  const { home, backup } = await withLaterEdits()
+  await growLog(home, 10)
+  const later = backUp(home)
+  await home.replace(await goBack(home, backup), 'Ann', 'Bob')
+  await home.replace(home.guest.current, '- tea\n', '- tea\n- milk\n')
+  await expectMerged(home)
+  for (const each of [backup, later]) {
+    await goBack(home, each)
+    await expectMerged(home)
+  }
+})
+
+test('a host that was put back joins another group before it meets the phone', async () => {
+  const { home } = await forked()
+  await home.join(await home.addComputer(), home.host)
+  await expectMerged(home)
+})
+
+test.each(['together', 'newer first', 'older first', 'older overtaken'])(
+  'two phones bring their common versions once: %s',
+  async (order) => {
+    const home = await Home.withNote(plan)
+    const older = await home.addPhone()
+    older.connect()
+    await home.sync()
+    const backup = backUp(home)
+    await home.replace(await home.computer(), '10 mg', '7 mg')
+    await home.replace(await home.computer(), '- tea\n', '- tea\n- jam\n')
+    await create(home, await home.computer(), { body: 'From the laptop' }, otherId)
+    await home.sync()
+    older.cable.close()
+    await home.replace(home.guest.current, '7 mg\n\n- tea\n- jam', '5 mg\n\n- tea\n- milk')
+    await home.waitFor(() => home.phone.badge(id) === 'synced')
+    await home.replace(await goBack(home, backup), 'Ann', 'Bob')
+    const first = order === 'newer first' ? home.phone : older
+    first.connect()
+    if (order !== 'together') await home.waitFor(() => first.moves > 0)
+    if (order === 'older overtaken') {
+      await home.done(older.close())
+      home.phone.connect()
+      await home.waitFor(() => home.phone.moves > 0 && home.phone.badge(id) === 'synced')
+      older.start()
+    }
+    await home.waitFor(() => {
+      for (const phone of home.phones) phone.connect()
+      return home.phones.every((phone) => phone.moves > 0 && hasBadges(phone, ['synced']))
+    })
+    expect(await onHost(home)).toMatchObject({ rev: 5 })
+    await expectMerged(home)
+  },
+)
+
+test.each([
+  ['as entries', 0],
+  ['in a snapshot', snapshotEntries],
+])(
+  'title, tags, notebook and Trash that came %s are merged with the host’s',
+  async (_, entries) => {
+    const home = await Home.withNote(plan)
+    await edit(home, await home.computer(), [{ kind: 'tags', add: ['old', 'stale'], remove: [] }])
+    await home.sync()
+    await home.leave()
+    const backup = backUp(home)
+    await edit(home, await home.computer(), [
+      { kind: 'title', title: 'Pills' },
+      { kind: 'tags', add: ['health'], remove: ['old'] },
+      { kind: 'set', field: 'notebook', value: 'Home' },
+      { kind: 'trash' },
+    ])
+    await growLog(home, entries)
+    await home.sync()
+    await edit(home, await goBack(home, backup), [
+      { kind: 'tags', add: ['new'], remove: ['stale'] },
+    ])
+    await home.sync()
+    expect(await onHost(home)).toMatchObject({
+      title: 'Pills',
+      tags: ['health', 'new'],
+      fields: { notebook: 'Home' },
+      trashed: true,
+      body: plan,
+      conflicts: [],
+    })
+  },
+)
+
+test('without a common version both texts are kept, and a conflict is listed', async () => {
+  const home = await Home.withNote('Take 0 mg\n')
+  await home.leave()
+  const backup = backUp(home)
+  for (let dose = 0; dose <= recentChangesMax; dose++) {
+    await home.replace(await home.computer(), `${dose}`, `${dose + 1}`)
+    await home.run(100)
+  }
+  await growLog(home, snapshotEntries)
+  await home.sync()
+  await home.replace(await goBack(home, backup), '0', '10')
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({
+    body: `Take 10 mg\nTake ${recentChangesMax + 1} mg\n`,
+    conflicts: [{ kind: 'text' }],
+  })
+})
+
+test('a history that the host lacks is asked for a limited number of times, and the merge goes on', async () => {
+  const { home } = await forked()
+  await growLog(home, snapshotEntries)
+  let reads = 0
+  const { history } = await home.computer()
+  history.readChunk = async () => {
+    reads++
+    return null
+  }
+  await expectMerged(home)
+  expect(reads).toBe(historyRoundsMax)
+})
+
+test('a canvas is merged by its cards, and a picture returns although the host has used its name again', async () => {
+  const card = (name: string) =>
+    `{"id":"${name}","type":"text","text":"${name}","x":0,"y":0,"width":9,"height":9}`
+  const attach = async (member: Member, content: string) =>
+    (await home.done(member.attachments.put({ source: '', path: 'a.gif' }, [Buffer.from(content)])))
+      .value
+  const home = await Home.withNote(plan)
+  const canvas = {
+    title: 'Board',
+    body: `{"nodes":[${card('a')}],"edges":[]}`,
+    fields: { [dataKindField]: 'canvas' },
+  }
+  await create(home, await home.computer(), canvas, otherId)
+  await home.sync()
+  const backup = backUp(home)
+  const { hash } = await attach(await home.computer(), 'GIF89a lost')
+  await home.replace(await home.computer(), 'Ann', 'Ann ![](a.gif)')
+  await home.replace(home.guest.current, '[', `[${card('b')},`, otherId)
+  await home.sync()
+  await home.done(home.guest.current.attachments.fetchNow(hash))
+  const computer = await goBack(home, backup)
+  await attach(computer, 'GIF89a other')
+  await home.replace(computer, '[', `[${card('c')},`, otherId)
+  await home.sync()
+  const { nodes } = JSON.parse((await onHost(home, otherId)).body)
+  expect(nodes.map((node) => node.id).sort()).toEqual(['a', 'b', 'c'])
+  const linked = computer.attachments.links
+    .filesOf(id)
+    .map((file) => computer.attachments.info(file))
+  expect(linked).toMatchObject([{ hash, isHere: true }])
+})
+
+const purging = [{ kind: 'trash' }, { kind: 'purge' }]
+
+test('a note that the host has deleted permanently stays deleted, and one that the backup revives goes to Trash', async () => {
+  const home = await Home.withNote(plan)
+  await create(home, await home.computer(), { body: 'A secret' }, otherId)
+  await home.sync()
+  const backup = backUp(home)
+  await home.replace(await home.computer(), 'Ann', 'Bob')
+  await edit(home, await home.computer(), purging, otherId)
+  await home.sync()
+  const computer = await goBack(home, backup)
+  await edit(home, computer, purging)
+  await home.sync()
+  expect([...computer.machine.state.notes.values()]).toMatchObject([{ id: otherId, trashed: true }])
+})
+
+test('what was typed on the phone, and the host had lost when it deleted the note, becomes a new note', async () => {
+  const { home, backup } = await withLaterEdits()
+  const computer = await goBack(home, backup)
+  await edit(home, computer, purging)
+  await home.sync()
+  const bodies = Array.from(computer.machine.state.notes.values(), ({ body }) => body)
+  expect(bodies.sort()).toEqual(['From the laptop', plan.replace('10', '5')])
+  expect(await onHost(home)).toBeUndefined()
+})
+
+test('an old table of phones beside a whole log changes no note, and the phone reports no merge', async () => {
+  const home = await Home.withNote(plan)
+  await home.leave()
+  const { guests } = backUp(home)
+  await home.replace(home.guest.current, '10 mg', '5 mg')
+  await home.sync()
+  await home.leave()
+  await home.replace(await home.computer(), '5 mg', '10 mg')
+  await growLog(home, 2 * snapshotEntries)
+  await goBack(home, { ...backUp(home), guests })
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({ body: plan, rev: 3 })
+  expect([home.phone.moves, home.guest.mergedAt]).toEqual([1, null])
+})
+
+test('a phone that took the entries of a forked log under 0.5.0 is found by its state, and merged', async () => {
+  const { home } = await forked()
+  await growLog(home, 4)
+  const { replica } = home.guest.current
+  const entries = (await home.computer()).replica.appliedAfter(
+    replica.applied,
+    BigInt(home.phone.id),
+    1e6,
+  )
+  expect(replica.takeEntries(entries)).toBe('taken')
+  const { served: _, ...record } = home.guestTable.get(home.phone.id)
+  await goBack(home, { ...backUp(home), guests: [record] })
+  await expectMerged(home)
+})
+
+test('a phone of 0.5.0 gets nothing of a forked log, and merges once it is updated', async () => {
+  const { home } = await forked()
+  await growLog(home, snapshotEntries)
+  const { ask, greet } = home.wire()
+  await greet()
+  expect(await ask('log/read', { after: home.guest.current.machine.index })).toBe('not-now')
+  await expectMerged(home)
+})
+
+async function inGroupOfThree() {
+  const home = await Home.withNote(plan)
+  for (const _ of [2, 3]) await home.join(home.host, await home.addComputer())
+  await home.run(5_000)
+  await home.sync()
+  return home
+}
+
+test('a host in a group of three that is only behind is no fork, and gets the parcels that it had confirmed and lost', async () => {
+  const home = await inGroupOfThree()
+  home.wires.isolate(home.host.host)
+  await home.waitFor(async () => !(await home.isLed()))
+  const backup = backUp(home)
+  await home.replace(await home.memberOf(home.machines[1]), 'Ann', 'Bob')
+  await home.replace(home.guest.current, '10 mg', '5 mg')
+  await home.waitFor(() => home.phone.badge(id) === 'on-host')
+  await putBack(home, backup)
+  home.phone.connect()
+  await home.waitFor(async () => (await home.textOn(await home.computer())).includes('5 mg'))
+  home.wires.heal()
+  await home.sync()
+  expect((await onHost(home)).body).toBe(merged.replace('- milk\n', ''))
+  expect([home.phone.moves, home.guest.mergedAt]).toEqual([0, null])
+})
+
+test('a host without a majority gets back its own pending edit, which only the phone still has', async () => {
+  const home = await inGroupOfThree()
+  home.wires.isolate(home.host.host)
+  await home.waitFor(async () => !(await home.isLed()))
+  const backup = backUp(home)
+  await home.replace(await home.computer(), '10 mg', '5 mg')
+  await home.waitFor(() => home.phone.badge(id) === 'on-host')
+  await putBack(home, backup)
+  home.wires.heal()
+  await home.waitFor(() => {
+    home.phone.connect()
+    return home.phone.badge(id) === 'synced'
+  })
+  expect(await onHost(home)).toMatchObject({ body: plan.replace('10', '5'), rev: 2 })
+})
+
+test('a host in a group of three is put back: the phone waits until it is added again, and repeats nothing', async () => {
+  const home = await inGroupOfThree()
+  const backup = backUp(home)
+  await home.replace(home.guest.current, '10 mg', '5 mg')
+  await home.sync()
+  await restartHost(home)
+  home.wires.isolate(home.host.host)
+  await putBack(home, backup)
+  await home.replace(await home.memberOf(home.machines[1]), '5 mg', '10 mg')
+  home.phone.connect()
+  await home.waitFor(() => home.guest.standing.problem === 'behind')
+  expect(home.phone.badge(id)).toBe('only-here')
+  home.wires.heal()
+  await home.waitFor(() => ['stopped', 'removed'].includes(home.guest.standing.problem))
+  await home.replace(home.guest.current, 'Ann', 'Bob')
+  await home.rejoin(home.machines[1])
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({ body: plan.replace('Ann', 'Bob'), conflicts: [] })
+  expect(home.guest.mergedAt).toBeNull()
+})
+
+test.each(['restored', 'erased'] as const)(
+  'the host is %s: the phone says so, keeps its notes and calls none synced [V22]',
+  async (ending) => {
+    const home = await Home.withNote(plan)
+    await loseHost(home, ending)
+    expect([home.violations, home.phone.badge(id)]).toEqual([[], 'only-here'])
+  },
+)
+
+test('the host is removed from its group: the phone says so, and its edits leave once the host is added again [V23]', async () => {
+  const home = await Home.withNote(plan)
+  await loseHost(home, 'removed')
+  await home.replace(home.guest.current, '10 mg', '5 mg')
+  home.phone.connect()
+  await home.run(5_000)
+  expect([home.guest.standing.problem, home.phone.badge(id)]).toEqual(['removed', 'only-here'])
+  await home.join(home.machines[1], home.host)
+  await home.sync()
+  expect(home.guest.standing.problem).toBeNull()
+  expect((await onHost(home)).body).toContain('5 mg')
+})
