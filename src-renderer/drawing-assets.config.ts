@@ -2,6 +2,9 @@ import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
 
 const standIns = fileURLToPath(new URL('features/drawings/library/stand-ins.ts', import.meta.url))
+const darkPhotos = fileURLToPath(
+  new URL('features/drawings/library/dark-photos.ts', import.meta.url),
+)
 
 type Patch = readonly [found: RegExp, replacement: string]
 
@@ -30,6 +33,9 @@ const patches: Readonly<Record<string, readonly Patch[]>> = {
     [/\.setAttribute\("style","white-space: pre;"\)/g, '.style.whiteSpace="pre"'],
     // The label of a shape or an arrow gets its link icon too.
     [/c\|\|sp\(E,p,a,n\)(?=\}catch\(g\)\{console\.error\(g,E\.id)/g, '$&,c||h&&sp(h,p,a,n)'],
+    // Safari's canvas has no `filter`.
+    [/^/g, `import { invertUnfilteredPhoto } from ${JSON.stringify(darkPhotos)};`],
+    [/(A1\(e,r,o\))&&\(a\.filter=Ia\),ni\(e,m,a,r,o\)/g, '$&,$1&&invertUnfilteredPhoto(a)'],
     // Closing the editor while a text is typed unsubscribes from a scene that is already gone.
     [/if\(!this\.callbacks\.has\(\w+\)\)throw new Error;/g, ''],
   ],

@@ -10,6 +10,7 @@ import { mediaKindOf } from '../../../../src-shared/files/media.ts'
 import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
 import type { WindowBridge } from '../../../bridge/bridge.ts'
 import { base64OfBytes } from '../../../bridge/upload.ts'
+import { invertSvgPhotos } from './dark-photos.ts'
 import { backgroundOf, restored } from './elements.ts'
 import { formulaSvg, placeholderSvg, type Size, svgUrl } from './formula.ts'
 import { loadFonts } from './text-sizes.ts'
@@ -122,6 +123,7 @@ export async function drawnScene(drawing: Drawing, source: PictureSource): Promi
   // The style sheet inverts the whole, and the filters inside undo that for photos.
   svg.removeAttribute('filter')
   const photos = svg.querySelectorAll('[filter]')
+  if (photos.length > 0) invertSvgPhotos(svg, photos)
   const dark = photos.length > 0 ? url() : null
   for (const photo of photos) photo.removeAttribute('filter')
   return {
