@@ -7,6 +7,7 @@
 export const kindBytes = 1024
 
 export const unknownType = 'application/octet-stream'
+export const heicType = 'image/heic'
 
 type MediaKind = 'picture' | 'sound' | 'film'
 
@@ -76,8 +77,8 @@ const marks: readonly (readonly [type: string, ...places: (readonly [number, str
   ['audio/wav', [0, 'RIFF'], [8, 'WAVE']],
   ['audio/flac', [0, 'fLaC']],
   ['audio/mp4', [4, 'ftypM4A']],
-  ['image/heic', [4, 'ftyphei']],
-  ['image/heic', [4, 'ftypmif1']],
+  [heicType, [4, 'ftyphei']],
+  [heicType, [4, 'ftypmif1']],
   ['video/mp4', [4, 'ftyp']],
   ['video/webm', [0, '\x1aE\xdf\xa3']],
   ['application/pdf', [0, '%PDF-']],

@@ -8,6 +8,7 @@ import { createLinkLookup } from '../../bridge/link-lookup.ts'
 import { base64Of, type NamedBytes, uploadBatchBytes } from '../../bridge/upload.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import type { Readable } from '../../ui/store.ts'
+import { convertHeic } from './heic-photos.ts'
 
 /** The window's cache of file metadata. The store's value is a counter that increases with every change. */
 export interface FilesView extends Readable<number> {
@@ -25,7 +26,7 @@ export interface FilesView extends Readable<number> {
   readonly requested: Set<string>
   /** Stores a web picture as a file of the note. */
   saveFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, string>>
-  /** Uploads a file to the device. */
+  /** Uploads a file to the device; a HEIC photo as a JPEG, if the browser can convert it. */
   add(note: NoteId, file: NamedBytes): Promise<Outcome<AddedFile, string>>
   /** Whether another program or a new tab can open the file. */
   opens(file: FileInfo): boolean
@@ -61,7 +62,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     reachesWeb: bridge.shell !== 'phone',
     webUrl: (address) => webUrl(bridge, address),
     saveFromWeb: (note, address) => attempt(bridge.call('files/keep', { note, address })),
-    add: (note, file) => upload(bridge, note, file),
+    add: async (note, file) => upload(bridge, note, await convertHeic(file)),
     opens: (file) => bridge.opensFile(file),
   }
 }

@@ -1,7 +1,7 @@
 /** The editor widget for a file: a picture, a player, or a card with the file's name and actions. */
 
 import { EditorView, WidgetType } from '@codemirror/view'
-import { mediaKindOf } from '../../../src-shared/files/media.ts'
+import { heicType, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
@@ -189,6 +189,12 @@ export class FileWidget extends WidgetType {
     if (isShown || ports.store.opens(file))
       box.append(button(t('Open'), open, t('Open {name}', { name })))
     box.append(button(t('Save'), () => this.#ports.save(file), t('Save {name}', { name })))
+    if (isEmbedded && file.type === heicType) {
+      const reason = t(
+        'This HEIC photo is kept, but Quire can’t show it. To see it here, add it as a JPEG.',
+      )
+      box.append(element('span', 'file-card-reason', reason))
+    }
     return box
   }
 }

@@ -69,14 +69,14 @@ export function KeyboardBar({ attach }: KeyboardBarProps) {
       }}
     >
       {command('edit.undo', Undo2)}
+      {command('format.bold', Bold)}
       {command('format.checklist', ListChecks)}
       {command('format.bullets', List)}
       {button(t('Increase indent'), IndentIncrease, inText(indent))}
       {button(t('Decrease indent'), IndentDecrease, inText(outdent))}
-      {button(t('Link to a note'), Brackets, inText(linkToNote))}
       {button(t('Add a photo'), Image, () => library.current?.click())}
+      {button(t('Link to a note'), Brackets, inText(linkToNote))}
       {button(t('Take a photo'), Camera, () => camera.current?.click())}
-      {command('format.bold', Bold)}
       {command('format.italic', Italic)}
       {command('format.h2', Heading2)}
       {command('format.link', Link)}

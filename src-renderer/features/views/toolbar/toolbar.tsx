@@ -7,6 +7,7 @@ import {
   ListFilter,
   Plus,
   Search,
+  SlidersHorizontal,
 } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { t, tIn } from '../../../../src-shared/i18n/translate.ts'
@@ -98,12 +99,14 @@ export function Toolbar(props: ToolbarProps) {
   const [open, setOpen] = useState<PanelName | null>(null)
   const [isGuided, setGuided] = useState(false)
   const [isSearching, setSearching] = useState(false)
+  const [showsTools, setShowsTools] = useState(false)
   const searchButton = useRef<HTMLButtonElement>(null)
   const layout = layoutOf(String(view?.type))
   const firstPanel = layout === 'board' ? 'group' : layout === 'calendar' ? 'dates' : 'filter'
   useEffect(() => {
     if (takeIsNew?.() !== true) return
     setGuided(true)
+    setShowsTools(true)
     setOpen(firstPanel)
   }, [takeIsNew, firstPanel])
 
@@ -151,7 +154,11 @@ export function Toolbar(props: ToolbarProps) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only follows the events of its controls
     <div
-      className={classes('base-toolbar', editing !== null && 'is-editable')}
+      className={classes(
+        'base-toolbar',
+        editing !== null && 'is-editable',
+        showsTools && 'shows-tools',
+      )}
       onMouseDown={keepFocus}
     >
       <div className="base-toolbar-start">
@@ -165,6 +172,14 @@ export function Toolbar(props: ToolbarProps) {
         <span className="base-count" role="status">
           {props.status ?? (result?.failure === null ? countText(result) : null)}
         </span>
+        <IconButton
+          className="base-tools-switch"
+          label={t('View tools')}
+          pressed={showsTools}
+          onClick={() => setShowsTools(!showsTools)}
+        >
+          <SlidersHorizontal size={15} aria-hidden />
+        </IconButton>
       </div>
       <div className="base-toolbar-end">
         <IconButton
