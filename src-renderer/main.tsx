@@ -1,4 +1,6 @@
 /** Loads the language before the rest of the window, whose modules translate their texts as they load. */
+
+import { hideComposingKeys } from './ui/composing-keys.ts'
 import { captureWaitingKeys } from './ui/held-keys/capture.ts'
 import { keysWaitFor } from './ui/held-keys/held-keys.ts'
 import { applyLanguage } from './ui/language.ts'
@@ -11,4 +13,5 @@ async function start(): Promise<boolean> {
 }
 
 captureWaitingKeys()
+hideComposingKeys()
 keysWaitFor(start())

@@ -2,6 +2,7 @@
 import { startWorker } from './bridge/engine-worker.ts'
 import { isPlaced } from './phone/home-screen.ts'
 import { lockPage } from './phone/page-lock.ts'
+import { hideComposingKeys } from './ui/composing-keys.ts'
 import { captureWaitingKeys } from './ui/held-keys/capture.ts'
 import { applyLanguage } from './ui/language.ts'
 
@@ -16,4 +17,5 @@ async function start(): Promise<void> {
 }
 
 captureWaitingKeys()
+hideComposingKeys()
 void start()

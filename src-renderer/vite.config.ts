@@ -32,7 +32,7 @@ export default defineConfig({
   build: {
     outDir: '../dist/renderer',
     emptyOutDir: true,
-    target: ['chrome140', 'safari18'],
+    target: ['chrome140', 'safari18', 'ios18'],
     // No data: addresses, so that the policy need not allow them for scripts, styles or fonts.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

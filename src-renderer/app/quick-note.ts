@@ -1,4 +1,5 @@
 import { closeCompletion, completionStatus } from '@codemirror/autocomplete'
+import { isComposingKey } from '../ui/composing-keys.ts'
 import type { Services } from '../workspace/services.ts'
 import { isQuickNote } from '../workspace/stored-tabs.ts'
 
@@ -19,8 +20,9 @@ export function closeQuickNoteOnEscape({ bridge, workspace }: Services): void {
     if (view === null || completionStatus(view.state) === null) return
     if (view.dom.querySelector('.cm-tooltip-autocomplete') === null) closeCompletion(view)
   }
-  const after = ({ key, defaultPrevented, isComposing, repeat }: KeyboardEvent): void => {
-    if (key === 'Escape' && !isTaken && !defaultPrevented && !isComposing && !repeat)
+  const after = (event: KeyboardEvent): void => {
+    const { key, defaultPrevented, repeat } = event
+    if (key === 'Escape' && !isTaken && !defaultPrevented && !isComposingKey(event) && !repeat)
       bridge.dismiss()
   }
   addEventListener('keydown', before, { capture: true })

@@ -3,6 +3,7 @@ import { type CommandId, isCommandId, neededBy } from '../../src-shared/ipc/comm
 import type { Shell, WindowBridge } from '../bridge/bridge.ts'
 import { activeCell } from '../editor/tables/find-table.ts'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
+import { isComposingKey } from '../ui/composing-keys.ts'
 import { letOvertake } from '../ui/held-keys/capture.ts'
 import { inTurn } from '../ui/held-keys/held-keys.ts'
 import { acceleratorOf, formatShortcut, isApple, matches, pressOf } from '../ui/keys.ts'
@@ -58,7 +59,7 @@ function listenForKeys(
   const isChanged = (shortcut: Shortcut): boolean => currentKeys(shortcut) !== shortcut.keys
 
   const runCommand = (event: KeyboardEvent): void => {
-    if (event.isComposing) return
+    if (isComposingKey(event)) return
     const pressed = pressedShortcuts(table, changedShortcuts.get(), event, isApple())
     const shortcut = pressed.find((each) => !isOfEditor(each))
     if (shortcut === undefined || !isCommandId(shortcut.id)) return
@@ -79,7 +80,7 @@ function listenForKeys(
   }
 
   const beforeEditor = (event: KeyboardEvent): void => {
-    if (Object.keys(changedShortcuts.get()).length === 0 || event.isComposing) return
+    if (Object.keys(changedShortcuts.get()).length === 0 || isComposingKey(event)) return
     const view = editorOf(event.target)
     const pressed = acceleratorOf(event)
     if (view === null || pressed === null) return

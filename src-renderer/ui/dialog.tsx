@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useId, useRef } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { classes, IconButton } from './button.tsx'
+import { isComposingKey } from './composing-keys.ts'
 import { focusedElement } from './held-keys/holding-field.ts'
 import { formatShortcut } from './keys.ts'
 import { useClosedByBack } from './overlays.ts'
@@ -70,7 +71,7 @@ export function Dialog({
         onClose()
       }}
       onKeyDown={({ key, nativeEvent }) => {
-        if (key === 'Escape' && !nativeEvent.isComposing) onEscape?.()
+        if (key === 'Escape' && !isComposingKey(nativeEvent)) onEscape?.()
       }}
       onMouseDown={(event) => {
         if (event.target === event.currentTarget) onClose()

@@ -71,7 +71,6 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
       () => latest.current.choose(latest.current.choice, event),
     )
   const keys = (event: KeyboardEvent): void => {
-    if (event.nativeEvent.isComposing) return
     const step = { ArrowDown: 1, ArrowUp: -1, PageDown: 8, PageUp: -8 }[event.key]
     if (step !== undefined) {
       event.preventDefault()

@@ -132,7 +132,6 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
     if (isSought) nearestPatternMatch(view)
   }
   const keys = (event: KeyboardEvent): void => {
-    if (event.nativeEvent.isComposing) return
     // A field has its own undo. On a button, those keys are meant for the note.
     const isUndo =
       event.target instanceof HTMLButtonElement &&
@@ -146,7 +145,7 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
       event.preventDefault()
       focusReplacement(view)
     }
-    if (event.key !== 'Enter' || event.nativeEvent.isComposing) return
+    if (event.key !== 'Enter') return
     event.preventDefault()
     if (event.shiftKey) previous(view)
     else next(view)

@@ -39,9 +39,8 @@ export function ListField({ view, property, edit }: FieldProps) {
     return error
   })
   const adderKeys = (event: KeyboardEvent<HTMLInputElement>): void => {
-    const { key, currentTarget: field, nativeEvent } = event
+    const { key, currentTarget: field } = event
     const last = items.at(-1)
-    if (nativeEvent.isComposing) return
     if (key === 'Enter' && field.value.trim() !== '') void added.commit()
     else if (key === 'Escape') return added.discard()
     else if (field.value !== '' || last === undefined) return
@@ -62,7 +61,7 @@ export function ListField({ view, property, edit }: FieldProps) {
         if (!isWindowBlur(event) && changed.commit() === null) setEdited(null)
       }}
       onKeyDown={(event) => {
-        if (event.nativeEvent.isComposing || !['Enter', 'Escape'].includes(event.key)) return
+        if (!['Enter', 'Escape'].includes(event.key)) return
         if (event.key === 'Escape') changed.discard()
         event.preventDefault()
         adder.current?.focus()

@@ -161,8 +161,8 @@ function leavesField(field: Element, step: 1 | -1): boolean {
 }
 
 function panelKeys(view: EditorView, event: KeyboardEvent): void {
-  const { key, target, nativeEvent } = event
-  if (event.defaultPrevented || nativeEvent.isComposing || !(target instanceof Element)) return
+  const { key, target } = event
+  if (event.defaultPrevented || !(target instanceof Element)) return
   const step = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : null
   // A field has its own undo until it is written.
   const isWritten = !target.hasAttribute('data-draft')

@@ -166,7 +166,6 @@ export function NameField({ view, name, isReadOnly, onDone }: NameFieldProps) {
   const finish = (): void => void (draft.current() === undefined ? save(name) : draft.commit())
   const keys = (event: KeyboardEvent<HTMLInputElement>): void => {
     const { key, currentTarget: field } = event
-    if (event.nativeEvent.isComposing) return
     if (key === 'Escape') draft.discard()
     if (key !== 'Enter' && (key !== 'Tab' || event.shiftKey || name !== '')) return
     event.preventDefault()

@@ -18,6 +18,7 @@ import {
 import { isWindowBlur } from '../../session/drafts/field-draft.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
 import { editedNumber, isAmbiguousNumber, withPoint } from '../../ui/typed-number.ts'
+import { useTextHeight } from '../../ui/use-text-height.ts'
 import type { EditError, EditProperty } from './panel-actions.ts'
 import { usePropertyDraft, withBothChanges } from './use-property-draft.ts'
 import { isLink, ValueLink } from './value-link.tsx'
@@ -115,6 +116,7 @@ export function TextField({ view, property, type: usual, edit, report }: FieldPr
     if (!isComposing) follow(shown, draft.text)
     if (isEditing) field.current?.focus()
   }, [shown, draft.text, isComposing, isEditing])
+  useTextHeight(field)
   const { readOnly } = view.state
   if (!isEditing && draft.text === null && isLink(text)) {
     return (
@@ -151,8 +153,8 @@ export function TextField({ view, property, type: usual, edit, report }: FieldPr
         setEditing(true)
       }}
       data-draft={draft.input['data-draft']}
-      onKeyDown={({ key, nativeEvent }) => {
-        if (key === 'Escape' && !nativeEvent.isComposing) draft.discard()
+      onKeyDown={({ key }) => {
+        if (key === 'Escape') draft.discard()
       }}
       onBlur={(event) => {
         if (isWindowBlur(event)) return

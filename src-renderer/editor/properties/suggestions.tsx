@@ -144,7 +144,7 @@ export function SuggestingBox(props: SuggestingProps) {
     if (event.type === 'focus') isEnterWaiting.current = false
   }
   const keys = (event: KeyboardEvent): void => {
-    if (event.nativeEvent.isComposing || event.nativeEvent === ownEnter.current) return
+    if (event.nativeEvent === ownEnter.current) return
     if (event.key === 'Enter' && awaited.current !== null) {
       event.preventDefault()
       event.stopPropagation()

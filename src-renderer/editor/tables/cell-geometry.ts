@@ -11,9 +11,17 @@ export function cellElement(view: EditorView, table: Table, at: CellAddress): HT
   return row?.querySelectorAll<HTMLElement>('.grid-cell')[at.column] ?? null
 }
 
+function caretAtPoint(x: number, y: number): Pick<CaretPosition, 'offsetNode' | 'offset'> | null {
+  if (typeof document.caretPositionFromPoint === 'function')
+    return document.caretPositionFromPoint(x, y)
+  // Safari before 26.2.
+  const range = document.caretRangeFromPoint(x, y)
+  return range && { offsetNode: range.startContainer, offset: range.startOffset }
+}
+
 /** The position under the pointer, as the browser sees it. */
 export function positionAtPoint(view: EditorView, x: number, y: number): number {
-  const caret = document.caretPositionFromPoint(x, y)
+  const caret = caretAtPoint(x, y)
   if (caret?.offsetNode.parentElement?.closest('.grid-cell')) {
     if (view.contentDOM.contains(caret.offsetNode)) {
       return view.posAtDOM(caret.offsetNode, caret.offset)

@@ -6,6 +6,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { useFieldDrafts } from '../../session/drafts/field-draft.ts'
 import { when } from '../../ui/store.ts'
+import { useTextHeight } from '../../ui/use-text-height.ts'
 import { gridStep, only, type Part } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { LinkSuggestions } from './link-suggestions.tsx'
@@ -81,9 +82,10 @@ export function Field({ of, id, name }: FieldProps) {
       unsubscribe()
     }
   }, [board, of, id, name, drafts, key, label])
+  useTextHeight(field, name === 'label')
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const isDone = event.key === 'Enter' && (name === 'label' || event.ctrlKey || event.metaKey)
-    if (event.nativeEvent.isComposing || (event.key !== 'Escape' && !isDone)) return
+    if (event.key !== 'Escape' && !isDone) return
     event.preventDefault()
     event.stopPropagation()
     focusPart(event.currentTarget, { of, id })

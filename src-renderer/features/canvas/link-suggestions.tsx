@@ -49,7 +49,7 @@ function List({ field, typed, onClose }: ListProps) {
     const match = matches[at]
     if (area === null || match === undefined) return
     const onKeyDown = (event: KeyboardEvent): void => {
-      if (event.isComposing || event.ctrlKey || event.metaKey || event.shiftKey) return
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return
       const step = steps[event.key]
       if (step !== undefined)
         setChosen({ typed, at: (at + step + matches.length) % matches.length })

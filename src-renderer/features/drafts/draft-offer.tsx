@@ -1,4 +1,4 @@
-import { useEffect, useId, useState } from 'react'
+import { useEffect, useId, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Draft, DraftField } from '../../../src-shared/ipc/drafts.ts'
 import { copyText } from '../../bridge/clipboard.ts'
@@ -6,6 +6,7 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, type DialogProps } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
+import { useTextHeight } from '../../ui/use-text-height.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { isPlaceless, type SavePorts, saveDraft } from './save-draft.ts'
@@ -87,6 +88,8 @@ function OfferedDraft({ ports, draft }: OfferProps & { readonly draft: Draft }) 
     if (refusal === null) drafts.remove(draft.id)
   }
   const copy = (): void => void copyText(draft.text).catch(() => notices.notify(t('Couldn’t copy')))
+  const field = useRef<HTMLTextAreaElement>(null)
+  useTextHeight(field)
   return (
     <fieldset className="offered-draft">
       <legend id={label}>
@@ -94,6 +97,7 @@ function OfferedDraft({ ports, draft }: OfferProps & { readonly draft: Draft }) 
         {title === undefined ? null : ` · ${displayTitle(title)}`}
       </legend>
       <textarea
+        ref={field}
         aria-labelledby={label}
         dir="auto"
         value={draft.text}

@@ -35,7 +35,6 @@ export function useBoardKeys(box: RefObject<HTMLElement | null>) {
     queueMicrotask(() => board.dispatchEvent(new KeyboardEvent('keydown', press)))
   }, [requested, request, box])
   return (event: ReactKeyboardEvent): void => {
-    if (event.nativeEvent.isComposing) return
     const id = pressedShortcuts(table, changedShortcuts.get(), event.nativeEvent, isApple()).find(
       ({ scope }) => scope === 'everywhere',
     )?.id

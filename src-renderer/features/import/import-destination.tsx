@@ -27,7 +27,7 @@ export function Destination({ value, problem, onChange, onEnter }: DestinationPr
         aria-invalid={problem !== null}
         onChange={(event) => onChange(event.currentTarget.value)}
         onKeyDown={(event) => {
-          if (event.key === 'Enter' && !event.nativeEvent.isComposing) onEnter()
+          if (event.key === 'Enter') onEnter()
         }}
       />
       <datalist id={listId}>

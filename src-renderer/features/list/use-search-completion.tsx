@@ -41,7 +41,7 @@ export function useSearchCompletion(input: () => HTMLInputElement | null) {
     input()?.setSelectionRange(cursor, cursor)
   }
   const takesKey = (event: KeyboardEvent): boolean => {
-    if (offer === null || event.nativeEvent.isComposing) return false
+    if (offer === null) return false
     const { options, active } = offer
     const { key } = event
     const isTab = key === 'Tab' && !event.shiftKey

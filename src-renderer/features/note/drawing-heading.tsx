@@ -43,8 +43,7 @@ export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) 
         maxLength={titleLengthMax}
         readOnly={(!isWritable || note === undefined) && draft.text === null}
         onBlur={(event) => isWindowBlur(event) || draft.commit()}
-        onKeyDown={({ key, nativeEvent }) => {
-          if (nativeEvent.isComposing) return
+        onKeyDown={({ key }) => {
           if (key === 'Escape') draft.discard()
           if (key === 'Escape' || key === 'Enter') workspace.focus()
         }}

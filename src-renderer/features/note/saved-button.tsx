@@ -46,6 +46,7 @@ export function SavedButton({ note: summary }: { readonly note: NoteSummary }) {
         id={id}
         popover="auto"
         className="saved-card"
+        onBeforeToggle={({ currentTarget }) => placeBelowButton(currentTarget)}
         onToggle={(event) => {
           setOpen(event.newState === 'open')
           if (event.newState === 'open') return
@@ -64,6 +65,14 @@ export function SavedButton({ note: summary }: { readonly note: NoteSummary }) {
       </div>
     </div>
   )
+}
+
+/** Safari before 26 has no anchor positioning. */
+function placeBelowButton(card: HTMLElement): void {
+  const button = card.previousElementSibling?.getBoundingClientRect()
+  if (button === undefined) return
+  card.style.setProperty('--button-bottom', `${button.bottom}px`)
+  card.style.setProperty('--button-right', `${innerWidth - button.right}px`)
 }
 
 function Waiting({ note, now }: { readonly note: NoteSummary; readonly now: number }) {

@@ -191,7 +191,7 @@ function TagInput({ note, onAdd, onEnd }: TagInputProps) {
     onEnd(isByKey)
   }
   const keys = (event: KeyboardEvent): void => {
-    if (event.nativeEvent.isComposing || !['Enter', ',', 'Escape'].includes(event.key)) return
+    if (!['Enter', ',', 'Escape'].includes(event.key)) return
     event.preventDefault()
     if (event.key === 'Escape') draft.discard()
     else void draft.commit()

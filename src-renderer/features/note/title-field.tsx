@@ -121,7 +121,6 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
     focusTextStart(view)
   }
   const keys = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
-    if (event.nativeEvent.isComposing) return
     const hasModifier = event.shiftKey || event.altKey || event.ctrlKey || event.metaKey
     const isDown = event.key === 'ArrowDown' && !hasModifier && isInLastRow(event.currentTarget)
     if (event.key === 'Enter' || isDown) {

@@ -34,7 +34,7 @@ export function FindBar({ reader, search, onChange, onClose }: FindBarProps) {
     field.current?.select()
   }, [focusRequests])
   const keys = (event: KeyboardEvent): void => {
-    if (event.key !== 'Enter' || event.nativeEvent.isComposing) return
+    if (event.key !== 'Enter') return
     event.preventDefault()
     reader.find(query, event.shiftKey ? -1 : 1)
   }

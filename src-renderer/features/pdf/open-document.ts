@@ -10,8 +10,11 @@ import {
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { createStore } from '../../ui/store.ts'
 import { createDocuments, type DocumentState, type OpenDocument, pdfBytesMax } from './documents.ts'
+import { makeStreamsIterable } from './iterable-streams.ts'
 import { measurePages } from './page-widths.ts'
 import type { PdfPorts } from './pdf-ports.ts'
+
+makeStreamsIterable()
 
 /** See pdf-assets.config.ts. */
 export const assetsAt = new URL('pdfjs/', document.baseURI).href

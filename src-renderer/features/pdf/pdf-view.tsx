@@ -111,7 +111,7 @@ export function PdfView(props: PdfViewProps) {
 
   const keys = (event: KeyboardEvent): void => {
     const pressed = event.nativeEvent
-    if (pressed.isComposing || pressed.defaultPrevented) return
+    if (pressed.defaultPrevented) return
     if (pressed.key === 'Escape' && search !== null) closeFind()
     else if (pressed.key === 'Escape' && props.onLeave) props.onLeave()
     else if (reader === null || scroller.current === null) return

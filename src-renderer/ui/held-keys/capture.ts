@@ -1,4 +1,6 @@
 /** Intercepts the user's input while keys are being held back. */
+
+import { inputMethodKeyCode } from '../composing-keys.ts'
 import { matches } from '../keys.ts'
 import { fromKey, fromPaste, fromText, isPasteKey, type Press } from './held-input.ts'
 import { advance, canMoveOn, giveUp, hold, isHolding, isOverdue, keysWaitFor } from './held-keys.ts'
@@ -18,7 +20,6 @@ const modifierKeys = /^(?:Shift|Control|Alt|AltGraph|Meta|CapsLock)$/
 
 /** What such a key types comes as a composition, soon after it. */
 const composingKeys = /^(?:Dead|Process|Unidentified)$/
-const inputMethodKeyCode = 229
 const compositionStartMs = 50
 
 let leadsElsewhere: (event: KeyboardEvent) => boolean = () => false

@@ -151,9 +151,7 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
   )
 
   const keys = (event: KeyboardEvent): void => {
-    const { key, shiftKey, nativeEvent } = event
-    // Safari ends a composition before the key that ends it, which then has this code.
-    if (nativeEvent.isComposing || nativeEvent.keyCode === 229) return event.stopPropagation()
+    const { key, shiftKey } = event
     const { type, text } = draft()
     if (key === 'Escape') {
       isOver.current = true

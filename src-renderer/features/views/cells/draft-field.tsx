@@ -3,6 +3,7 @@ import type { RefObject } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { labelOf } from '../../../markdown/link-label.ts'
+import { useTextHeight } from '../../../ui/use-text-height.ts'
 import { type Draft, itemsOf } from './cell-draft.ts'
 
 interface DraftFieldProps {
@@ -16,6 +17,7 @@ interface DraftFieldProps {
 /** The field for a draft's type, in the look of the properties panel. */
 export function DraftField(props: DraftFieldProps) {
   const { ref, label, draft } = props
+  useTextHeight(ref)
   const shared = { ref, className: 'property-input', 'aria-label': label, defaultValue: draft.text }
   switch (draft.type) {
     case 'list':
@@ -85,7 +87,7 @@ function ItemsField({ ref, label, draft, onItems }: DraftFieldProps) {
         dir="auto"
         onKeyDown={(event) => {
           const last = items.at(-1)
-          if (event.nativeEvent.isComposing || event.repeat) return
+          if (event.repeat) return
           if (event.currentTarget.value !== '' || last === undefined) return
           if (event.key === 'Backspace') onItems(without(last))
           else if (event.key === 'ArrowLeft') takeBack(last)

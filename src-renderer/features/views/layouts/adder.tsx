@@ -66,7 +66,6 @@ export function Adder<Field extends DraftField>(props: AdderProps<Field>) {
             setAdding(false)
           }}
           onKeyDown={(event) => {
-            if (event.nativeEvent.isComposing) return
             if (event.key === 'Enter') void draft.commit()
             else if (event.key !== 'Escape') return
             else {

@@ -59,7 +59,7 @@ export function ColumnForm({ id, base, view, subject, actions, onDone }: ColumnF
         save()
       }}
       onKeyDown={(event) => {
-        if (event.nativeEvent.isComposing || event.shiftKey) return
+        if (event.shiftKey) return
         const isEntered = event.key === 'Enter' && event.target instanceof HTMLTextAreaElement
         if (event.key !== 'Escape' && !isEntered) return
         event.preventDefault()

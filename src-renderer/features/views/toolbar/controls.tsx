@@ -56,9 +56,7 @@ export function Field({
           pending.current = { text, timer: isDeliberate ? 0 : window.setTimeout(commit, typingMs) }
           setTyped(text)
         }}
-        onKeyDown={({ key, nativeEvent }) =>
-          key === 'Enter' && !nativeEvent.isComposing && commit()
-        }
+        onKeyDown={({ key }) => key === 'Enter' && commit()}
         onBlur={() => {
           commit()
           setTyped(null)

@@ -124,7 +124,7 @@ function Panel({ label, className, button, onClose, children }: PanelProps) {
       tabIndex={-1}
       className={classes('base-panel', className)}
       onKeyDown={(event) => {
-        if (event.key !== 'Escape' || event.nativeEvent.isComposing) return
+        if (event.key !== 'Escape') return
         event.preventDefault()
         event.stopPropagation()
         onClose()
