@@ -4,7 +4,7 @@ import { folded } from '../notes/scope.ts'
 import { fileSpelling, type NoteNames, type NotePath } from './note-names.ts'
 
 /** In the order in which they are tried. */
-export const kinds = ['name', 'title', 'former', 'alias'] as const
+export const kinds = ['name', 'title', 'former', 'alias', 'short'] as const
 export type Kind = (typeof kinds)[number]
 
 /** One of the paths under which a note is found. */
@@ -51,6 +51,7 @@ export function entriesOf(note: NoteNames): readonly Entry[] {
   if (note.title !== note.name) addSpellings('title', { folder: note.folder, name: note.title })
   for (const former of note.formerNames) addSpellings('former', former, former.since)
   for (const name of note.aliases) add('alias', { folder: note.folder, name }, '.md')
+  for (const name of note.shortNames) addSpellings('short', { folder: note.folder, name })
   return entries
 }
 

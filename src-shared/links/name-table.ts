@@ -20,8 +20,8 @@ export type LinkBase = Pick<NoteNames, 'id' | 'source' | 'folder'>
 
 export interface Resolved {
   readonly note: NoteNames
-  /** `number`: as `Plan (2)`, the second of several notes with one path. */
-  readonly by: Kind | 'id' | 'number'
+  /** `number`: as `Plan (2)`, the second of several notes with one path. A short name counts as a former one. */
+  readonly by: Exclude<Kind, 'short'> | 'id' | 'number'
 }
 
 /** The entries of this many names are kept at most. */
@@ -106,7 +106,7 @@ export class NameTable {
   isReusing(note: NoteNames): boolean {
     return entriesOf(note).some(({ path }) =>
       this.#linkable(fileNameOf(path)).some(
-        (other) => other.kind === 'former' && other.note !== note,
+        (other) => (other.kind === 'former' || other.kind === 'short') && other.note !== note,
       ),
     )
   }
@@ -119,13 +119,18 @@ export class NameTable {
     }
     const name = folded(link.name)
     const entry = this.#find(from, link.form, name) ?? this.#belowDestination(from, link.form, name)
-    if (entry !== null) return { note: entry.note, by: entry.kind }
+    if (entry !== null)
+      return { note: entry.note, by: entry.kind === 'short' ? 'former' : entry.kind }
     const { stem, ending } = splitNoteEnding(name)
     const [, plain, number] = numbered.exec(stem) ?? []
     const first = plain === undefined ? null : this.#find(from, link.form, plain + ending)
-    const sharing = first === null ? [] : this.#sharing(fullPath(first.note, first.note.ending))
-    const note = sharing.length < 2 ? undefined : sharing[Number(number) - 1]
-    return note === undefined ? null : { note, by: 'number' }
+    if (first === null) return null
+    const nth = (notes: readonly NoteNames[]) =>
+      notes.length < 2 ? undefined : notes[Number(number) - 1]
+    const note = nth(this.#sharing(fullPath(first.note, first.note.ending)))
+    if (note !== undefined) return { note, by: 'number' }
+    const shortened = nth(this.#sharing(first.path, ['name', 'short']))
+    return shortened === undefined ? null : { note: shortened, by: 'former' }
   }
 
   /** An import into a notebook has its root there, so `/Trip/Rome.md` may start at a notebook above the linking note. */
@@ -164,10 +169,10 @@ export class NameTable {
     return null
   }
 
-  #sharing(path: string): readonly NoteNames[] {
+  #sharing(path: string, among: readonly Kind[] = ['name']): readonly NoteNames[] {
     const entries = this.#named(fileNameOf(path))
     return entries
-      .filter((entry) => entry.kind === 'name' && entry.path === path)
+      .filter((entry) => among.includes(entry.kind) && entry.path === path)
       .sort((a, b) => Number(b.note.isOriginal) - Number(a.note.isOriginal) || bySeniority(a, b))
       .map(({ note }) => note)
   }

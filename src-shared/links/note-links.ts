@@ -3,7 +3,7 @@
 import { noteInLink } from '../ipc/note-link.ts'
 import { baseFencesIn } from '../markdown/base-fences.ts'
 import { decodePercents } from '../markdown/destination.ts'
-import { frontMatterOf, listUnder, namesIn } from '../markdown/front-matter.ts'
+import { frontMatterOf, namesIn } from '../markdown/front-matter.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
 import { type Parse, parseOnce } from '../markdown/parse.ts'
 import { tasksOf } from '../markdown/structure.ts'
@@ -77,11 +77,6 @@ export function textInfoOf(
 export function packedLinks(links: readonly MarkdownLink[]): readonly string[] {
   const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
   return [...new Set(names.map(packLink))]
-}
-
-export function aliasesOf(text: string): readonly string[] {
-  const matter = frontMatterOf(text)
-  return matter === null ? [] : [...new Set(listUnder(matter, 'aliases', 'alias'))]
 }
 
 /** A copy with newly allocated strings, because a slice would keep its whole source text in memory. */

@@ -15,6 +15,7 @@ import { type FieldMap, type FieldSetting, withField } from '../notes/replicated
 import { textHash } from '../notes/replicated/forgetting.ts'
 import type { Note } from '../notes/replicated/note.ts'
 import { folded } from '../notes/scope.ts'
+import { noTextNames, type TextNames } from './text-names.ts'
 
 /** A notebook ("" for none) and a name without its ending. */
 export interface NotePath {
@@ -27,7 +28,7 @@ export interface FormerName extends NotePath {
   readonly since: string
 }
 
-export interface NoteNames extends NotePath {
+export interface NoteNames extends NotePath, TextNames {
   readonly id: NoteId
   /** The import that the note came from; "" if it was written in Quire. */
   readonly source: string
@@ -39,7 +40,6 @@ export interface NoteNames extends NotePath {
   /** Since when the note has its path. Of two notes with one path, links find the earlier. */
   readonly since: string
   readonly formerNames: readonly FormerName[]
-  readonly aliases: readonly string[]
   /** The name comes from the text's first line. */
   readonly isDerived: boolean
 }
@@ -63,7 +63,10 @@ export type NamingInfo = Pick<Note, 'id' | 'origin' | 'fields' | 'createdAt'> & 
 
 const none: readonly never[] = []
 
-export function namesOf(note: NamingInfo, aliases: readonly string[] = none): NoteNames {
+export function namesOf(
+  note: NamingInfo,
+  { aliases, shortNames }: TextNames = noTextNames,
+): NoteNames {
   const { id, origin, fields, title, createdAt } = note
   const { name, ending, isFileNamed } = nameParts(note, title)
   const path = { folder: fieldsWithDefaults(fields).notebook ?? '', name }
@@ -81,6 +84,7 @@ export function namesOf(note: NamingInfo, aliases: readonly string[] = none): No
     since,
     formerNames,
     aliases,
+    shortNames,
     isDerived: note.explicitTitle === null && !isFileNamed,
     ...dataKindIn(fields),
   }

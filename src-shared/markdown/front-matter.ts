@@ -2,7 +2,8 @@
 import type { Span } from './span.ts'
 import { nameAt } from './yaml/entries.ts'
 import { type Fields, readFields, withPlainSpaces } from './yaml/fields.ts'
-import { type Field, plainScalar, type YamlValue } from './yaml/values.ts'
+import { typedField, typedKindOf } from './yaml/typed-forms.ts'
+import { type Field, lineStart, type YamlValue } from './yaml/values.ts'
 
 /** In UTF-16 units. Front matter that is not closed within this length counts as ordinary text. */
 export const frontMatterLengthMax = 20_000
@@ -16,6 +17,7 @@ export class FrontMatter implements Fields {
   /** Offset of the text after the front matter. */
   readonly end: number
   #read: Fields | undefined
+  #typed: Fields['fields'] | undefined
 
   constructor(source: string, content: Span) {
     this.source = source
@@ -24,11 +26,20 @@ export class FrontMatter implements Fields {
   }
 
   get fields(): Fields['fields'] {
-    return this.#fields().fields
+    this.#typed ??= this.#fields().fields.map((field) => typedField(this.source, field))
+    return this.#typed
   }
 
   get problem(): Fields['problem'] {
     return this.#fields().problem
+  }
+
+  /** With title, aliases and tags as YAML reads them. */
+  asYaml(): FrontMatter {
+    const matter = new FrontMatter(this.source, this.content)
+    matter.#read = this.#fields()
+    matter.#typed = matter.#read.fields
+    return matter
   }
 
   #fields(): Fields {
@@ -97,8 +108,7 @@ export function foreignFrontMatterOf(text: string): ForeignFrontMatter | null {
 
 /** From the start of the name's line to behind the line end of the value. */
 export function linesOfField(source: string, { nameSpan, value }: Field): Span {
-  let from = nameSpan.from
-  while (from > 0 && !'\r\n'.includes(source.charAt(from - 1))) from--
+  const from = lineStart(source, nameSpan.from)
   const rest = /[^\r\n]*(?:\r\n?|\n|$)/y
   rest.lastIndex = Math.max(value.to, nameSpan.to)
   rest.test(source)
@@ -124,11 +134,22 @@ export function valuesUnder(matter: FrontMatter, key: string): readonly string[]
   return fieldsUnder(matter, key).flatMap((field) => textsOf(matter, field))
 }
 
-/** The items of all these keys. A single text is split at commas and before each `#`. */
+/** Like `valuesUnder`, but each unquoted value is its whole line, as a title is. Search finds `color: #f00` by this. */
+export function linesUnder(matter: FrontMatter, key: string): readonly string[] {
+  return fieldsUnder(matter.asYaml(), key).flatMap((field) => {
+    const { value } = typedField(matter.source, field, 'title')
+    const texts = itemsOf(matter, value).map((item) =>
+      item.kind === 'scalar' ? item.text : sourceOf(matter, item),
+    )
+    return texts.filter((text) => text !== '')
+  })
+}
+
+/** The items of all these keys. A single text is split at commas, and tags also before each `#`. */
 export function listUnder(matter: FrontMatter, ...keys: readonly string[]): readonly string[] {
   const items = fieldsUnder(matter, ...keys).flatMap((field) =>
     textsOf(matter, field).flatMap((text) =>
-      field.value.kind === 'scalar' ? text.split(/,|\s(?=#)/) : text,
+      field.value.kind === 'scalar' ? text.split(isTagsField(field) ? /,|\s(?=#)/ : ',') : text,
     ),
   )
   return items.map((item) => item.trim()).filter((item) => item !== '')
@@ -141,28 +162,19 @@ export function namesIn({ fields }: FrontMatter): readonly string[] {
 
 /** A field's value or items, without the empty ones. What is nested is given as it is written. */
 export function textsOf(matter: FrontMatter, field: Field): readonly string[] {
-  const value = isTagsField(field) ? withHashtags(matter, field.value) : field.value
-  const items = value.kind === 'list' && !isBareLink(matter, value) ? value.items : [value]
-  return items.flatMap((item) => {
+  return itemsOf(matter, field.value).flatMap((item) => {
     if (item.kind !== 'scalar') return sourceOf(matter, item)
     return item.value === null || item.text === '' ? [] : item.text
   })
 }
 
-/** `tags` and the older `tag`. */
-export function isTagsField({ key }: Field): boolean {
-  return key === 'tags' || key === 'tag'
+function itemsOf(matter: FrontMatter, value: YamlValue): readonly YamlValue[] {
+  return value.kind === 'list' && !isBareLink(matter, value) ? value.items : [value]
 }
 
-/** People write `tags: #a #b` and `- #a`, and mean no comment. YAML finds no value there, so reading them as tags overrides nothing. */
-export function withHashtags(matter: FrontMatter, value: YamlValue): YamlValue {
-  if (value.kind === 'list')
-    return { ...value, items: value.items.map((item) => withHashtags(matter, item)) }
-  if (value.from < value.to) return value
-  const hashtags = /([ \t]*)(#[^\s#](?:[ \t]*(?:[^\s#]|#(?=\S))|#)*)/y
-  hashtags.lastIndex = value.from
-  const [, gap = '', written] = hashtags.exec(matter.source) ?? []
-  return written === undefined ? value : plainScalar(written, value.from + gap.length)
+/** `tags` and the older `tag`. */
+export function isTagsField({ key }: Field): boolean {
+  return typedKindOf(key) === 'tags'
 }
 
 /** `[[Atlas]]` without quotes is a list in a list to YAML, but a link to its writer. */

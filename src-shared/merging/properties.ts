@@ -199,7 +199,7 @@ function mergeEntry(entries: Three<Entry | undefined>): { text: string; isConfli
     committed.text === ours.text || (base !== undefined && new Set(values).size < 3)
   const value = isOneSided
     ? { text: changed(values), conflicts: [] }
-    : (mergeLists(values, /^tags?$/i.test(ours.key)) ?? mergeMappings(values))
+    : (mergeLists(values, ours.key) ?? mergeMappings(values))
   const isConflict = value === null || value.conflicts.length > 0 || new Set(keys).size === 3
   return { text: changed(keys).replace(/\n+$/, '') + (value?.text ?? values[2]), isConflict }
 }

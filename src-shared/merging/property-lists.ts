@@ -1,5 +1,6 @@
 /** Merges a list in front matter by item, in either YAML style. */
 import { readFields } from '../markdown/yaml/fields.ts'
+import { typedField, typedKindOf } from '../markdown/yaml/typed-forms.ts'
 import type { YamlValue } from '../markdown/yaml/values.ts'
 import type { MergedText } from './merged-text.ts'
 import { idsOf } from './structures/ids.ts'
@@ -22,9 +23,11 @@ interface List {
 const plainTags = /^: +[\p{L}\p{N}_/-]+(?:, *[\p{L}\p{N}_/-]+)*$/u
 
 /** `value` begins with the colon. Null if it is a mapping or a text of several lines. */
-function listOf(value: string, isTags = false): List | null {
+function listOf(value: string, key = ''): List | null {
   const yaml = `name${value}`
-  const read = readFields(yaml).fields[0]?.value
+  const kind = typedKindOf(key)
+  const [field] = readFields(yaml).fields
+  const read = field && typedField(yaml, field, kind).value
   if (read === undefined || read.kind === 'map' || read.mark !== null) return null
   const sourceOf = ({ from, to }: YamlValue) => yaml.slice(from, to)
   const nameOf = (item: YamlValue) => (item.kind === 'scalar' ? item.text : sourceOf(item))
@@ -57,7 +60,7 @@ function listOf(value: string, isTags = false): List | null {
       ? list('block', [head, lead, tail], sources, names)
       : null
   }
-  if (isTags && plainTags.test(body)) {
+  if (kind === 'tags' && plainTags.test(body)) {
     const separator = /, */.exec(body)?.[0] ?? ', '
     return list('commas', [': ', separator, tail], body.slice(1).trim().split(/, */))
   }
@@ -73,8 +76,8 @@ export function namesIn(value: string): readonly string[] | undefined {
   return listOf(value)?.names
 }
 
-export function mergeLists(values: Three<string>, isTags: boolean): MergedText | null {
-  const [base, committed, ours] = mapThree(values, (value) => listOf(value, isTags))
+export function mergeLists(values: Three<string>, key: string): MergedText | null {
+  const [base, committed, ours] = mapThree(values, (value) => listOf(value, key))
   if (base === null || committed === null || ours === null) return null
   const lists = [committed, ours].filter(({ style }) => style !== 'scalar')
   // Only YAML's own lists can hold any item.
@@ -99,7 +102,8 @@ export function mergeLists(values: Three<string>, isTags: boolean): MergedText |
   }
   // An item of a block list may hold what would end it between brackets.
   const text = form.head + sources.join(form.lead) + form.tail
-  const written = listOf(text, isTags)?.sources ?? []
+  const isOneStyle = lists.every(({ style }) => style === form.style)
+  const written = listOf(text, isOneStyle ? key : '')?.sources ?? []
   const isKept =
     written.length === sources.length && written.every((each, at) => each === sources[at])
   return isKept || (sources.length < 2 && form.style === 'commas') ? { text, conflicts: [] } : null

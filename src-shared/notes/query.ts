@@ -1,8 +1,9 @@
 /** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
 import { dataKindOfPath } from '../base/data-kind.ts'
-import { fieldsUnder, frontMatterOf, valuesUnder } from '../markdown/front-matter.ts'
+import { frontMatterOf } from '../markdown/front-matter.ts'
 import { tasksOf } from '../markdown/structure.ts'
 import { patternOf } from './letter-patterns.ts'
+import { hasEmptyProperty, hasProperty, readingsOf } from './property-search.ts'
 import { SearchTerm, TextMemo } from './text-memo.ts'
 
 /** In UTF-16 units. Every term of a query counts, so this also bounds the work for one note. */
@@ -219,13 +220,11 @@ function holds(note: Searchable, condition: Condition): boolean {
     case 'property':
       return hasProperty(note.text, condition.key, condition.value)
     case 'empty':
-      return (
-        hasProperty(note.text, condition.key, null) && !hasProperty(note.text, condition.key, /\S/)
-      )
+      return hasEmptyProperty(note.text, condition.key)
     case 'below':
     case 'above': {
       const matter = frontMatterOf(note.text)
-      const values = matter === null ? [] : valuesUnder(matter, condition.key)
+      const values = matter === null ? [] : readingsOf(matter, condition.key).flat()
       const side = condition.kind === 'above' ? 1 : -1
       const distances = values.map((value) => side * difference(value, condition.bound))
       return distances.some((distance) => distance > 0 || (condition.orEqual && distance === 0))
@@ -274,15 +273,6 @@ function difference(value: string, bound: string): number {
   if (!/^\d{4}-\d\d/.test(value)) return value.trim() === '' ? Number.NaN : +value - +bound
   const start = value.slice(0, bound.length)
   return /^\d{4}(?:-|$)/.test(bound) ? Number(start > bound) - Number(start < bound) : Number.NaN
-}
-
-function hasProperty(text: string, key: string, value: RegExp | null): boolean {
-  const matter = frontMatterOf(text)
-  if (matter === null) return false
-  if (value === null) return fieldsUnder(matter, key).length > 0
-  // Reading YAML is slow, and only an escape can make the value differ from its source.
-  const mayMatch = value.test(matter.source) || /\\|''/.test(matter.source)
-  return mayMatch && value.test(valuesUnder(matter, key).join(', '))
 }
 
 /** The wanted conditions, with those of all options. */

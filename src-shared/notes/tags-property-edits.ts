@@ -6,6 +6,7 @@
  */
 import { folded } from '../base/fold.ts'
 import type { Edit } from '../markdown/edits.ts'
+import type { Span } from '../markdown/span.ts'
 import {
   propertyTagsOf,
   type TagItem,
@@ -46,15 +47,35 @@ interface Change extends TagsProperty {
   readonly added: readonly string[]
 }
 
+/** An item of a list as it is written, which may hold several tags. */
+interface ListItem extends Span {
+  readonly kept: string[]
+  isChanged: boolean
+}
+
+function listItemsOf({ items, names }: Change): readonly ListItem[] {
+  const byStart = new Map<number, ListItem>()
+  for (const [at, { from, to, name, written }] of items.entries()) {
+    const item = byStart.get(from) ?? { from, to, kept: [], isChanged: false }
+    const next = names[at] ?? null
+    if (next !== null) item.kept.push(next || written)
+    item.isChanged ||= next !== name
+    byStart.set(from, item)
+  }
+  return [...byStart.values()]
+}
+
 const editors = { block: blockEdits, flow: flowEdits, scalar: scalarEdits }
 
 function blockEdits(change: Change): readonly Edit[] {
-  const { text, items, added } = change
-  const lineOf = ({ from, to }: TagItem) => {
+  const { text, added } = change
+  const items = listItemsOf(change)
+  const lineOf = ({ from, to }: Span) => {
     const [, end = '', dash = ''] = /(\r\n?|\n)(.*)$/.exec(text.slice(0, from)) ?? []
     return { end, dash, rest: /^.*/.exec(text.slice(to))?.[0] ?? '' }
   }
-  const edits = itemEdits(change, (item) => {
+  const separator = (item: Span) => lineOf(item).end + lineOf(item).dash
+  const edits = itemEdits(text, items, separator, (item) => {
     const { end, dash, rest } = lineOf(item)
     const comment = rest.trimStart()
     const length = comment === '' ? end.length + dash.length : dash.trimStart().length
@@ -74,10 +95,12 @@ function emptyDash({ text, to }: Change): string {
 }
 
 function flowEdits(change: Change): readonly Edit[] {
-  const { text, items, names, added } = change
-  const lastKept = names.findLastIndex((name) => name !== null)
+  const { text, added } = change
+  const items = listItemsOf(change)
+  const lastKept = items.findLastIndex(({ kept }) => kept.length > 0)
+  const separator = () => ', '
   // An item goes with the comma after it, and at the end of the list with the comma before it.
-  const edits = itemEdits(change, (item, at) => {
+  const edits = itemEdits(text, items, separator, (item, at) => {
     const before = items[at - 1]
     const isClose = before && /^\s*,\s*$/.test(text.slice(before.to, item.from))
     if (lastKept >= 0 && at > lastKept && before) {
@@ -119,22 +142,24 @@ function scalarEdits({ text, from, to, items, names, added }: Change): readonly 
   const [, quote = '', mark = ''] = /^(["']?)(#?)/.exec(source) ?? []
   const joined = tags.map((tag) => mark + tag).join(separator ?? '')
   const isSplit = quote === '' && tags.length === 1 && joined.includes(' ')
-  return [{ from, to, insert: isSplit ? `[${joined}]` : quote + joined + quote }]
+  return [{ from, to, insert: isSplit ? `[${tags.join()}]` : quote + joined + quote }]
 }
 
 function itemEdits(
-  { text, items, names }: Change,
-  removal: (item: TagItem, at: number) => readonly Edit[],
+  text: string,
+  items: readonly ListItem[],
+  separator: (item: Span) => string,
+  removal: (item: Span, at: number) => readonly Edit[],
 ): readonly Edit[] {
   return items.flatMap((item, at) => {
-    const name = names[at] ?? null
-    if (name === null) return removal(item, at)
-    const { from, to } = item
-    return name === item.name ? [] : { from, to, insert: itemSource(name, sourceOf(text, item)) }
+    const { from, to, kept, isChanged } = item
+    if (kept.length === 0) return removal(item, at)
+    const sources = kept.map((tag) => itemSource(tag, sourceOf(text, item)))
+    return isChanged ? { from, to, insert: sources.join(separator(item)) } : []
   })
 }
 
-function sourceOf(text: string, item: TagItem | undefined): string {
+function sourceOf(text: string, item: Span | undefined): string {
   return item === undefined ? '' : text.slice(item.from, item.to)
 }
 

@@ -1,17 +1,12 @@
 /** Reads the `tags` property, with the range of each tag. `tags-property-edits.ts` changes it. */
 
-import {
-  type FrontMatter,
-  frontMatterOf,
-  isTagsField,
-  withHashtags,
-} from '../markdown/front-matter.ts'
+import { type FrontMatter, frontMatterOf, isTagsField } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
 import { distinctTags } from '../markdown/tags.ts'
 import type { Field, YamlValue } from '../markdown/yaml/values.ts'
 import { validateTag } from './replicated/command-check.ts'
 
-/** The span holds the item's quotes and its `#`. `name` is "" if the item is no tag. */
+/** The span holds the item's quotes and its `#`, and the tags of one value share it. `name` is "" if the item is no tag. */
 export interface TagItem extends Span {
   readonly name: string
   /** Also if it is too long for a tag. "" for a template's placeholder. */
@@ -37,13 +32,13 @@ export function tagsPropertiesOf(text: string): readonly TagsProperty[] {
 }
 
 function readTags(matter: FrontMatter, field: Field): TagsProperty | null {
-  const value = withHashtags(matter, field.value)
+  const { value } = field
   const { from, to } = value
   if (value.kind === 'map') return null
   if (value.kind === 'list') {
     if (value.isFlow && value.items.some(({ kind }) => kind !== 'scalar')) return null
     const items = value.items.filter((item) => item.from < item.to)
-    const tags = items.map((item) => itemAt(textOf(item), item))
+    const tags = items.flatMap((item) => partsOf(item).map((part) => itemAt(part, item)))
     // An alias is replaced as a whole.
     if (value.mark === 'alias') return { style: 'scalar', items: tags, from, to }
     if (value.isFlow) return { style: 'flow', items: tags, from, to }
@@ -67,6 +62,13 @@ function blockList(
 ): TagsProperty | null {
   if (colon === null) return null
   return { style: 'block', items, from: colon, to: colon + source.slice(colon).search(/[\r\n]/) }
+}
+
+/** `- home #garden` holds two tags. */
+function partsOf(item: YamlValue): readonly string[] {
+  const text = textOf(item)
+  const isSplit = item.kind === 'scalar' && item.style === 'plain' && !/\{\{|<%/.test(text)
+  return isSplit ? text.split(/,?\s(?=#)/) : [text]
 }
 
 function textOf(value: YamlValue): string {

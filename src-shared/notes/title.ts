@@ -55,7 +55,15 @@ export function displayTitleOf(
  */
 export function derivedTitle(source: string, path: string | null = null): string {
   const text = scannedWords(source)
-  const matter = frontMatterOf(text)
+  return titleWith(frontMatterOf(text), text, path)
+}
+
+/** `derivedTitle` with this reading of the text's front matter. */
+export function titleWith(
+  matter: FrontMatter | null,
+  text: string,
+  path: string | null = null,
+): string {
   const named = namedTitle(matter, path)
   if (named !== null) return named
   const start = matter?.end ?? 0

@@ -1,7 +1,10 @@
 /** Edits of properties as small changes to the note. Comments, order, quotes and indentation around them stay as they are. */
 
-import type { Edit } from '../markdown/edits.ts'
+import { applyEdits, type Edit } from '../markdown/edits.ts'
 import type { Span } from '../markdown/span.ts'
+import { isReadAsValue, typedKindOf } from '../markdown/yaml/typed-forms.ts'
+import { lineEnd, lineStart } from '../markdown/yaml/values.ts'
+import { tagsPropertiesOf } from '../notes/tags-property.ts'
 import {
   dateTypeOf,
   type Properties,
@@ -58,52 +61,63 @@ function replace({ source }: Properties, { from, to }: Span, insert: string): Ed
   }
 }
 
-function lineStart({ source }: Properties, at: number): number {
-  let start = at
-  while (start > 0 && !'\r\n'.includes(source.charAt(start - 1))) start--
-  return start
-}
-
-/** Before the line's end. */
-function lineEnd({ source }: Properties, at: number): number {
-  return at + source.slice(at).search(/[\r\n]|$/)
-}
-
 function nextLine(all: Properties, at: number): number {
-  const end = lineEnd(all, at)
+  const end = lineEnd(all.source, at)
   return end + (all.source.startsWith('\r\n', end) ? 2 : 1)
 }
 
 /** The comments from the colon to the end of the value, each with the white space before it. The first goes on the name's line. */
-function commentsIn(all: Properties, { colon, value, valueSpan }: Property): string {
-  const scalars =
-    value.kind === 'list' ? value.items : value.kind === 'scalar' ? [value.scalar] : []
+function commentsIn(all: Properties, property: Property): string {
+  const { colon, value, valueSpan } = property
+  const scalars = scalarsOf(property)
   const starts = [colon, ...scalars.map(({ to }) => to)]
   const gaps = starts.map((from, at) => all.source.slice(from, scalars[at]?.from ?? valueSpan.to))
   if (value.kind === 'scalar' && value.scalar.style === 'block')
-    gaps.push(all.source.slice(valueSpan.from, lineEnd(all, valueSpan.from)))
+    gaps.push(all.source.slice(valueSpan.from, lineEnd(all.source, valueSpan.from)))
   const comments = gaps.flatMap((gap) => gap.match(/#[^\r\n]*/g) ?? [])
   return comments.map((comment, at) => `${at === 0 ? '' : all.lineEnd} ${comment}`).join('')
 }
 
+/** A line end, if a title, an alias or a tag that is `written` before the comment would take it in. */
+function breakBefore(all: Properties, name: string, written: string, comment: string): string {
+  const isClosed = /^["'[]/.test(written)
+  return !isClosed && isReadAsValue(name, comment, written === '') ? all.lineEnd : ''
+}
+
+function restOfLine({ source }: Properties, at: number): string {
+  return source.slice(at, lineEnd(source, at))
+}
+
 function indentOf(all: Properties, at: number): string {
-  return /^ */.exec(all.source.slice(lineStart(all, at), at))?.[0] ?? ''
+  return /^ */.exec(all.source.slice(lineStart(all.source, at), at))?.[0] ?? ''
 }
 
 /** `written` is YAML source. */
 export function writeValue(all: Properties, property: Property, written: string): Edit {
-  const { colon, valueSpan, value } = property
+  const { name, colon, valueSpan, value } = property
+  const rest = restOfLine(all, valueSpan.to)
   if (written !== '' && value.kind === 'scalar' && value.scalar.style !== 'block')
-    return replace(all, valueSpan, written)
-  const isSpaced = value.kind === 'empty' && lineEnd(all, colon) === colon + 1
+    return replace(all, valueSpan, written + breakBefore(all, name, written, rest))
+  const isSpaced = value.kind === 'empty' && lineEnd(all.source, colon) === colon + 1
   if (isSpaced) return { from: colon + 1, to: colon + 1, insert: written }
-  const insert = (written === '' ? '' : ` ${written}`) + commentsIn(all, property)
+  const comments = commentsIn(all, property)
+  const gap = breakBefore(all, name, written, comments + rest)
+  const insert = (written === '' ? '' : ` ${written}`) + gap + comments
   return { from: colon, to: valueSpan.to, insert }
+}
+
+/** In quotes, `#home garden` would be one tag. */
+function staysUnquoted(property: Property, text: string): boolean {
+  const isTyped = typedKindOf(property.name) === 'tags' && styleOf(property) === 'plain'
+  const areWords = text
+    .split(' ')
+    .every((word) => /^#?[\p{L}\p{N}_][\p{L}\p{M}\p{N}_/-]*$/u.test(word))
+  return isTyped && areWords && / [^#]/.test(text) && special.test(textsOf(property).join())
 }
 
 export function setText(all: Properties, property: Property, text: string, style: Style): Edit {
   const { value, valueSpan } = property
-  if (text === '') return writeValue(all, property, '')
+  if (text === '' || staysUnquoted(property, text)) return writeValue(all, property, text)
   if (value.kind !== 'scalar' || value.scalar.style !== 'block' || style === 'double') {
     return writeValue(all, property, encode(text, style))
   }
@@ -121,6 +135,15 @@ function blockItems(all: Properties, { nameSpan }: Property, texts: readonly str
   return texts.map((text) => lead + encode(text, 'plain')).join('')
 }
 
+/** Replaces a single value. */
+function writeList(all: Properties, property: Property, texts: readonly string[]): Edit {
+  const { name, colon, valueSpan } = property
+  const last = encode(texts.at(-1) ?? '', 'plain')
+  const gap = breakBefore(all, name, last, restOfLine(all, valueSpan.to))
+  const insert = commentsIn(all, property) + blockItems(all, property, texts) + gap
+  return { from: colon, to: valueSpan.to, insert }
+}
+
 export function addItem(
   all: Properties,
   property: Property,
@@ -129,17 +152,17 @@ export function addItem(
 ): Edit {
   const { value, valueSpan, colon } = property
   const at = (from: number, insert: string): Edit => ({ from, to: from, insert })
-  if (value.kind === 'empty') return at(lineEnd(all, colon), blockItems(all, property, [text]))
-  if (value.kind !== 'list') {
-    const insert =
-      commentsIn(all, property) + blockItems(all, property, [...textsOf(property), text])
-    return { from: colon, to: valueSpan.to, insert }
-  }
+  if (value.kind === 'empty')
+    return at(lineEnd(all.source, colon), blockItems(all, property, [text]))
+  if (value.kind !== 'list') return writeList(all, property, [...itemsOf(all, property), text])
   const last = value.items.at(-1)
   const written = encode(text, style, value.isFlow)
   if (last === undefined) return at(valueSpan.from + 1, written)
   if (value.isFlow) return at(last.to, `, ${written}`)
-  return at(lineEnd(all, last.to), `${all.lineEnd}${indentOf(all, valueSpan.from)}- ${written}`)
+  return at(
+    lineEnd(all.source, last.to),
+    `${all.lineEnd}${indentOf(all, valueSpan.from)}- ${written}`,
+  )
 }
 
 export function setItem(all: Properties, { value }: Property, item: Scalar, text: string): Edit {
@@ -153,10 +176,10 @@ export function setItem(all: Properties, { value }: Property, item: Scalar, text
 export function removeItem(all: Properties, { value, valueSpan }: Property, item: Scalar): Edit {
   const { source } = all
   if (value.kind !== 'list' || !value.isFlow) {
-    let start = lineStart(all, item.from)
+    let start = lineStart(all.source, item.from)
     while (start > valueSpan.from && !/^ *-(?:\s|$)/.test(source.slice(start, item.from)))
-      start = lineStart(all, start - 1)
-    const to = lineEnd(all, item.to)
+      start = lineStart(all.source, start - 1)
+    const to = lineEnd(all.source, item.to)
     const comments = (source.slice(start, item.from) + source.slice(item.to, to)).match(
       /#[^\r\n]*/g,
     )
@@ -177,10 +200,21 @@ export function removeItem(all: Properties, { value, valueSpan }: Property, item
   return { from: item.from, to: item.to + behind.length, insert }
 }
 
-export function textsOf({ value }: Property): readonly string[] {
-  const scalars =
-    value.kind === 'list' ? value.items : value.kind === 'scalar' ? [value.scalar] : []
-  return scalars.map(({ text }) => text).filter((text) => text !== '')
+function scalarsOf({ value }: Property): readonly Scalar[] {
+  return value.kind === 'list' ? value.items : value.kind === 'scalar' ? [value.scalar] : []
+}
+
+export function textsOf(property: Property): readonly string[] {
+  return scalarsOf(property)
+    .map(({ text }) => text)
+    .filter((text) => text !== '')
+}
+
+/** What a value becomes in a list. As one quoted item, `home #garden` would be one tag. */
+function itemsOf({ source }: Properties, property: Property): readonly string[] {
+  const tags = tagsPropertiesOf(source).find(({ from }) => from === property.valueSpan.from)
+  const names = tags?.items.map(({ name }) => name) ?? []
+  return names.length > 0 && !names.includes('') ? names : textsOf(property)
 }
 
 /** Null if the value would be lost. */
@@ -195,7 +229,7 @@ export function convert(all: Properties, property: Property, type: PropertyType)
   if (text === '') return write(type === 'list' ? '[]' : '')
   switch (type) {
     case 'list':
-      return { ...write(''), insert: commentsIn(all, property) + blockItems(all, property, texts) }
+      return writeList(all, property, itemsOf(all, property))
     case 'text':
       return write(encode(text, 'plain'))
     case 'number':
@@ -207,8 +241,21 @@ export function convert(all: Properties, property: Property, type: PropertyType)
   }
 }
 
-export function renameProperty(all: Properties, { nameSpan }: Property, name: string): Edit {
-  return replace(all, nameSpan, encode(name, 'plain'))
+/** Quotes the values that would be read differently under the new name. */
+export function renameProperty(all: Properties, property: Property, name: string): Edit {
+  const { nameSpan, valueSpan, value } = property
+  const edits: Edit[] = [{ ...nameSpan, insert: encode(name, 'plain') }]
+  const wasTyped = typedKindOf(property.name) !== null
+  for (const { from, to, text, style } of scalarsOf(property)) {
+    const changes =
+      (wasTyped && special.test(text)) || isReadAsValue(name, restOfLine(all, to), false)
+    if (style === 'plain' && text !== '' && changes)
+      edits.push({ from, to, insert: encode(text, 'double') })
+  }
+  if (value.kind === 'empty')
+    edits.push({ ...valueSpan, insert: breakBefore(all, name, '', restOfLine(all, valueSpan.to)) })
+  const renamed = applyEdits(all.source.slice(0, valueSpan.to), edits).slice(nameSpan.from)
+  return replace(all, { from: nameSpan.from, to: valueSpan.to }, renamed)
 }
 
 export function addProperty(all: Properties, name: string): Edit {
@@ -220,8 +267,8 @@ export function addProperty(all: Properties, name: string): Edit {
 /** The fences go with the last property, unless a comment stays between them. */
 export function removeProperty(all: Properties, property: Property | null): Edit {
   const { source, closing } = all
-  const from = property === null ? closing : lineStart(all, property.nameSpan.from)
+  const from = property === null ? closing : lineStart(all.source, property.nameSpan.from)
   const to = property === null ? closing : nextLine(all, property.valueSpan.to)
-  const rest = source.slice(lineEnd(all, 0), from) + source.slice(to, closing)
+  const rest = source.slice(lineEnd(all.source, 0), from) + source.slice(to, closing)
   return rest.trim() === '' ? { from: 0, to: source.length, insert: '' } : { from, to, insert: '' }
 }

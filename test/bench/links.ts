@@ -10,7 +10,7 @@ import { LinkIndex } from '../../src-main/core/link-index/link-index.ts'
 import { handlers } from '../../src-main/entry/operations/window-handlers.ts'
 import { noOffload } from '../../src-main/logic/scheduling/offload.ts'
 import { systemClock } from '../../src-main/storage/host/system-clock.ts'
-import { aliasesOf } from '../../src-shared/links/note-links.ts'
+import { textNamesOf } from '../../src-shared/links/text-names.ts'
 import { Household } from '../app/support/devices.ts'
 import { run } from '../app/support/operations.ts'
 import { noteIdAt } from '../support/filled-directory.ts'
@@ -69,7 +69,7 @@ async function built(count: number) {
     note: (id: string) => all.get(id) ?? null,
     text: (id: string) => all.get(id)?.text ?? null,
     facts: (id: string) => deriveText(all.get(id)?.text ?? '').facts,
-    aliases: (id: string) => aliasesOf(all.get(id)?.text ?? ''),
+    textNames: (id: string) => textNamesOf(all.get(id)?.text ?? ''),
   }
   const ports = { notes, clock: systemClock, offload: noOffload }
   const index = new LinkIndex({ ...ports, retagged: () => undefined, failed: console.error })

@@ -3,12 +3,12 @@
 import { utf8Length } from '../../../src-shared/base/utf8.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import {
-  aliasesOf,
   detached,
   packedLinks,
   type TextInfo,
   textInfoOf,
 } from '../../../src-shared/links/note-links.ts'
+import { type TextNames, textNamesOf } from '../../../src-shared/links/text-names.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../src-shared/markdown/parse.ts'
@@ -24,13 +24,12 @@ import { openTasksOf, type TextTask } from './note-tasks.ts'
  * Increment it whenever the data derived from a text may change, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
-export const rulesVersion = 10
+export const rulesVersion = 11
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024
 
-export interface TextFacts extends TextInfo {
-  readonly aliases: readonly string[]
+export interface TextFacts extends TextInfo, TextNames {
   /** The source of the properties with its two fences, for `frontMatterOf`; "" if there is none. */
   readonly frontMatter: string
   /** Those of `links` that are embedded. */
@@ -76,7 +75,7 @@ export function deriveText(text: string): ParsedText {
   const facts = {
     ...info,
     ...detached({
-      aliases: aliasesOf(text),
+      ...textNamesOf(text),
       frontMatter: text.slice(0, frontMatterOf(text)?.end ?? 0),
       embeds: packedLinks(links.filter(({ isEmbed }) => isEmbed)),
       extraBytes: utf8Length(text) - text.length,

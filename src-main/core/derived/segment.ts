@@ -46,6 +46,7 @@ const noFacts: TextFacts = {
   propertyNames: none,
   hasOpenTasks: false,
   aliases: none,
+  shortNames: none,
   frontMatter: '',
   tasks: none,
   allTasks: none,

@@ -11,6 +11,7 @@ import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { keysOf, linkKey, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'
 import { detached, type TextInfo } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
+import { noTextNames, type TextNames } from '../../../src-shared/links/text-names.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
@@ -208,16 +209,20 @@ export class LinkIndex implements NoteObserver {
     const note = this.#ports.notes.note(id)
     if (note === null) return this.#remove(id)
     const known = this.#notes.get(id)
-    if (known?.aliasStamp === note.stamp) return this.#setNames(note, known.names.aliases)
-    const aliases = this.#ports.notes.aliases(id)
-    if (!(aliases instanceof Promise)) return this.#setNames(note, aliases)
-    return aliases.then((loaded) => void this.#setNames(note, loaded))
+    if (known?.aliasStamp === note.stamp) return this.#setNames(note, known.names)
+    const inText = this.#ports.notes.textNames(id)
+    if (!(inText instanceof Promise)) return this.#setNames(note, inText)
+    return inText.then((loaded) => void this.#setNames(note, loaded))
   }
 
-  #setNames(note: ReadNote, aliases: readonly string[]): null {
+  #setNames(note: ReadNote, { aliases, shortNames }: TextNames): null {
     const { id, tags, trashed, updatedAt, stamp } = note
     const title = note.text === null ? note.title : detached(note.title)
-    const derived = namesOf({ ...note, title }, aliases.length === 0 ? none : detached(aliases))
+    const hasNames = aliases.length + shortNames.length > 0
+    const derived = namesOf(
+      { ...note, title },
+      hasNames ? detached({ aliases, shortNames }) : noTextNames,
+    )
     const name = this.#held.get(id)
     const names = name === undefined ? derived : { ...derived, name }
     const known = this.#notes.get(id)

@@ -2,8 +2,8 @@
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
-import { aliasesOf } from '../../../src-shared/links/note-links.ts'
 import type { NamingInfo } from '../../../src-shared/links/note-names.ts'
+import { noTextNames, type TextNames, textNamesOf } from '../../../src-shared/links/text-names.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { displayTitleOf } from '../../../src-shared/notes/title.ts'
@@ -35,7 +35,7 @@ export interface NoteReader {
   /** What is derived from the text. A promise only if that takes a disk or a thread. Null: there is no such note. */
   facts(id: NoteId): TextFacts | null | Promise<TextFacts | null>
   /** Like `facts`, but parses no text. */
-  aliases(id: NoteId): readonly string[] | Promise<readonly string[]>
+  textNames(id: NoteId): TextNames | Promise<TextNames>
 }
 
 export interface NoteReaderPorts {
@@ -50,13 +50,13 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
     const found = await derived.texts.read(id)
     return found && asMarkdown(found.dataKind, found.text)
   }
-  const aliases = (id: NoteId): readonly string[] | Promise<readonly string[]> => {
+  const textNames = (id: NoteId): TextNames | Promise<TextNames> => {
     const held = derived.texts.inMemory(id)
-    if (held !== null) return held.dataKind === null ? aliasesOf(held.text) : []
+    if (held !== null) return held.dataKind === null ? textNamesOf(held.text) : noTextNames
     return (
-      derived.load()?.then(() => aliases(id)) ??
-      derived.known(id)?.aliases ??
-      markdown(id).then((text) => aliasesOf(text ?? ''))
+      derived.load()?.then(() => textNames(id)) ??
+      derived.known(id) ??
+      markdown(id).then((text) => textNamesOf(text ?? ''))
     )
   }
   return {
@@ -83,7 +83,7 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
       return state().notes.has(id) ? null : ''
     },
     facts: (id) => derived.facts(id),
-    aliases,
+    textNames,
   }
 }
 

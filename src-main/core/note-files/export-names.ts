@@ -4,6 +4,7 @@ import { homeOf } from '../../../src-shared/files/links.ts'
 import { isPlainPath } from '../../../src-shared/links/link-spelling.ts'
 import { NameTable } from '../../../src-shared/links/name-table.ts'
 import { namesOf, pathOf } from '../../../src-shared/links/note-names.ts'
+import { textNamesOf } from '../../../src-shared/links/text-names.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { exactPath, nameKey, PathIndex } from '../../../src-shared/markdown/paths.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
@@ -34,13 +35,14 @@ export class ExportNames {
   #add({ path, note }: ExportPath<ExportedNote>): void {
     const fields = withField(note.names ?? {}, { field: 'notebook', value: note.notebook })
     const title = note.title ?? derivedTitle(note.body, note.origin?.path)
-    const names = namesOf({ ...note, fields, title })
+    const { shortNames } = textNamesOf(note.body)
+    const names = namesOf({ ...note, fields, title }, { aliases: [], shortNames })
     this.#inQuire.set(names)
     this.#inExport.add({ source: '', path }, note.id)
     const isSame = nameKey(path) === nameKey(pathOf(names) + names.ending)
     if (!isSame && path !== originPath(note)) this.#differing.add(note.id)
     this.#paths.set(note.id, path)
-    this.#isAnyDiffering ||= !isSame || names.formerNames.length > 0
+    this.#isAnyDiffering ||= !isSame || names.formerNames.length > 0 || shortNames.length > 0
   }
 
   /** False if every link to a note works as it is written. */

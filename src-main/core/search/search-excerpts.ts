@@ -4,6 +4,7 @@ import {
   type FrontMatter,
   frontMatterOf,
   linesOfField,
+  linesUnder,
   sourceOf,
   valuesUnder,
 } from '../../../src-shared/markdown/front-matter.ts'
@@ -119,7 +120,9 @@ function excerptOfProperties(matter: FrontMatter, patterns: readonly RegExp[]): 
       .map(({ key }) => key),
   )
   const visible = [...keys].slice(0, propertiesMax).map((key) => {
-    const values = valuesUnder(matter, key).map((value) => {
+    const read = valuesUnder(matter, key)
+    const typed = linesUnder(matter, key)
+    const values = (typed.some(isMatch) && !read.some(isMatch) ? typed : read).map((value) => {
       const plain = plainLine(value)
       return isMatch(value) && !isMatch(plain) ? onOneLine(value.replace(/\[\[|\]\]/g, '')) : plain
     })

@@ -1,5 +1,5 @@
 /**
- * The one reader of names and their values.
+ * The one reader of names and their values as YAML. `typed-forms.ts` then gives titles, aliases and tags what YAML has dropped.
  *
  * Invariant: where the `yaml` package reads the lines as a map, the fields are its names and values. Where it does not, there is a
  * problem, and each entry is read by itself, so that a bad one hides no other.

@@ -30,7 +30,8 @@ function lenientValue(source: string, entry: Entry, parts: PartReader): YamlValu
   if (first.from > colon && isItem(first)) return blockList(source, lines, span, parts)
   if (first.from > colon && /^ +[^[{ ]/.test(first.text) && nameAt(first.text.trim()) !== null)
     return { kind: 'map', fields: parts.fields(lines, span.to), ...span, mark: null }
-  return flowList(source, span, parts) ?? itemAt(source, span, parts)
+  const read = (part: Span) => itemAt(source, part, parts)
+  return flowList(source, span, flowToken, read) ?? read(span)
 }
 
 function blockList(source: string, lines: readonly Line[], span: Span, parts: PartReader) {
@@ -45,27 +46,38 @@ function blockList(source: string, lines: readonly Line[], span: Span, parts: Pa
   return listOf(items, false, span)
 }
 
-const link = String.raw`\[\[[^[\]\n]*\]\]`
-/** People write `[#tag]` and mean no comment. */
-const plainItem = String.raw`(?:[^\s#"'[\]{},]|#(?=[^\s#]))(?:[ \t]*(?:${link}|[^\s#,[\]{}])|#)*`
-const flowToken = new RegExp(
-  String.raw`(?<=[\r\n][ \t]{0,80})#.*|(${quoted}|${link}|${plainItem})(?:[ \t]+#.*)?|#.*|[\s,]+`,
-  'y',
-)
+export const link = String.raw`\[\[[^[\]\n]*\]\]`
+
+/** `inner` matches what continues an unquoted item. */
+export function flowTokenOf(inner: string): RegExp {
+  // People write `[#tag]` and mean no comment.
+  const plainItem = String.raw`(?:[^\s#"'[\]{},]|#(?=[^\s#]))(?:[ \t]*(?:${inner})|#)*`
+  return new RegExp(
+    String.raw`(?<=[\r\n][ \t]{0,80})#.*|(${quoted}|${link}|${plainItem})(?:[ \t]+#.*)?|#.*|[\s,]+`,
+    'y',
+  )
+}
+
+const flowToken = flowTokenOf(String.raw`${link}|[^\s#,[\]{}]`)
 
 /** A list may lack its closing bracket if it holds only quoted items, which leave no doubt. */
-function flowList(source: string, span: Span, parts: PartReader): YamlValue | null {
+export function flowList(
+  source: string,
+  span: Span,
+  tokens: RegExp,
+  read: (item: Span) => YamlValue,
+): YamlValue | null {
   const text = source.slice(span.from, span.to)
   if (!text.startsWith('[')) return null
   const items: YamlValue[] = []
   let at = 1
   while (at < text.length && text[at] !== ']') {
-    flowToken.lastIndex = at
-    const token = flowToken.exec(text)
+    tokens.lastIndex = at
+    const token = tokens.exec(text)
     if (token === null) return null
     const from = span.from + at
-    if (token[1]) items.push(itemAt(source, { from, to: from + token[1].length }, parts))
-    at = flowToken.lastIndex
+    if (token[1]) items.push(read({ from, to: from + token[1].length }))
+    at = tokens.lastIndex
   }
   const isList =
     text[at] === ']'

@@ -81,6 +81,17 @@ export function trimmedEnd(source: string, from: number, to: number): number {
   return end
 }
 
+export function lineStart(source: string, at: number): number {
+  let start = at
+  while (start > 0 && !'\r\n'.includes(source.charAt(start - 1))) start--
+  return start
+}
+
+/** Before the line's end. */
+export function lineEnd(source: string, at: number): number {
+  return at + source.slice(at).search(/[\r\n]|$/)
+}
+
 /** YAML ends a line at CR alone too, but its library does not. Offsets stay as they are. */
 export function withoutLoneCr(source: string): string {
   return source.includes('\r') ? source.replace(/\r(?!\n)/g, '\n') : source

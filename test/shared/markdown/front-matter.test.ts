@@ -23,7 +23,7 @@ test.each([
   ['title: 100% sure', '100% sure'],
   ['title: C:\\path', 'C:\\path'],
   ['title: Plan: the second', 'Plan: the second'],
-  ['title: C# and # more', 'C# and'],
+  ['title: C# and # more', 'C# and # more'],
   ['title: "C# and # more"', 'C# and # more'],
   ["title: 'it''s'", "it's"],
   ['title: "tab\\there \\u00e4"', 'tab\there ä'],

@@ -27,7 +27,10 @@ test('the reader agrees with the yaml package wherever that reads a map, and els
       return
     }
     expect(matter?.problem).toBeNull()
-    expect(matter!.fields.map(({ value }) => dataOf(value))).toEqual(expected.values)
+    const { fields } = matter!.asYaml()
+    expect(fields.map(({ value }) => dataOf(value))).toEqual(expected.values)
+    const isYaml = ({ key }) => key !== 'tags'
+    expect(matter!.fields.filter(isYaml)).toEqual(fields.filter(isYaml))
     for (const [at, name] of expected.names.entries())
       if (typeof name === 'string') expect(matter!.fields[at]!.name).toBe(name)
   })
@@ -62,7 +65,7 @@ test.each([
 test.each([
   ['  title: Dune\n  tags: [a, b]'],
   ['{"title": "Dune", "tags": ["a", "b"]}'],
-  ['list: &list [a, b]\ntitle: Dune # the first\ntags: *list'],
+  ['list: &list [a, b]\ntitle: "Dune" # the first\ntags: *list'],
   ['title: Dune\ntext: |\n  tags: [c]\ntags: [a, b]'],
   ['title:\u00a0Dune\ntags: [a, b]'],
   ['title: Dune\ntags:\n\u00a0\u00a0-\u00a0a\n\u00a0\u00a0-\u00a0b'],

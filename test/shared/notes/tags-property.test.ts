@@ -24,6 +24,10 @@ test.each([
   expect(edited(`---\n${before}\n---\nold`, renamed, ['c'])).toBe(`---\n${after}\n---\nold`)
 })
 
+test('a #tag that gets two words leaves valid YAML', () => {
+  expect(edited('---\ntags: #a\n---\n', () => 'b c', [])).toBe('---\ntags: [b c]\n---\n')
+})
+
 const simple = ['home', 'work/2026', 'café', 'b']
 const tag = fc.constantFrom(...simple, 'two words', "Ann's", 'a: b', '2026', 'true', 'x "y"', 'c#')
 const item = fc.record({ tag, quote: fc.constantFrom('', '"', "'"), hasComment: fc.boolean() })

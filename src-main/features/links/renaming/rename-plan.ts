@@ -129,7 +129,7 @@ async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | nu
     ? note.title
     : (explicitTitle ?? derivedTitle(await text(), note.origin?.path))
   const fields = settings.reduce(withField, note.fields)
-  const names = namesOf({ ...note, title, fields }, before.aliases)
+  const names = namesOf({ ...note, title, fields }, before)
   const isMoved = !isSameName(pathOf(before), pathOf(names))
   const since = request.since ?? (isMoved ? ports.now() : before.since)
   return { note, request, before, after: { ...names, since }, settings }
