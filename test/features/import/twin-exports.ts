@@ -53,7 +53,7 @@ function simplenote(hasIds: boolean): Exporter['files'] {
   const noteOf = (twin: Twin) => ({
     id: hasIds ? twin.id : undefined,
     content: `Bill\n\n${markdown(twin)}`,
-    creationDate: created,
+    creationDate: hasIds ? undefined : created,
   })
   return (twins) => ({ 'notes.json': JSON.stringify({ activeNotes: twins.map(noteOf) }) })
 }
@@ -67,7 +67,10 @@ export const exporters: Readonly<Record<string, Exporter>> = {
     }),
   },
   Keep: { format: 'keep', files: keep({ createdTimestampUsec: microseconds }) },
-  'Keep without creation times': { format: 'keep', files: keep({}) },
+  'Keep without creation times': {
+    format: 'keep',
+    files: keep({ userEditedTimestampUsec: microseconds + 1e6 }),
+  },
   Simplenote: { format: 'simplenote', hasIds: true, files: simplenote(true) },
   'Simplenote without ids': { format: 'simplenote', files: simplenote(false) },
   Bear: {

@@ -1,16 +1,17 @@
 /** `npm run fixture -- COMMIT` runs that release, and stores its data directories in fixtures/COMMIT.json.gz. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { hostname, tmpdir } from 'node:os'
-import { join as joinPath, sep } from 'node:path'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join as joinPath } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
 import { ZipFile } from 'yazl'
 import { HeadlessDevice, until } from '../../support/headless-device.ts'
 import { releaseProgram } from '../../support/releases.ts'
-import { type Fixture, fixturesDir, type StoredDevice } from './fixture.ts'
-import { filesWithPaths, readFolder, rootMark } from './folders.ts'
+import { type Fixture, fixturesDir } from './fixture.ts'
+import { readFolder } from './folders.ts'
 import { writeFolders } from './make-folders.ts'
-import { create, edit, get, join, observe, send, settled } from './observe.ts'
+import { create, edit, get, join, send, settled } from './observe.ts'
+import { store } from './store-device.ts'
 
 const [commit] = process.argv.slice(2)
 if (commit === undefined) throw new Error('Usage: npm run fixture -- COMMIT')
@@ -85,25 +86,6 @@ async function writeConflict(one: HeadlessDevice, other: HeadlessDevice) {
   await patch(other, id, { title: 'Trip to Bergen' }, offline)
   await one.start()
   await settled(one, other)
-}
-
-async function store(device: HeadlessDevice, signal: NodeJS.Signals): Promise<StoredDevice> {
-  const notes = await observe(device)
-  await device.end(signal)
-  const files: Record<string, string> = {}
-  for (const name of readdirSync(device.dataDir, { recursive: true, encoding: 'utf8' })) {
-    const path = joinPath(device.dataDir, name)
-    if (/^(logs|lock|old|api\.json|wal.reserve)/.test(name) || !statSync(path).isFile()) continue
-    const key = name.replaceAll(sep, '/')
-    const bytes = filesWithPaths.includes(key)
-      ? Buffer.from(readFileSync(path, 'utf8').replaceAll(folder, rootMark))
-      : readFileSync(path)
-    if (bytes.includes(folder) || bytes.includes(`"${hostname()}"`)) {
-      throw new Error(`${name} names this machine`)
-    }
-    files[key] = bytes.toString('base64')
-  }
-  return { files, notes }
 }
 
 /** Recover writes a snapshot, so every kind of note is both in a snapshot and in the log after it. */
