@@ -20,7 +20,16 @@ export function hasProperty(text: string, key: string, value: RegExp | null): bo
 export function readingsOf(matter: FrontMatter, key: string): readonly (readonly string[])[] {
   const lines = linesUnder(matter, key)
   const parts = lines.flatMap((line) => line.split(/,|\s(?=#)/)).map((part) => part.trim())
-  return [valuesUnder(matter, key), lines, parts]
+  return [valuesUnder(matter, key), lines, parts, linesBelow(matter, key)]
+}
+
+/** The indented lines below a name, with those that YAML takes for comments. A list has its items instead. */
+function linesBelow({ source, fields }: FrontMatter, key: string): readonly string[] {
+  return fields.flatMap(({ key: own, colon, value }) => {
+    if (own !== key || colon === null || (value.kind === 'list' && !value.isFlow)) return []
+    const [, lines] = /^[^"'[|>\r\n]*((?:[\r\n]+[ \t].*)+)/.exec(source.slice(colon)) ?? []
+    return lines?.replace(/\s+/g, ' ').trim() ?? []
+  })
 }
 
 /** `color: #f00` is not empty, and `color: # later` is. */

@@ -55,7 +55,8 @@ function typedValue(source: string, colon: number, value: YamlValue, kind: Typed
   if (isBelow && !isPlain && value.kind !== 'list') return value
   const whole = kind === 'title' && !isBelow ? wholeLines(source, start, value, kind) : value
   if (whole !== value || value.kind === 'map') return whole
-  const list = typedFlowList(source, value, kind)
+  const isText = kind === 'title' && value.kind === 'scalar'
+  const list = isText ? null : typedFlowList(source, value, kind)
   return list ?? (value.kind === 'list' ? value : wholeLines(source, start, value, kind))
 }
 

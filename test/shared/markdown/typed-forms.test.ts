@@ -56,6 +56,7 @@ test.each([
   ['title: Issue #12', '[title:12]', true],
   ['ticket: Issue #12', '[ticket:"Issue #12"]', true],
   ['color: #f00', '[color:f00]', true],
+  ['color:\n  #f00', '[color:f00]', true],
   ['color: #f00', '[color:null]', false],
   ['color: # later', '[color:null]', true],
   ['color: null', '[color:null]', true],
