@@ -1,17 +1,12 @@
-import { type SubmitEvent, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { errorMessageOf, useBridge } from '../bridge/bridge.ts'
-import { Button } from '../ui/button.tsx'
+import { useBridge } from '../bridge/bridge.ts'
 import { Dialog, type DialogProps } from '../ui/dialog.tsx'
 import { useStore } from '../ui/store.ts'
-import { createStoredFlag } from '../ui/stored.ts'
 import { useNow } from '../ui/time.ts'
+import { HostAddresses } from './host-addresses.tsx'
 import { usePhone } from './phone-state.ts'
 import { SaveUnsent } from './save-unsent.tsx'
 import { contactText, evictionText, unsentText } from './sync-texts.ts'
-
-/** The socket goes to another address than the app came from. */
-const hostHasMoved = createStoredFlag('quire.host-has-moved')
 
 /** How this phone stands with its host, and what the user can do about it. */
 export function SyncDialog({ onClose }: DialogProps) {
@@ -21,7 +16,6 @@ export function SyncDialog({ onClose }: DialogProps) {
   const unsent = useStore(phone.unsentCount)
   const mayBeEvicted = useStore(phone.mayBeEvicted)
   const now = useNow()
-  const isMoved = useStore(hostHasMoved)
   const { connection, hostName: host } = guest
   return (
     <Dialog title={t('This phone')} onClose={onClose}>
@@ -38,49 +32,10 @@ export function SyncDialog({ onClose }: DialogProps) {
         ) : (
           <p>{t('Quire syncs while it is open and {host} is in reach.', { host })}</p>
         )}
-        {connection === 'offline' ? <AddressForm host={host} /> : null}
-        {connection === 'connected' && isMoved ? (
-          <p>
-            {t(
-              'Quire can’t update itself from the new address. Once all notes are synced, install it again from there.',
-            )}
-          </p>
-        ) : null}
+        {connection === 'revoked' ? null : <HostAddresses guest={guest} />}
         {unsent > 0 || connection === 'revoked' ? <SaveUnsent bridge={bridge} /> : null}
         {mayBeEvicted ? <p>{evictionText}</p> : null}
       </div>
     </Dialog>
-  )
-}
-
-function AddressForm({ host }: { readonly host: string }) {
-  const bridge = useBridge()
-  const [typed, setTyped] = useState('')
-  const [problem, setProblem] = useState<string | null>(null)
-  const connect = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault()
-    const address = typed.trim()
-    const request = address === '' ? {} : { address }
-    const error = await errorMessageOf(bridge.call('guest/reconnect', request))
-    setProblem(error)
-    if (error === null && address !== '') hostHasMoved.set(!address.includes(location.hostname))
-  }
-  return (
-    <form className="phone-form" onSubmit={connect}>
-      <label>
-        {t('New address of {host}, if it has changed', { host })}
-        <input
-          value={typed}
-          placeholder={`192.168.1.7:${location.port || 443}`}
-          inputMode="url"
-          autoCapitalize="off"
-          autoComplete="off"
-          spellCheck={false}
-          onChange={(event) => setTyped(event.target.value)}
-        />
-      </label>
-      {problem === null ? null : <p role="alert">{problem}</p>}
-      <Button type="submit">{t('Connect now')}</Button>
-    </form>
   )
 }

@@ -24,10 +24,21 @@ export type GuestStatus =
   | { readonly kind: 'failed'; readonly error: UserError }
   | PairedGuest
 
+export interface HostAddress {
+  /** "https://HOST:PORT" */
+  readonly origin: string
+  /** `refused`: something there took the socket, but not this phone's token. */
+  readonly state: 'idle' | 'dialing' | 'connected' | 'unreachable' | 'refused'
+  /** It was just typed, and is not stored, because the host has not answered there. */
+  readonly isNew: boolean
+}
+
 export interface PairedGuest {
   readonly kind: 'paired'
   readonly hostName: string
   readonly connection: 'connected' | 'offline' | 'revoked'
+  /** Where it looks for the host. The app was installed from the first. */
+  readonly addresses: readonly HostAddress[]
   /** In ms since 1970. While connected, it moves on about once a minute. */
   readonly lastContact: number | null
   /** The host's notes have not all arrived yet. */
@@ -59,7 +70,7 @@ export interface GuestCalls {
     params: { readonly code: string; readonly name: string }
     result: Outcome<null, UserError>
   }
-  /** Tries to connect now. With an `address`, such as `192.168.1.7:4820` or a URL, the socket uses that from now on. */
+  /** Tries to connect now. An `address`, such as `192.168.1.7:4820` or a URL, is tried first, and kept if the host answers there. */
   'guest/reconnect': { params: { readonly address?: string }; result: Outcome<null, UserError> }
   /** The notes and attachments that may be only here, as a zip of Markdown; null if there are none. Also after `failed`. */
   'guest/unsent': {

@@ -1,5 +1,5 @@
 import type { PairedGuest } from '../../../src-shared/ipc/guest.ts'
-import { HostLink } from '../../features/guests/host-link.ts'
+import { HostLink, type HostLinkPorts } from '../../features/guests/host-link.ts'
 import type { DialPorts } from '../../features/guests/host-socket.ts'
 import { writeJsonFile } from '../../storage/disk/json-file.ts'
 import type { Guest } from './guest.ts'
@@ -9,7 +9,7 @@ import { pairingFile, type StoredPairing } from './pairing-file.ts'
 /** While connected, the time of the last contact is stored and shown this often. */
 const contactEveryMs = 60_000
 
-type Ports = DialPorts & Pick<GuestPorts, 'disk' | 'log'>
+type Ports = DialPorts & Pick<HostLinkPorts, 'origin'> & Pick<GuestPorts, 'disk' | 'log'>
 
 /** Keeps a guest connected to its host, and the stored pairing up to date. */
 export class KeptPairing {
@@ -23,7 +23,7 @@ export class KeptPairing {
   #writing: Promise<void> = Promise.resolve()
 
   constructor(ports: Ports, stored: StoredPairing, guest: Guest, changed: () => void) {
-    const { origin, lastContact } = stored
+    const { lastContact } = stored
     this.#ports = ports
     this.#stored = stored
     this.#written = stored
@@ -32,7 +32,7 @@ export class KeptPairing {
     this.link = new HostLink({
       ...ports,
       pairing: stored,
-      origin,
+      stored,
       lastContact,
       guest,
       changed: follow,
@@ -41,11 +41,15 @@ export class KeptPairing {
   }
 
   /** The first sync's end and a revocation show only once a start without a network would show them too. */
-  get status(): Pick<PairedGuest, 'hostName' | 'connection' | 'lastContact' | 'isFirstSync'> {
+  get status(): Pick<
+    PairedGuest,
+    'hostName' | 'connection' | 'lastContact' | 'isFirstSync' | 'addresses'
+  > {
     const { hostName, lastContact, isRevoked } = this.#stored
     const whileRevoked = this.#written.isRevoked ? 'revoked' : 'offline'
     const connection = isRevoked ? whileRevoked : this.link.status.connection
-    return { hostName, connection, lastContact, isFirstSync: !this.#written.hasSynced }
+    const { addresses } = this.link
+    return { hostName, connection, addresses, lastContact, isFirstSync: !this.#written.hasSynced }
   }
 
   /** Resolves when that is durable, or has failed: the phone works without it, and the next change writes all. */

@@ -7,8 +7,9 @@ import { type JsonFile, readJsonFile } from '../../storage/disk/json-file.ts'
 import { damaged } from './guest-file.ts'
 
 const recordSchema = pairingSchema.pick({ id: true, token: true, hostName: true }).extend({
-  /** "https://HOST:PORT" of the socket. */
+  /** "https://HOST:PORT" of the socket; see `StoredOrigins`. */
   origin: z.string(),
+  keptOrigins: z.array(z.string()).readonly(),
   /** In ms since 1970. */
   lastContact: z.number().nullable(),
   isRevoked: z.boolean(),
@@ -23,8 +24,14 @@ export type StoredPairing = Readonly<z.infer<typeof recordSchema>>
 
 export const pairingFile: JsonFile<StoredPairing> = {
   path: 'pairing.json',
-  version: 1,
+  version: 2,
   schema: recordSchema,
+  // The origin of version 1 may never have answered, so it is kept only if it does [V28].
+  migrations: {
+    1: recordSchema
+      .omit({ keptOrigins: true })
+      .transform((fields) => ({ ...fields, keptOrigins: [] })),
+  },
 }
 
 export async function readPairing(

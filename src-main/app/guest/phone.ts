@@ -169,6 +169,7 @@ export class Phone {
       token,
       hostName,
       origin,
+      keptOrigins: [],
       lastContact: null,
       isRevoked: false,
       hasSynced: false,

@@ -1,8 +1,10 @@
+import type { HostAddress } from '../../../src-shared/ipc/guest.ts'
+import { HostAddresses, type StoredOrigins } from './host-addresses.ts'
 import { type DialPorts, dialHost, originOf } from './host-socket.ts'
 import type { HostMessage, Pairing } from './link-protocol.ts'
 import type { MessageSocket, SocketListener } from './request-channel.ts'
 
-/** The wait before dialing again doubles from the first to the second. */
+/** The wait before dialing all addresses again doubles from the first to the second. */
 const redialMsMin = 250
 export const redialMsMax = 8_000
 /** Only a connection that lasted so long resets the wait. */
@@ -15,23 +17,27 @@ export interface LinkStatus {
   /** Milliseconds since 1970. It advances without a call of `changed`. */
   readonly lastContact: number | null
   readonly hostName: string
-  /** "https://HOST:PORT" */
-  readonly origin: string
 }
 
 export interface HostLinkPorts extends DialPorts {
   readonly pairing: Pick<Pairing, 'id' | 'token' | 'hostName'>
+  /** Where the app was installed from: "https://HOST:PORT". */
   readonly origin: string
+  /** Absent: it knows only `origin`. */
+  readonly stored?: StoredOrigins
   /** As it was stored. */
   readonly lastContact: number | null
   readonly guest: { connect(socket: MessageSocket): SocketListener; catchUp(): void }
-  /** The connection, the host's name or the origin has changed. */
+  /** The connection, the host's name or an address has changed. */
   changed(): void
 }
 
 /** Keeps a guest connected to its host, from its construction until `close`. */
 export class HostLink {
   readonly #ports: HostLinkPorts
+  readonly #addresses: HostAddresses
+  /** The rest of this round. They are dialed one at a time, because the host drops a phone's socket for its next. */
+  #untried: string[] = []
   #status: LinkStatus
   #socket: MessageSocket | null = null
   /** Null until the host has welcomed the phone. */
@@ -43,76 +49,107 @@ export class HostLink {
 
   constructor(ports: HostLinkPorts) {
     this.#ports = ports
-    const { lastContact, origin, pairing } = ports
-    this.#status = { connection: 'offline', lastContact, hostName: pairing.hostName, origin }
-    this.#dial()
+    const { lastContact, origin, pairing, stored = { origin, keptOrigins: [] } } = ports
+    this.#addresses = new HostAddresses(origin, stored)
+    this.#status = { connection: 'offline', lastContact, hostName: pairing.hostName }
+    this.#startRound()
   }
 
-  get status(): LinkStatus {
-    return this.#status
+  get status(): LinkStatus & StoredOrigins {
+    return { ...this.#status, ...this.#addresses.stored }
   }
 
-  /** Dials now, unless the connection is evidently alive. `address`, as typed, is used from now on. False: it is no address. */
+  get addresses(): readonly HostAddress[] {
+    return this.#addresses.list()
+  }
+
+  /** Dials now, unless the connection is evidently alive. `address`, as typed, is tried first. False: it is no address. */
   reconnect(address?: string): boolean {
-    const former = this.#status.origin
-    const origin = address === undefined ? former : originOf(address, former)
+    const former = this.#addresses.stored.origin
+    const origin = address === undefined ? former : originOf(address, this.#ports.origin)
     if (origin === null) return false
     // The monotonic clock may stand still while a phone sleeps.
     const silentMs = this.#wallMs() - (this.#status.lastContact ?? 0)
     const isAlive = this.#channel !== null && silentMs < doubtfulMs
     if (this.#isClosed || (isAlive && origin === former)) return true
-    this.#socket?.close()
-    if (origin !== former) this.#report({ origin })
+    this.#hangUp()
+    this.#addresses.forgetStates()
+    if (address !== undefined) this.#addresses.add(origin)
     this.#waitMs = redialMsMin
-    this.#dial()
+    this.#startRound()
+    this.#ports.changed()
     return true
   }
 
   close(): void {
     this.#isClosed = true
-    this.#cancelRedial()
-    this.#socket?.close()
+    this.#hangUp()
   }
 
-  #dial(): void {
+  #hangUp(): void {
+    this.#untried = []
+    this.#socket?.close()
+    this.#cancelRedial()
+  }
+
+  #startRound(): void {
+    this.#untried = this.#addresses.round()
+    this.#dialNext()
+  }
+
+  #dialNext(): void {
+    const origin = this.#untried.shift()
+    if (origin === undefined) return this.#redialLater()
     const { id, token } = this.#ports.pairing
     const first = { kind: 'connect', id, token } as const
-    this.#cancelRedial()
-    const socket = dialHost(this.#ports, this.#status.origin, first, {
+    this.#addresses.dialing(origin)
+    const socket = dialHost(this.#ports, origin, first, {
       heard: () => {
         if (this.#channel !== null) this.#status = { ...this.#status, lastContact: this.#wallMs() }
       },
-      message: (message) => this.#receive(socket, message),
+      message: (message) => this.#receive(socket, origin, message),
       binary: (message) => this.#channel?.received(message),
-      closed: () => this.#onClosed(),
+      closed: (isByHost) => this.#onClosed(origin, isByHost),
     })
     this.#socket = socket
   }
 
-  #receive(socket: MessageSocket, message: HostMessage): void {
+  #receive(socket: MessageSocket, origin: string, message: HostMessage): void {
     if (message.kind === 'news') this.#ports.guest.catchUp()
     else if (message.kind === 'revoked') {
       this.#report({ connection: 'revoked' })
-      socket.close()
+      this.#hangUp()
     } else if (message.kind === 'welcome' && this.#channel === null) {
       const { hostName } = message
+      this.#untried = []
+      this.#addresses.answered(origin)
       this.#welcomedAt = this.#ports.clock.now()
       this.#channel = this.#ports.guest.connect(socket)
       this.#report({ connection: 'connected', lastContact: this.#wallMs(), hostName })
     }
   }
 
-  #onClosed(): void {
+  #onClosed(origin: string, isByHost: boolean): void {
     const { clock } = this.#ports
     const channel = this.#channel
     this.#socket = null
     this.#channel = null
     channel?.close()
-    if (this.#isClosed || this.#status.connection === 'revoked') return
+    if (this.#isClosed) return
+    if (channel === null) this.#addresses.failed(origin, isByHost ? 'refused' : 'unreachable')
+    else this.#addresses.forgetStates()
     if (channel !== null && clock.now() - this.#welcomedAt >= steadyMs) this.#waitMs = redialMsMin
-    this.#cancelRedial = clock.after(this.#waitMs, () => this.#dial())
+    this.#dialNext()
+    this.#report(this.#status.connection === 'connected' ? { connection: 'offline' } : {})
+  }
+
+  #redialLater(): void {
+    if (this.#status.connection === 'revoked') return
+    this.#cancelRedial = this.#ports.clock.after(this.#waitMs, () => {
+      this.#startRound()
+      this.#ports.changed()
+    })
     this.#waitMs = Math.min(2 * this.#waitMs, redialMsMax)
-    if (channel !== null) this.#report({ connection: 'offline' })
   }
 
   #report(change: Partial<LinkStatus>): void {

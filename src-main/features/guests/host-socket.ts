@@ -33,8 +33,8 @@ interface Listener {
   heard?(): void
   message(message: HostMessage): void
   binary?(message: Uint8Array): void
-  /** Called once and last, also after `close`, and never before `dialHost` has returned. */
-  closed(): void
+  /** Called once and last, also after `close`, and never before `dialHost` has returned. `isByHost`: it was open, and the other end closed it. */
+  closed(isByHost: boolean): void
 }
 
 /** The phone's end of one socket. `origin` is "https://HOST:PORT". */
@@ -45,18 +45,19 @@ export function dialHost(
   listener: Listener,
 ): MessageSocket {
   let socket: WebSocketLike | null = null
+  let wasOpen = false
   let isClosed = false
   let deadline = clock.now() + dialMsMax
   const stopWatching = clock.every(watchEveryMs, () => {
     if (clock.now() >= deadline) close()
   })
   // Does not wait for the closing handshake, which takes minutes on a dead network.
-  const close = (): void => {
+  const close = (isByHost = false): void => {
     if (isClosed) return
     isClosed = true
     stopWatching()
     socket?.close()
-    listener.closed()
+    listener.closed(isByHost)
   }
   const say = (message: PhoneMessage): void => socket?.send(JSON.stringify(message))
   const receive = (data: unknown): void => {
@@ -71,10 +72,13 @@ export function dialHost(
   try {
     socket = openSocket(origin.replace(/^http/, 'ws') + socketPath)
     socket.binaryType = 'arraybuffer'
-    socket.addEventListener('open', () => say(first))
+    socket.addEventListener('open', () => {
+      wasOpen = true
+      say(first)
+    })
     socket.addEventListener('message', ({ data }) => receive(data))
-    socket.addEventListener('error', close)
-    socket.addEventListener('close', close)
+    socket.addEventListener('error', () => close())
+    socket.addEventListener('close', () => close(wasOpen))
   } catch {
     clock.after(0, close) // A browser throws for a port or a scheme that it blocks.
   }
@@ -88,11 +92,12 @@ export function dialHost(
 
 /**
  * The origin that a typed address means, such as "192.168.1.7", "192.168.1.7:4000" or a whole URL. Without a scheme it has that of
- * `former`, and its port too if it names none. Null: it is no address, or would send the token unencrypted.
+ * `installed`, and its port too if it names none. Null: it is no address, or would send the token unencrypted.
  */
-export function originOf(typed: string, former: string): string | null {
-  const text = typed.trim()
-  const { protocol, port } = new URL(former)
+export function originOf(typed: string, installed: string): string | null {
+  // Other apps show an IPv6 address without its brackets.
+  const text = typed.trim().replace(/^([\da-f]*:){2,7}[\da-f]*$/i, '[$&]')
+  const { protocol, port } = new URL(installed)
   const hasScheme = text.includes('://')
   try {
     const url = new URL(hasScheme ? text : `${protocol}//${text}`)

@@ -117,7 +117,7 @@ test('the versions of a note are higher at each start [D3]', async () => {
   }
 })
 
-const newer = Buffer.from('{"version":2}')
+const newer = Buffer.from('{"version":99}')
 const garbage = Buffer.from('garbage')
 
 test.each([

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { appVersion } from '../../../src-main/app/version.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { confirmPhone, invitePhone, servingPhones } from '../../support/phones.ts'
-import { bundle, dump, launch, newPage, newSite, origin, startWorker } from './support/browser.ts'
+import { bundle, dump, launch, newPage, newSite, startWorker } from './support/browser.ts'
 
 const house = new Household()
 const browser = await launch()
@@ -24,7 +24,7 @@ try {
   await confirmPhone(host)
   value(await pairing)
   await until('the first sync', async () => !(await worker.call('guest/status', null)).isFirstSync)
-  value(await worker.call('guest/reconnect', { address: origin }))
+  value(await host.phones.turnOff())
   const { link } = await worker.attach(id, 'cup.gif', Buffer.from('GIF89a cup'))
   await worker.append(id, `- milk ![](${link})\n`)
   await page.close()

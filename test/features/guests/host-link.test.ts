@@ -27,6 +27,7 @@ test('an idle link stays up, and its token stands in no address', async () => {
     hostName: 'Laptop',
     lastContact: Date.parse(rig.clock.wall()),
     origin,
+    keptOrigins: [],
   })
   const url = 'wss://quire-0123456789.local:7847/phone/socket'
   expect(rig.dialed.map((each) => each.url)).toEqual([url, url])
@@ -86,6 +87,7 @@ test.for([
   ['https://192.168.1.9:4000/', 'https://192.168.1.9:4000'],
   ['notes.example.org:443', 'https://notes.example.org'],
   ['https://notes.example.org', 'https://notes.example.org'],
+  ['fd7a:115c:a1e0::7', 'https://[fd7a:115c:a1e0::7]:7847'],
   ['[fd00::1]', 'https://[fd00::1]:7847'],
   ['http://192.168.1.9:7847', null],
   ['', null],
