@@ -3,9 +3,9 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import {
+  allCommands,
   type CommandEntry,
   type CommandId,
-  commands,
   labelOf,
   neededBy,
 } from '../../src-shared/ipc/commands.ts'
@@ -13,6 +13,7 @@ import type { Notices } from '../ui/announce.ts'
 import { runWhen } from '../ui/held-keys/held-keys.ts'
 import type { MenuItem } from '../ui/menu-items.ts'
 import { createService } from '../ui/service.ts'
+import { onlyOnPhone } from './phone-commands.ts'
 
 export interface Command {
   run(): void
@@ -39,7 +40,7 @@ export interface Commands {
 
 interface CommandPorts {
   readonly notices: Pick<Notices, 'report'>
-  /** These need no implementation, and never run. */
+  /** These need no implementation, and never run. By default, those that only a phone has. */
   readonly leftOut?: ReadonlySet<CommandId> | undefined
   /** Why what a row needs is not there; null if it is. */
   missing(needs: NonNullable<CommandEntry['needs']>): string | null
@@ -54,7 +55,7 @@ interface CommandPorts {
 /** Throws unless the tables implement every command exactly once. */
 export function createCommands(
   tables: readonly CommandTable[],
-  { notices, leftOut = new Set(), missing, wrongKind, isNoteComing, commitDrafts }: CommandPorts,
+  { notices, leftOut = onlyOnPhone, missing, wrongKind, isNoteComing, commitDrafts }: CommandPorts,
 ): Commands {
   const find = (id: CommandId): Command => {
     if (leftOut.has(id)) return { run: () => undefined }
@@ -62,7 +63,7 @@ export function createCommands(
     assert(found !== undefined && others.length === 0, `${id} is implemented exactly once`)
     return typeof found === 'function' ? { run: found } : found
   }
-  const byId = Object.fromEntries(commands.map(({ id }) => [id, find(id)])) as Record<
+  const byId = Object.fromEntries(allCommands.map(({ id }) => [id, find(id)])) as Record<
     CommandId,
     Command
   >

@@ -1,4 +1,6 @@
-import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import { type CommandId, phoneCommands } from '../../src-shared/ipc/commands.ts'
+
+export const onlyOnPhone: ReadonlySet<CommandId> = new Set(phoneCommands.map(({ id }) => id))
 
 /** The commands that the phone app leaves out. No menu, button or palette offers them there. */
 export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([

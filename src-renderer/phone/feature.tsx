@@ -8,6 +8,7 @@ import type { GuestStore } from './guest-status.ts'
 import { createNoteBadges } from './note-badges.ts'
 import { providePhone } from './phone-state.ts'
 import { ShareDialog } from './share-dialog.tsx'
+import { shareCurrentNote } from './share-note.ts'
 import { waitingShared } from './shared-text.ts'
 import { SyncLine } from './sync-line.tsx'
 import type { Updates } from './updates.ts'
@@ -50,6 +51,7 @@ export function phoneFeature(services: Services, engine: Engine): Feature {
     if (shared !== null) dialogs.open((props) => <ShareDialog {...props} shared={shared} />)
   }
   return {
+    commands: { 'note.share': () => void shareCurrentNote(services) },
     slots: { belowList: SyncLine },
     providers: [
       provideBadgeRules(badges),

@@ -40,7 +40,8 @@ export function sharedFileText(result: Exported): string {
   }
 }
 
-async function share(data: ShareData, name: string): Promise<Sharing> {
+/** Opens the share sheet. `name` tells the user what is shared. */
+export async function share(data: ShareData, name: string): Promise<Sharing> {
   if (!navigator.canShare?.(data)) return { kind: 'refused' }
   if (!navigator.userActivation?.isActive && !(await askForTap(name))) return { kind: 'cancelled' }
   try {

@@ -216,9 +216,14 @@ export const commands = [
   entry('devices', 'status.details', msg('Sync details…')),
 ] as const satisfies readonly CommandEntry[]
 
-export type CommandId = (typeof commands)[number]['id']
+/** Only the phone app has these, so they have no shortcut and no place in the native menus. */
+export const phoneCommands = [ofNote('note', 'note.share', msg('Share…'))] as const
 
-const byId: ReadonlyMap<string, CommandEntry> = new Map(commands.map((each) => [each.id, each]))
+export const allCommands = [...commands, ...phoneCommands] as const
+
+export type CommandId = (typeof allCommands)[number]['id']
+
+const byId: ReadonlyMap<string, CommandEntry> = new Map(allCommands.map((each) => [each.id, each]))
 
 export function isCommandId(text: string): text is CommandId {
   return byId.has(text)

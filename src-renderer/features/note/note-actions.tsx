@@ -38,7 +38,7 @@ const ofNote: Groups = [
   ['note.title', 'note.pin', 'note.notebook', 'note.property', 'note.link', 'note.duplicate'],
   ['find.here', 'view.outline', 'view.source', 'note.history', 'note.origin'],
   ['tab.detach-beside', 'note.window'],
-  ['note.export', 'note.pdf', 'note.html', 'note.print'],
+  ['note.share', 'note.export', 'note.pdf', 'note.html', 'note.print'],
   ['note.archive', 'note.trash'],
 ]
 
@@ -47,7 +47,7 @@ const byTouch: Groups = [...ofNote, ['note.attach', 'app.commands']]
 
 const ofTrashed: Groups = [
   ['find.here', 'note.history', 'note.origin'],
-  ['note.export', 'note.print'],
+  ['note.share', 'note.export', 'note.print'],
   ['note.restore', 'note.purge'],
 ]
 

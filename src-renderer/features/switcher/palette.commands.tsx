@@ -1,5 +1,5 @@
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
-import { type CommandId, commands as entries } from '../../../src-shared/ipc/commands.ts'
+import { type CommandId, allCommands as entries } from '../../../src-shared/ipc/commands.ts'
 import { type CommandTable, useCommands } from '../../commands/commands.ts'
 import { notebookRows, sidebarCountsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'

@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { sharedTextLengthMax, shareNote } from '../../../src-renderer/phone/share-note.ts'
 import { sharedFileText, shareFile } from '../../../src-renderer/phone/share-sheet.tsx'
+import { newDrawingText } from '../../../src-shared/drawings/write.ts'
 
 const name = 'Notes.zip'
 
@@ -52,4 +54,26 @@ test.each([
   const downloads = browserWith(sharing)
   expect(sharedFileText(await shareFile('milk', name))).toContain('can’t tell whether')
   expect(downloads).toEqual([name])
+})
+
+const longest = 'Trip\n'.padEnd(sharedTextLengthMax, 'by boat ')
+
+test.each([
+  ['a note as its text', {}, '# Trip\n\nBy boat', { title: 'Trip', text: '# Trip\n\nBy boat' }],
+  ['a title that the text lacks', {}, 'By boat', { text: 'Trip\n\nBy boat' }],
+  ['the longest text', {}, longest, { text: longest }],
+  ['a longer one as a file', {}, `${longest}.`, { files: [{ name: 'Trip.md' }] }],
+  ['a drawing as a file', {}, newDrawingText(), { files: [{ name: 'Trip.md' }] }],
+  ['a canvas as a file', { dataKind: 'canvas' }, '{}', { files: [{ name: 'Trip.canvas' }] }],
+])('the sheet gets %s', async (_, fields, body, expected) => {
+  const share = vi.fn()
+  browserWith({ canShare: () => true, share })
+  await shareNote({ title: 'Trip', ...fields }, body)
+  expect(share.mock.calls).toMatchObject([[expected]])
+})
+
+test('without a share sheet, a note is downloaded', async () => {
+  const downloads = browserWith({})
+  await shareNote({ title: 'Trip' }, 'Trip')
+  expect(downloads).toEqual(['Trip.md'])
 })
