@@ -19,6 +19,8 @@ const listener = object(() => ({
   appUrl: string,
   /** The app under each private address, for a phone that cannot resolve the name. Empty behind a proxy. */
   addressUrls: strings,
+  /** This device's addresses that only a new certificate would permit. */
+  uncoveredAddresses: strings,
   /** What the QR code holds: the guide and the root certificate, over plain HTTP. Behind a proxy it is `appUrl`. */
   setupUrl: string,
   /** The root certificate's SHA-256. Null behind a proxy. */

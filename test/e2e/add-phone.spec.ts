@@ -113,3 +113,25 @@ test('turning phone access on reports a lost certificate, and adding a phone rep
   await press('Cancel')
   await expect(page.getByText(warning)).toBeHidden()
 })
+
+test('Devices lists the addresses for phones, and replaces the certificate after a warning', async ({
+  page,
+  device,
+}) => {
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
+  const fingerprint = async () => (await device.api.phones.state()).listener.fingerprint
+  await device.add({ body: 'hello' })
+  const { origin } = await pairOnly(device.api)
+  const former = await fingerprint()
+  await page.goto(device.open)
+  await press('Manage devices')
+  await page.getByText('Addresses for phones').click()
+  await expect(page.locator('.phones-addresses')).toContainText(new URL(origin).host)
+  await press('Replace certificate…')
+  await expect(page.getByRole('dialog')).toContainText('Every phone stops syncing')
+  expect(await fingerprint()).toBe(former)
+  await press('Replace')
+  await expect(page.getByRole('dialog')).toContainText('Keep the app')
+  expect(await fingerprint()).not.toBe(former)
+  await expect(page.locator('.fingerprint')).toHaveText((await fingerprint()).replaceAll(':', ' '))
+})

@@ -119,6 +119,7 @@ export const slow = [
   'features/export/zip-round-trip.test.ts',
   'features/guests/rights.test.ts',
   'features/guests/syncing.test.ts',
+  'features/guests/vpn.test.ts',
   'features/history/forgetting.test.ts',
   'features/history/history.test.ts',
   'features/history/past/any-history.test.ts',

@@ -21,6 +21,7 @@ export interface Options extends ImportOptions {
   readonly by?: string
   readonly confirm?: string
   readonly compared?: boolean
+  readonly replace?: boolean
   readonly proxy?: string
   readonly port?: string
   readonly host?: string

@@ -118,7 +118,26 @@ export async function listPhones({ api, context: { out } }: Request): Promise<vo
   if (out.isJson) return
   const access = listener === null ? 'Phone access is off.' : `The app is at ${listener.appUrl}`
   out.notice(problem ?? access)
+  for (const url of listener?.addressUrls ?? []) out.notice(`Also at ${url}`)
+  for (const address of listener?.uncoveredAddresses ?? []) {
+    out.notice(`For ${address}, phones need a new certificate. See quire device phone-certificate`)
+  }
   if (asking !== null) out.notice(`${quoted(asking.name)} is waiting to be let in.`)
+}
+
+export async function replaceCertificate({
+  api,
+  context: { out },
+  options,
+}: Request): Promise<void> {
+  if (!options.replace) {
+    throw new CommandError(
+      'Every phone will stop syncing until you install the new certificate on it. Its notes and pairing stay. To go ahead, add --replace',
+    )
+  }
+  const state = await api.call('POST /v1/phones/certificate')
+  out.result(state, state.listener === null ? [] : await setupLines(state.listener))
+  out.notice('On each phone, remove the old certificate and trust the new one. Keep the app.')
 }
 
 /** Accepts or declines the phone that has sent the code. */

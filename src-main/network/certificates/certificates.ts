@@ -13,7 +13,13 @@ import {
   readFormerName,
   writeAuthority,
 } from './authority-file.ts'
-import { type Authority, issueAuthority, issueLeaf, type TlsCredentials } from './issue.ts'
+import {
+  type Authority,
+  issueAuthority,
+  issueLeaf,
+  permittedRanges,
+  type TlsCredentials,
+} from './issue.ts'
 import { isPrivateAddress } from './private-address.ts'
 
 export interface CertificatePorts {
@@ -30,7 +36,9 @@ export interface Certificates {
   readonly rootDer: Uint8Array
   /** The root's SHA-256, as `AB:CD:…`. */
   readonly fingerprint: string
-  /** For the name and the private ones of `addresses`. Gives the same object until those change or a renewal is due. */
+  /** Whether a leaf may name this address [V45]. */
+  permits(address: string): boolean
+  /** For the name and the permitted ones of `addresses`. Gives the same object until those change or a renewal is due. */
   tlsFor(addresses: readonly string[]): Promise<TlsCredentials>
 }
 
@@ -77,11 +85,19 @@ export async function ensureCertificates(
 ): Promise<Outcome<Certificates, CertificatesError>> {
   const loaded = await loadCertificates(ports)
   if (loaded.ok || loaded.error.kind === 'newer') return loaded
-  const { disk, vault, random, clock } = ports
+  const { disk, random } = ports
   const name = (await readFormerName(disk)) ?? `quire-${toHex(random.bytes(5))}.local`
+  return ok(await makeCertificates(ports, name))
+}
+
+/** Replaces the stored ones, so every phone must install the new root. */
+export async function makeCertificates(
+  { disk, vault, clock }: CertificatePorts,
+  name: string,
+): Promise<Certificates> {
   const authority = await issueAuthority(name)
   await writeAuthority(disk, vault, authority)
-  return ok(certificatesOf(authority, clock))
+  return certificatesOf(authority, clock)
 }
 
 interface Leaf {
@@ -92,14 +108,17 @@ interface Leaf {
 
 function certificatesOf(authority: Authority, clock: Pick<Clock, 'wall'>): Certificates {
   const root = new X509Certificate(authority.rootPem)
+  const ranges = permittedRanges(authority)
+  const permits = (address: string): boolean => isPrivateAddress(address, ranges)
   let leaf: Leaf | null = null
   return {
     name: authority.name,
     rootPem: authority.rootPem,
     rootDer: new Uint8Array(root.raw),
     fingerprint: root.fingerprint256,
+    permits,
     tlsFor: async (all) => {
-      const usable = [...new Set(all.filter(isPrivateAddress))].sort()
+      const usable = [...new Set(all.filter(permits))].sort()
       const addresses = usable.join(' ')
       const nowMs = Date.parse(clock.wall())
       if (leaf?.addresses !== addresses || isDue(leaf, nowMs)) {

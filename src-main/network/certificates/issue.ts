@@ -103,6 +103,13 @@ function nameConstraints(name: string): x509.Extension {
   return new x509.Extension(id_ce_nameConstraints, true, value)
 }
 
+/** The ranges of addresses in the intermediate's constraints. */
+export function permittedRanges({ intermediatePem }: Authority): readonly string[] {
+  const extension = new x509.X509Certificate(intermediatePem).getExtension(id_ce_nameConstraints)
+  const subtrees = extension && AsnConvert.parse(extension.value, NameConstraints).permittedSubtrees
+  return [...(subtrees ?? [])].flatMap(({ base }) => base.iPAddress ?? [])
+}
+
 /** With a new key, which is only ever in memory. */
 export async function issueLeaf(
   authority: Authority,

@@ -61,14 +61,17 @@ export function localNetworks(
  * This machine's addresses, the likeliest to work first: LAN, then container bridges, then tunnels; IPv4 before IPv6.
  * Link-local IPv6 addresses need the peer's zone, so they are used only if there are no others. Loopback is the last resort.
  */
-export function localHosts(interfaces: Interfaces = presentInterfaces()): readonly string[] {
+export function localHosts(
+  interfaces: Interfaces = presentInterfaces(),
+  countMax = hostsMax,
+): readonly string[] {
   const networks = localNetworks(interfaces)
   const usual = networks.filter(({ address }) => !isLinkLocal(address))
   const hosts = [...usual].sort((a, b) => rank(a) - rank(b)).map(({ address }) => address)
-  if (hosts.length > 0) return hosts.slice(0, hostsMax)
+  if (hosts.length > 0) return hosts.slice(0, countMax)
   const local = networks.filter(({ kind }) => kind === 'lan')
   if (local.length === 0) return ['127.0.0.1']
-  return local.map(({ address, zone }) => `${address}%${zone}`).slice(0, hostsMax)
+  return local.map(({ address, zone }) => `${address}%${zone}`).slice(0, countMax)
 }
 
 /** Whether one of this machine's networks has this address, however it is written. */

@@ -63,6 +63,19 @@ test('a terminal is led from the QR code and the fingerprint to a paired phone',
   expect(phones).toHaveLength(1)
 })
 
+test('the certificate is replaced only with --replace, and only while one is in use', async () => {
+  const { run, state } = await served()
+  const replace = () => run(['phone-certificate', '--replace'])
+  expect((await replace()).stderr).toContain('No certificate is in use')
+  await run(['phone', ...anyPort])
+  const { listener } = await state()
+  expect((await run(['phone-certificate'])).code).toBe(exitCodes.failed)
+  expect((await state()).listener).toEqual(listener)
+  expect((await replace()).stdout).toContain(listener.setupUrl)
+  expect((await state()).listener.fingerprint).not.toBe(listener.fingerprint)
+  expect((await run(['phones'])).stderr).toContain(`Also at ${listener.addressUrls[0]}`)
+})
+
 test('no code exists unless the fingerprint is confirmed', async () => {
   const { run, state } = await served()
   const unseen = await run(['phone', '--compared', ...anyPort])

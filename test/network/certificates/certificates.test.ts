@@ -112,6 +112,8 @@ test('a leaf meets the requirements that Apple has published, and names no publi
 
 test.each([
   ['10.255.255.255', '11.0.0.0'],
+  ['100.64.0.0', '100.63.255.255'],
+  ['100.127.255.255', '100.128.0.0'],
   ['172.16.0.0', '172.15.255.255'],
   ['172.31.255.255', '172.32.0.0'],
   ['192.168.0.1', '::ffff:192.168.0.1'],
@@ -148,7 +150,7 @@ describe('OpenSSL', async () => {
   }
 
   test('accepts the chain strictly, for a server only', async () => {
-    const addresses = ['10.0.0.1', '172.31.0.1', '192.168.1.7', 'fd12::7', '::1']
+    const addresses = ['10.0.0.1', '100.64.0.1', '172.31.0.1', '192.168.1.7', 'fd12::7', '::1']
     const { cert } = await issueLeaf(authority, addresses, Date.now())
     expect(verify(cert, rootPem, '-x509_strict', '-purpose', 'sslserver')).toBe('chain: OK\n')
     const anyPurpose = await signed(ours)
@@ -163,6 +165,7 @@ describe('OpenSSL', async () => {
     ['dns', `not${name}`],
     ['dns', '*.local'],
     ['ip', '203.0.113.9'],
+    ['ip', '100.128.0.0'],
     ['ip', '172.32.0.1'],
     ['ip', '2001:db8::1'],
     ['email', 'ada@example.com'],

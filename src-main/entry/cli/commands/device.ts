@@ -25,7 +25,13 @@ import {
   recoveredLines,
 } from '../device-lines.ts'
 import { dataNotesFlag } from '../notes.ts'
-import { addPhone, answerPhone, listPhones, revokePhone } from '../phone-actions.ts'
+import {
+  addPhone,
+  answerPhone,
+  listPhones,
+  replaceCertificate,
+  revokePhone,
+} from '../phone-actions.ts'
 import { importOptions } from './import.ts'
 
 const confirmOption = {
@@ -189,6 +195,9 @@ export const device: Command = {
     verb('phones', 'list this device’s phones with their last contact', listPhones),
     verb('phone-revoke <phone>', 'stop syncing with a phone; it keeps its notes', revokePhone, {
       example: '"Old phone"',
+    }),
+    verb('phone-certificate', 'make a new certificate; phones stay paired', replaceCertificate, {
+      options: { '--replace': 'go ahead; without it, only explains what would happen' },
     }),
     verb(
       'phone-off',

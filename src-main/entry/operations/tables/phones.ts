@@ -55,6 +55,13 @@ export const phoneOperations = [
   call('phones/confirm', z.strictObject({ accept: boolean }), ({ accept }, { phones }) =>
     phones.confirm(accept),
   ).route('POST /v1/phones/answer', 'Accept or decline the phone that has sent the code', state),
+  fallible('phones/replace-certificate', nothing, (_, { phones }) =>
+    phones.replaceCertificate(),
+  ).route(
+    'POST /v1/phones/certificate',
+    'Make a new root certificate, which every phone must install',
+    state,
+  ),
   fallible('phones/revoke', oneDevice, ({ id }, { phones }) => phones.revoke(id)).route(
     'DELETE /v1/phones/{id}',
     'Revoke a phone',

@@ -90,7 +90,15 @@ class Listener implements PhoneListener {
     if (this.#site !== null) return this.#site.stateAt(port)
     const { proxy } = this.#request
     const appUrl = `${proxy}/`
-    return { appUrl, addressUrls: [], setupUrl: appUrl, fingerprint: null, proxy, port }
+    return {
+      appUrl,
+      addressUrls: [],
+      uncoveredAddresses: [],
+      setupUrl: appUrl,
+      fingerprint: null,
+      proxy,
+      port,
+    }
   }
 
   /** Null: it listens. */
@@ -113,6 +121,12 @@ class Listener implements PhoneListener {
 
   async refresh(): Promise<void> {
     if (await this.#site?.refresh()) this.#request.changed()
+  }
+
+  async replaceRoot(): Promise<void> {
+    await this.#site?.replaceRoot()
+    this.#connections.closeAll()
+    this.#request.changed()
   }
 
   async close(): Promise<void> {

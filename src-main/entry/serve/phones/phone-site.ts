@@ -10,16 +10,17 @@ import {
   type Certificates,
   ensureCertificates,
   loadCertificates,
+  makeCertificates,
 } from '../../../network/certificates/certificates.ts'
 import { isPrivateAddress } from '../../../network/certificates/private-address.ts'
 import { answerHostName } from '../../../network/mdns/host-name.ts'
-import { localHosts, localNetworks } from '../../../storage/host/local-hosts.ts'
+import { type Interfaces, localHosts, localNetworks } from '../../../storage/host/local-hosts.ts'
 import { setupResponse } from '../phone-setup.ts'
 
 /** The device's own HTTPS: its name, its addresses, and a certificate for them. */
 export class PhoneSite {
   readonly #request: ListenerRequest
-  readonly #certificates: Certificates
+  #certificates: Certificates
   readonly #hosts: () => readonly string[]
   #addresses: readonly string[] = []
   #leaf: unknown = null
@@ -72,6 +73,11 @@ export class PhoneSite {
     return this.#context
   }
 
+  async replaceRoot(): Promise<void> {
+    this.#certificates = await makeCertificates(this.#request, this.#certificates.name)
+    await this.refresh()
+  }
+
   /** True: the addresses have changed. */
   async refresh(): Promise<boolean> {
     // A URL cannot hold the zone of a link-local address.
@@ -86,11 +92,14 @@ export class PhoneSite {
   }
 
   stateAt(port: number): PhoneListenerState {
-    const { name, fingerprint } = this.#certificates
-    const hosts = this.#addresses.map((address) => (isIPv6(address) ? `[${address}]` : address))
+    const { name, fingerprint, permits } = this.#certificates
+    const hosts = this.#addresses
+      .filter(permits)
+      .map((address) => (isIPv6(address) ? `[${address}]` : address))
     return {
       appUrl: `https://${name}:${port}/`,
       addressUrls: hosts.map((host) => `https://${host}:${port}/`),
+      uncoveredAddresses: this.#addresses.filter((address) => !permits(address)),
       // The name may not resolve on the phone.
       setupUrl: `http://${hosts[0] ?? name}:${port}/setup`,
       fingerprint,
@@ -107,7 +116,10 @@ function covers(host: string | null, address: string): boolean {
   )
 }
 
-function hostsOf(host: string | null): readonly string[] {
+/** All of them: a VPN's come last, and a few container bridges would push them beyond the limit for peers. */
+export function hostsOf(host: string | null, interfaces?: Interfaces): readonly string[] {
   const isWildcard = host === null || host === '::' || host === '0.0.0.0'
-  return isWildcard ? localHosts().filter((address) => covers(host, address)) : [host]
+  return isWildcard
+    ? localHosts(interfaces, Infinity).filter((address) => covers(host, address))
+    : [host]
 }

@@ -36,6 +36,8 @@ export interface PhoneListener {
   readonly state: PhoneListenerState
   /** Follows new addresses, and renews the certificate if that is due. */
   refresh(): Promise<void>
+  /** Makes a new root under the same name, and ends all connections: a phone that is connected afterwards has that root. */
+  replaceRoot(): Promise<void>
   close(): Promise<void>
 }
 

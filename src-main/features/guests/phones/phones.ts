@@ -11,7 +11,8 @@ import type { Pairing } from '../link-protocol.ts'
 import { Invitation } from './invitation.ts'
 import type { ListenerError, ListenerPorts, PhoneListener, StartListener } from './listener-port.ts'
 import { PhoneSession, type PhoneSocket } from './phone-session.ts'
-import { type ListenerSettings, phonesFile, type StoredPhones } from './phones-file.ts'
+import type { ListenerSettings, StoredPhones } from './phones-file.ts'
+import { busy, fileProblem, full, noCertificate, notReplaced, unsaved } from './problems.ts'
 import { hashOfToken, newToken } from './tokens.ts'
 
 /** Below the ports that systems give to outgoing connections, one of which could otherwise take it. */
@@ -114,6 +115,16 @@ export class Phones {
     })
   }
 
+  /** The phones stay paired, and connect again once they trust the new root. */
+  replaceCertificate(): Result<PhonesState> {
+    return this.#inTurn(async () => {
+      if (!this.#listener?.state.fingerprint) return failWith('not-now', noCertificate)
+      this.#invitation.cancel()
+      const failure = await this.#listener.replaceRoot().then(() => null, causeOf)
+      return failure === null ? ok(this.#state()) : failWith('stopped', notReplaced(failure))
+    })
+  }
+
   /** An entry or a snapshot was applied. */
   logGrew(): void {
     if (this.#sessions.size > 0) this.#news.request()
@@ -138,7 +149,7 @@ export class Phones {
     const connected = new Set([...this.#sessions].map(({ phoneId }) => phoneId))
     return {
       listener: this.#listener?.state ?? null,
-      ...textField('problem', this.#fileProblem() ?? this.#error?.message ?? null),
+      ...textField('problem', fileProblem(this.#ports.stored) ?? this.#error?.message ?? null),
       ...this.#invitation.state,
       phones: this.#admitted().map(({ id, name, lastContact }) => {
         return { id, name, lastContact, isConnected: connected.has(id) }
@@ -150,27 +161,10 @@ export class Phones {
     return this.#ports.stored.all().filter(({ isRevoked }) => !isRevoked)
   }
 
-  #fileProblem(): Text | null {
-    const { error } = this.#ports.stored
-    if (error === null) return null
-    const file = phonesFile.path
-    return error.kind === 'newer'
-      ? message(
-          'phones.newer',
-          'The list of phones ({file}) is from a newer version of Quire. Update Quire on this device.',
-          { file },
-        )
-      : message(
-          'phones.damaged',
-          'The list of phones ({file}) is damaged. On each phone, save its unsent notes. Then add it again.',
-          { file },
-        )
-  }
-
   /** Null: it listens as requested. If it cannot, it listens as before. */
   async #turnOn(options: PhoneListenerOptions): Promise<Text | null> {
     const { stored, startListener } = this.#ports
-    if (stored.error?.kind === 'newer') return this.#fileProblem()
+    if (stored.error?.kind === 'newer') return fileProblem(stored)
     if (startListener === undefined || this.#isClosed) {
       return message('phones.not-running', 'Start Quire first, so that a phone can reach it.')
     }
@@ -304,19 +298,4 @@ export class Phones {
     this.#turn = mine.catch((error: unknown) => this.#ports.log.warn(`guests: ${String(error)}`))
     return mine
   }
-}
-
-const full = message(
-  'phones.full',
-  'A device serves at most {count, number} phones. Remove one first.',
-  { count: guestsMax },
-)
-const busy = message('phones.busy', 'This device is changing its group. Try again in a moment.')
-
-function unsaved(cause: Text): Text {
-  return message(
-    'phones.unsaved',
-    'The list of phones couldn’t be saved, so a restart may undo this change: {cause}',
-    { cause },
-  )
 }

@@ -14,51 +14,21 @@ interface InstallStepProps extends DialogProps {
   readonly onDone: () => void
 }
 
-/** The phone's guide comes over plain HTTP and may be forged, so this says by itself where to find the fingerprint. */
 export function InstallStep({ listener, onDone, onClose }: InstallStepProps) {
   const { call } = useBridge()
-  const { setupUrl, fingerprint } = listener
-  const port = String(listener.port)
+  const { fingerprint } = listener
   const [compared, setCompared] = useState<string | null>(null)
   const { failure, run } = useStepAction(onDone)
-  const isLoopback = new URL(setupUrl).hostname === '127.0.0.1'
   const isTrusted = fingerprint === null || compared === fingerprint
   return (
     <>
       <StepBody>
-        {isLoopback ? (
-          <p className="add-phone-caution">
-            {t('No phone can reach this address. Connect this device to your network.')}
-          </p>
-        ) : null}
-        <div className="add-phone-scan">
-          <QrCode text={setupUrl} />
-          <div>
-            <h3>{t('Scan this with the phone')}</h3>
-            <p className="add-phone-address">{setupUrl}</p>
-            <p>
-              {fingerprint === null
-                ? t('Have your proxy forward to port {port} of this device, with WebSockets.', {
-                    port,
-                  })
-                : t(
-                    'Follow the guide that opens. If none does, check that the phone is on this network and that no firewall blocks port {port}.',
-                    { port },
-                  )}
-            </p>
-          </div>
-        </div>
+        <SetupAddress listener={listener} />
         {fingerprint === null ? (
           <p>{t('Add Quire to the home screen first, and open it from there.')}</p>
         ) : (
           <>
-            <h3>{t('Compare the fingerprint')}</h3>
-            <p>
-              {t(
-                'Look in the phone’s own settings, never on a web page. iPhone: the profile’s More Details, which must hold just one certificate. Android: Trusted credentials → User. If the SHA-256 differs, remove the certificate.',
-              )}
-            </p>
-            <code className="fingerprint">{fingerprintRows(fingerprint).join('\n')}</code>
+            <Fingerprint fingerprint={fingerprint} />
             <label className="add-phone-check">
               <input
                 type="checkbox"
@@ -81,6 +51,53 @@ export function InstallStep({ listener, onDone, onClose }: InstallStepProps) {
           {t('Show code')}
         </Button>
       </DialogActions>
+    </>
+  )
+}
+
+export function SetupAddress({ listener }: Pick<InstallStepProps, 'listener'>) {
+  const { setupUrl, fingerprint } = listener
+  const port = String(listener.port)
+  const isLoopback = new URL(setupUrl).hostname === '127.0.0.1'
+  return (
+    <>
+      {isLoopback ? (
+        <p className="add-phone-caution">
+          {t('No phone can reach this address. Connect this device to your network.')}
+        </p>
+      ) : null}
+      <div className="add-phone-scan">
+        <QrCode text={setupUrl} />
+        <div>
+          <h3>{t('Scan this with the phone')}</h3>
+          <p className="add-phone-address">{setupUrl}</p>
+          <p>
+            {fingerprint === null
+              ? t('Have your proxy forward to port {port} of this device, with WebSockets.', {
+                  port,
+                })
+              : t(
+                  'Follow the guide that opens. If none does, check that the phone is on this network and that no firewall blocks port {port}.',
+                  { port },
+                )}
+          </p>
+        </div>
+      </div>
+    </>
+  )
+}
+
+/** The phone's guide comes over plain HTTP and may be forged, so this says by itself where to find the fingerprint. */
+export function Fingerprint({ fingerprint }: { readonly fingerprint: string }) {
+  return (
+    <>
+      <h3>{t('Compare the fingerprint')}</h3>
+      <p>
+        {t(
+          'Look in the phone’s own settings, never on a web page. iPhone: the profile’s More Details, which must hold just one certificate. Android: Trusted credentials → User. If the SHA-256 differs, remove the certificate.',
+        )}
+      </p>
+      <code className="fingerprint">{fingerprintRows(fingerprint).join('\n')}</code>
     </>
   )
 }

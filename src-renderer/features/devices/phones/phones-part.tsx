@@ -9,6 +9,7 @@ import { Confirm } from '../../../ui/confirm.tsx'
 import { Dot } from '../../../ui/dot.tsx'
 import { exactTime, relativeTimePhrase, useNow } from '../../../ui/time.ts'
 import { Problem } from '../parts.tsx'
+import { PhoneAddresses } from './phone-addresses.tsx'
 import { turnPhonesOn, usePhones } from './use-phones.ts'
 import './phones.css'
 
@@ -55,6 +56,7 @@ export function PhonesPart() {
           </Button>
         ) : null}
       </div>
+      {state?.listener ? <PhoneAddresses listener={state.listener} /> : null}
       {revoking === null ? null : (
         <Confirm
           title={t('Revoke {name}?', { name: revoking.name })}
