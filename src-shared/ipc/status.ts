@@ -139,6 +139,8 @@ export const deviceStatus = named('Status', () => ({
   replacements: reportLines.optional(),
   /** The rename of a notebook or a tag that this device is busy with. Absent: none. */
   renaming: renameProgress.optional(),
+  /** The notes that wait to be indexed, rounded down to thousands. Queries are slower meanwhile, but complete. Absent: 0. */
+  unindexedNotes: int.optional(),
   diagnostics,
 }))
 

@@ -1,13 +1,12 @@
 /** What an import costs at each size, the reader's process included, and how fast a search is as soon as it has answered. */
-import { readFileSync } from 'node:fs'
 import { type DeviceHost, type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { statsOf } from './editing/stats.ts'
+import { importCost, secondImport } from './speed/import-cost.ts'
 import { builds, inTurns, noteCounts } from './speed/turns.ts'
-import { meter, peakMiB } from './speed/usage.ts'
-import { importVault, vaultFiles, vaultZip } from './speed/vault.ts'
+import { peakMiB } from './speed/usage.ts'
+import { vaultFiles, vaultZip } from './speed/vault.ts'
 
-const searches = 15
-const pollMs = 50
+const searches = 5
 
 export async function benchImportScale(print: (line: object) => void): Promise<void> {
   for (const notes of noteCounts([100, 5_000, 50_000])) {
@@ -18,32 +17,16 @@ export async function benchImportScale(print: (line: object) => void): Promise<v
 
 async function imported(zip: Buffer, notes: number, host: DeviceHost) {
   const { device, close } = await startGroup(['Laptop'], host)
-  const { pid } = device(0)
-  let readerPeakMiB = 0
-  const polling = setInterval(() => {
-    readerPeakMiB = Math.max(readerPeakMiB, childPeakMiB(pid))
-  }, pollMs)
   try {
-    const used = meter([pid])
-    await importVault(device(0), zip, notes)
     return {
-      seconds: used().seconds,
-      peakMiB: peakMiB(pid),
-      readerPeakMiB,
+      ...(await importCost(device(0), zip, notes)),
+      peakMiB: peakMiB(device(0).pid),
       absentMs: await searchMs(device(0), 'marmalade'),
       commonMs: await searchMs(device(0), 'function'),
+      ...(await secondImport(device(0), zip, notes)),
     }
   } finally {
-    clearInterval(polling)
     await close()
-  }
-}
-
-function childPeakMiB(pid: number): number {
-  try {
-    return peakMiB(Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8'))) || 0
-  } catch {
-    return 0 // it has none just now
   }
 }
 

@@ -8,15 +8,14 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { HeadlessDevice } from '../support/headless-device.ts'
 import { rounded, statsOf } from './editing/stats.ts'
+import { importCost, restMs, secondImport } from './speed/import-cost.ts'
 import { rowsOf, tableOf } from './speed/scale-table.ts'
 import { builds, forEachOf, inTurns, type Named, noteCounts } from './speed/turns.ts'
-import { meter, peakMiB, quiet, residentMiB } from './speed/usage.ts'
-import { importVault, stateStored, vaultFiles, vaultZip } from './speed/vault.ts'
+import { peakMiB, quiet, residentMiB } from './speed/usage.ts'
+import { stateStored, vaultFiles, vaultZip } from './speed/vault.ts'
 
 const noteLength = 2_000
 const settlingMs = 30_000
-/** Longer than the pauses between a device's jobs in the background. */
-const restMs = 6_000
 const searches = 15
 const commonWord = 'function'
 const absentWord = 'marmalade'
@@ -52,23 +51,27 @@ export async function benchScale(print: (line: object) => void): Promise<void> {
 }
 
 async function imported(device: HeadlessDevice, zip: Buffer, notes: number) {
-  const used = meter([device.pid])
-  await importVault(device, zip, notes)
-  const { seconds, cpuMs } = used()
+  const { seconds, cpuMs, togetherMiB } = await importCost(device, zip, notes)
+  const answeredAt = performance.now()
   const importMiB = residentMiB(device.pid)
   await wait(settlingMs)
   const early = {
     importSeconds: seconds,
     importCpuSeconds: cpuMs / 1_000,
+    togetherMiB,
     importMiB,
     settledMiB: residentMiB(device.pid),
-    importPeakMiB: peakMiB(device.pid),
     commonMs: (await searched(device, commonWord)).medianMs,
     absentMs: (await searched(device, absentWord)).medianMs,
   }
   await stateStored(device, notes)
   await quiet([device.pid], restMs)
-  return { ...early, backgroundSeconds: used().seconds - seconds - restMs / 1_000 }
+  return {
+    ...early,
+    backgroundSeconds: (performance.now() - answeredAt - restMs) / 1_000,
+    importPeakMiB: peakMiB(device.pid),
+    ...(await secondImport(device, zip, notes)),
+  }
 }
 
 async function restarted(device: HeadlessDevice) {

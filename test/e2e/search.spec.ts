@@ -217,3 +217,17 @@ test('a search finds words in PDFs, and opens their page by mouse and by keyboar
   await page.getByRole('button', { name: /^receipt\.pdf page 1/ }).click()
   await expect(page.locator('.textLayer').getByText('Received')).toBeInViewport()
 })
+
+test('the window says that indexing is catching up, until it has', async ({ page, device }) => {
+  await device.add({ title: 'Gate', body: 'Oil the hinges' })
+  await page.goto(device.open)
+  const { derived } = await device.api.member()
+  const update = derived.update.bind(derived)
+  derived.update = async () => undefined
+  await update()
+  for (let at = 0; at < 2_500; at++) derived.changed(`note${at}`)
+  const line = page.getByText(/^Catching up on about 2,000 notes/)
+  await expect(line).toBeVisible()
+  await update()
+  await expect(page.getByText(/^Catching up on/)).toBeHidden()
+})

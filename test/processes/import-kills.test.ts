@@ -1,7 +1,7 @@
 /** Kills a device at seeded moments of an import that fills a batch. `SEED` chooses the moments, and `ROUNDS` their number. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { expect, test } from 'vitest'
-import { batchLengthMax } from '../../src-main/features/import/apply/batches.ts'
+import { afterAll, expect, test, vi } from 'vitest'
+import { snapshotBytes } from '../../src-main/consensus/replica/snapshots.ts'
 import { sha256, zipOf } from '../features/import/exports.ts'
 import { type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 import { seededRandom } from '../support/seeded-random.ts'
@@ -9,10 +9,14 @@ import { seededRandom } from '../support/seeded-random.ts'
 const seed = Number(process.env.SEED ?? 1)
 const rounds = Number(process.env.ROUNDS ?? 3)
 
+// The smallest batch that ends with a snapshot.
+vi.stubEnv('QUIRE_IMPORT_BATCH_MIB', String(snapshotBytes / 2 ** 20))
+afterAll(() => vi.unstubAllEnvs())
+
 const longNotes = 64
 const shortNotes = 400
 const line = 'Water the tomatoes, then the beans, and close the gate of the garden behind you.\n'
-const longText = line.repeat(Math.ceil(batchLengthMax / longNotes / line.length))
+const longText = line.repeat(Math.ceil(snapshotBytes / longNotes / line.length))
 const texts = Array.from(
   { length: longNotes + shortNotes },
   (_, at) => `Day ${at}\n\n${at < longNotes ? longText : line}`,

@@ -127,6 +127,7 @@ export const slow = [
   'features/history/restoring-apart.test.ts',
   'storage/history-files/history.test.ts',
   'features/import/apply/batches.test.ts',
+  'features/import/apply/catching-up.test.ts',
   'features/import/apply/large-notes.test.ts',
   'features/import/apply/reimport-property.test.ts',
   'features/import/apply/twins.test.ts',

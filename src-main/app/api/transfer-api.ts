@@ -12,8 +12,7 @@ import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import { zipOfNotes } from '../../features/export/write-zip.ts'
 import type { ImportParts } from '../../features/import/apply/existing-notes.ts'
-import type { Importing } from '../../features/import/apply/import.ts'
-import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
+import type { Importing, ImportOptions } from '../../features/import/apply/import.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 
 /** A chunk of a zip or of an attachment. */
@@ -33,7 +32,7 @@ export interface TransferParts extends ImportParts {
 export class TransferApi {
   readonly #parts: () => Promise<TransferParts>
   readonly #disk: Disk
-  readonly #options: ReaderOptions
+  readonly #options: ImportOptions
   readonly #hasMirroredFile: (id: NoteId) => boolean
   /** Zips that windows send in chunks. */
   readonly zipUploads: Uploads<ImportChunk, ImportReport>
@@ -45,7 +44,7 @@ export class TransferApi {
     parts: () => Promise<TransferParts>,
     disk: Disk,
     hasMirroredFile: (id: NoteId) => boolean,
-    options: ReaderOptions = {},
+    options: ImportOptions = {},
   ) {
     this.#options = options
     this.#hasMirroredFile = hasMirroredFile

@@ -18,8 +18,8 @@ import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { StartListener } from '../../features/guests/phones/listener-port.ts'
 import { Phones } from '../../features/guests/phones/phones.ts'
 import type { StoredPhones } from '../../features/guests/phones/phones-file.ts'
+import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { ClipApi } from '../../features/import/clip/clip-api.ts'
-import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
 import { mayJoin } from '../../features/pairing/inviting.ts'
 import { PairingApi } from '../../features/pairing/pairing-api.ts'
@@ -65,7 +65,7 @@ export interface DevicePorts
   readonly startPhoneListener?: StartListener | undefined
   /** The address that the user has named for the peer listener. */
   readonly peerHost: string | null
-  readonly importing?: ReaderOptions | undefined
+  readonly importing?: ImportOptions | undefined
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }

@@ -19,7 +19,7 @@ import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features
 import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { StartListener } from '../../features/guests/phones/listener-port.ts'
 import { StoredPhones } from '../../features/guests/phones/phones-file.ts'
-import type { ReaderOptions } from '../../features/import/reader/reader-process.ts'
+import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { convertDirectory } from '../../features/upgrade/convert.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import {
@@ -98,8 +98,8 @@ export interface DeviceOptions {
   readonly random?: Random
   readonly offload?: Offload
   readonly channel?: ChannelOf
-  /** How the process that reads imports is started, and its limits. */
-  readonly importing?: ReaderOptions
+  /** How the process that reads imports is started, its limits, and the size of a batch. */
+  readonly importing?: ImportOptions
   /** A lower cost for the passphrase of backups. */
   readonly workFactor?: number
   /** A shorter Raft tick. */

@@ -74,6 +74,7 @@ export function createFeatureParts(parts: NoteParts) {
     offload,
     texts,
     failed,
+    progressed: () => events.status(),
     dir: `${notesDir}/derived`,
     notes: () => machine.state.notes,
     pending: (id) => documents.pending(id),

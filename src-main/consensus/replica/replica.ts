@@ -270,6 +270,11 @@ export class Replica {
     return this.#writer.saved.commit
   }
 
+  /** A snapshot will soon be taken even if the log is still needed. */
+  get isSnapshotUrgent(): boolean {
+    return this.#snapshots.isUrgent
+  }
+
   /** Takes a due snapshot without waiting for the next tick. Resolves when none is being taken. */
   async snapshotIfDue(): Promise<void> {
     await this.#snapshots.settled()

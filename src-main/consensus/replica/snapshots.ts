@@ -15,7 +15,9 @@ import type { FrozenState, Journal, Log, Machine, Transport } from './ports.ts'
 export const snapshotEntries = 5_000
 export const snapshotBytes = 16 * 1024 * 1024
 /** While the log must be retained, the snapshot thresholds are multiplied by this factor. */
-export const heldBackFactor = 10
+export const heldBackFactor = 15
+/** From this factor on, a writer of many entries should wait until the log need not be retained. */
+export const urgentFactor = 13
 /** How much log is kept before a snapshot's index, so that a briefly offline member needs no snapshot. */
 export const trailingEntriesMax = 5_000
 export const trailingBytesMax = 8 * 1024 * 1024
@@ -72,9 +74,17 @@ export class Snapshots {
   }
 
   get isDue(): boolean {
-    const { entries, bytes } = this.#limits
     const factor = this.#options.needsLog?.() ? heldBackFactor : 1
     if (factor === 1 && this.#entriesSince > 0 && this.#options.journal.isLogLong) return true
+    return this.#hasReached(factor)
+  }
+
+  get isUrgent(): boolean {
+    return this.#hasReached(urgentFactor)
+  }
+
+  #hasReached(factor: number): boolean {
+    const { entries, bytes } = this.#limits
     return this.#entriesSince >= factor * entries || this.#bytesSince >= factor * bytes
   }
 

@@ -1,13 +1,12 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
-import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { type DerivedText, deriveText, type ParsedText, type TextFacts } from './derive-text.ts'
+import { Backlog } from './backlog.ts'
+import { type DerivedText, deriveText, type TextFacts } from './derive-text.ts'
 import { FreshTexts } from './fresh-texts.ts'
 import { type KeyedText, NoteTexts, type NoteTextsPorts, readAheadMax } from './note-texts.ts'
 import { buildSegment, type DerivedNote, type Segment, segmentNotesMax } from './segment.ts'
@@ -34,6 +33,8 @@ export interface DerivedCachePorts extends NoteTextsPorts {
   readonly dir: string
   readonly clock: Clock
   readonly offload: Offload
+  /** The backlog's `roughSize` has changed. */
+  progressed(): void
   /** Nothing is lost by it. */
   failed(error: unknown): void
 }
@@ -49,6 +50,7 @@ export interface DerivedListener {
 export class DerivedCache {
   readonly texts: NoteTexts
   readonly segments: SegmentSet
+  readonly backlog: Backlog
   readonly #ports: DerivedCachePorts
   readonly #files: SegmentFiles
   readonly #timer: QuietTimer
@@ -56,10 +58,8 @@ export class DerivedCache {
   readonly #fresh: FreshTexts
   /** Long texts that a thread is working on, by key. */
   readonly #running = new Map<string, Promise<DerivedText>>()
-  /** What `adopt` was given for notes that are not committed yet. */
-  readonly #offered = new Map<NoteId, { readonly text: string; readonly derived: ParsedText }>()
-  /** Null: any note may have. */
-  #changed: Set<NoteId> | null = null
+  /** False: any note may have changed. */
+  #isBacklogKnown = false
   /** Changes since the segments were last looked through; infinite if one may hold something that must go. */
   #unchecked = Number.POSITIVE_INFINITY
   /** Of the notes that have forgotten old versions, as last seen. */
@@ -76,6 +76,7 @@ export class DerivedCache {
     this.#ports = ports
     this.texts = new NoteTexts(ports)
     this.segments = new SegmentSet(ports.notes)
+    this.backlog = new Backlog(ports.progressed)
     this.#fresh = new FreshTexts(ports)
     this.#files = new SegmentFiles(ports.disk, ports.dir)
     const times = { quietMs: deriveQuietMs, waitMsMax: deriveWaitMsMax }
@@ -103,10 +104,10 @@ export class DerivedCache {
   }
 
   changed(id: NoteId): void {
-    this.#changed?.add(id)
+    // What a start replays is mostly in the files.
+    if (this.#isStarted || this.#isBacklogKnown) this.backlog.set(id, true)
     this.#unchecked++
     this.#timer.changed()
-    this.#takeOffered(id)
     const start = this.#ports.notes().get(id)?.historyStart?.rev
     if (start === undefined || start === this.#historyStarts.get(id)) return
     this.#historyStarts.set(id, start)
@@ -114,28 +115,16 @@ export class DerivedCache {
   }
 
   purged(id: NoteId): void {
+    this.backlog.set(id, false)
     this.#fresh.delete(id)
-    this.#offered.delete(id)
     this.#eraseSoon()
   }
 
   /** The whole state was replaced. */
   reset(): void {
-    this.#changed = null
-    this.#offered.clear()
+    this.#isBacklogKnown = false
     this.#timer.changed()
     this.#eraseSoon()
-  }
-
-  /** Takes what `deriveText` has given elsewhere for a new note. It counts only if the note is committed with this very text. */
-  adopt(id: NoteId, text: string, derived: ParsedText): void {
-    this.#offered.set(id, { text, derived })
-    this.#takeOffered(id)
-  }
-
-  /** Puts what has been derived into segments now. Never rejects. */
-  async flush(): Promise<void> {
-    if (!this.#isClosed) await this.#store()
   }
 
   /** Reads the files, once. Null: that is done. */
@@ -171,8 +160,7 @@ export class DerivedCache {
   /** Derives what is missing, in time slices, and stores it. */
   async update(): Promise<void> {
     await this.load()
-    const ids = [...(this.#changed ?? this.#ports.notes().keys())]
-    this.#changed = new Set()
+    const ids = await this.#missing()
     const slice = this.#slices()
     for (let at = 0; at < ids.length && !this.#isClosed; at += readAheadMax) {
       const missing = ids.slice(at, at + readAheadMax).filter((id) => !this.#has(id))
@@ -187,6 +175,18 @@ export class DerivedCache {
     if (this.#isClosed) return
     await this.#store()
     if (!this.#isClosed) this.#listener?.idle()
+  }
+
+  /** The changed notes that are not derived. The others leave the backlog. */
+  async #missing(): Promise<readonly NoteId[]> {
+    const ids = [...this.backlog.ids, ...(this.#isBacklogKnown ? [] : this.#ports.notes().keys())]
+    this.#isBacklogKnown = true
+    const slice = this.#slices()
+    for (const id of ids) {
+      this.backlog.set(id, this.texts.keyOf(id) !== null && !this.#has(id))
+      await slice()
+    }
+    return [...this.backlog.ids]
   }
 
   async #load(): Promise<void> {
@@ -216,20 +216,10 @@ export class DerivedCache {
 
   #keep({ id, key, text }: KeyedText, derived: DerivedText): TextFacts {
     if (this.texts.keyOf(id) !== key) return derived.facts
+    this.backlog.set(id, false)
     const isFull = this.#fresh.add({ id, key, text }, derived)
     if (isFull && !this.#isClosed) void this.#store()
     return derived.facts
-  }
-
-  #takeOffered(id: NoteId): void {
-    const offered = this.#offered.get(id)
-    const note = this.#ports.notes().get(id)
-    if (offered === undefined || (note === undefined && this.#ports.pending(id) !== null)) return
-    this.#offered.delete(id)
-    if (note === undefined || !isLoaded(note) || note.body !== offered.text) return
-    if (dataKindOf(note.fields) !== null) return
-    const isFull = this.#fresh.add({ id, key: note.chain, text: note.body }, offered.derived)
-    if (isFull && !this.#isClosed) void this.#store()
   }
 
   #eraseSoon(): void {

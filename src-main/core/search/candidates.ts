@@ -7,6 +7,7 @@ import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import type { Searchable } from '../../../src-shared/notes/query.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
+import { backlogNotesMin } from '../derived/backlog.ts'
 import type { DerivedCache } from '../derived/derived-cache.ts'
 import type { KeyedText } from '../derived/note-texts.ts'
 import type { Segment } from '../derived/segment.ts'
@@ -46,6 +47,13 @@ export class Candidates {
     this.#option = option
     this.order = order
     this.notes = notes
+  }
+
+  /** Many notes have no signature yet, as after an import. */
+  get isCatchingUp(): boolean {
+    let unsigned = 0
+    for (const docNumber of this.order.docNumbers) if (docNumber < 0) unsigned++
+    return unsigned >= backlogNotesMin
   }
 
   /** The next position from `from` on whose note is in the set or has no signature; -1: none. */

@@ -86,7 +86,23 @@ export function deviceOptionsOf(options: ServeOptions, assets: string): DeviceOp
   }
   const startPhoneListener: DeviceOptions['startPhoneListener'] = async (request) =>
     (await import('./phones/phone-listener.ts')).startPhoneListener({ assets }, request)
-  return { dataDir, ...names, listen, discovery, restoreFrom, restore, mirror, startPhoneListener }
+  const importing = importOptionsOf(process.env.QUIRE_IMPORT_BATCH_MIB)
+  return {
+    dataDir,
+    ...names,
+    listen,
+    discovery,
+    restoreFrom,
+    restore,
+    mirror,
+    importing,
+    startPhoneListener,
+  }
+}
+
+/** A machine with little memory can ask for smaller batches. */
+function importOptionsOf(batchMiB = ''): NonNullable<DeviceOptions['importing']> {
+  return /^[1-9]\d*$/.test(batchMiB) ? { batchBytes: Number(batchMiB) * 1024 * 1024 } : {}
 }
 
 export const passphraseVariable = 'QUIRE_BACKUP_PASSPHRASE'

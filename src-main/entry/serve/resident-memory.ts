@@ -20,7 +20,9 @@ export const restingActiveMsMax = 500
 
 /** V8 lets its heap grow fourfold between collections. Until the process is idle, a heap above this size grows by `busyGrowthPercent`. */
 export const largeHeapBytes = 80 * 1024 * 1024
-export const busyGrowthPercent = 30
+export const busyGrowthPercent = 50
+/** A still larger heap grows by the same number of bytes, but at least by this much. */
+export const busyGrowthPercentMin = 12
 
 /** Schedules garbage collections. Returns the function to call whenever a note changes. */
 export function keepMemorySmall(
@@ -52,12 +54,18 @@ export function keepMemorySmall(
     changes = now - changedAt < pauseMs ? changes + 1 : 1
     changedAt = now
     if (changes === manyChangesMin && !isWaitingForRest) collectAtRest(0, activeMs())
+    // An import's heap becomes large well within one pause.
+    else if (changes % manyChangesMin === 0) limitGrowth(isWaitingForRest)
   }
 }
 
 /** 0 leaves it to V8. */
 export function growthPercent(isBusy: boolean, heapBytes: number): number {
-  return isBusy && heapBytes > largeHeapBytes ? busyGrowthPercent : 0
+  if (!isBusy || heapBytes <= largeHeapBytes) return 0
+  return Math.max(
+    busyGrowthPercentMin,
+    Math.round((busyGrowthPercent * largeHeapBytes) / heapBytes),
+  )
 }
 
 function limitGrowth(isBusy: boolean): void {

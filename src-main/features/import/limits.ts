@@ -42,6 +42,3 @@ export const readerLimits: ReaderLimits = {
   memoryBytesMax: 1024 * 1024 * 1024,
   refusalsMax: 10,
 }
-
-/** About 6,000 notes. The device derives the notes of a smaller export within seconds, after the import has answered. */
-export const derivedBytesMin = 12 * 1024 * 1024

@@ -27,8 +27,6 @@ export interface ExportFacts {
 }
 
 export interface OpenedImport extends ExportFacts {
-  /** The unpacked size of the files that may hold notes. */
-  readonly textBytes: number
   /** The file that an item with this path was read from. */
   entryAt(path: string): SourceEntry | undefined
   /** May be called again, but not concurrently. */
@@ -120,7 +118,6 @@ async function open(
   const notices = codePage === null ? [] : [warning(name || 'The zip', aboutCodePage(codePage))]
   let byPath: ReadonlyMap<string, SourceEntry> | undefined
   return {
-    textBytes: textBytesOf(detected),
     entryAt: (path) => {
       byPath ??= entriesByPath(detected)
       return byPath.get(path)
@@ -131,14 +128,6 @@ async function open(
     listing: isWhole ? { top: unpacking.top, isVault: unpacking.isVault } : null,
     items: () => itemsOf([...notices, ...rejected], detected),
   }
-}
-
-/** What makes a vault of a few notes large. */
-const mediaName = /\.(?:png|jpe?g|gif|webp|avif|heic|svg|pdf|mp3|m4a|ogg|wav|mp4|mov|webm)$/i
-
-function textBytesOf(detected: readonly Detected[]): number {
-  const entries = detected.flatMap(({ source }) => source.entries)
-  return entries.reduce((sum, { path, size }) => (mediaName.test(path) ? sum : sum + size), 0)
 }
 
 /** Of two files with one path, the first is imported. */

@@ -67,6 +67,7 @@ export class HistoryWriter {
   #isDiskUnwritable = false
   /** More than `backlogNotesMax` notes have waited, and the write that takes them has not ended. */
   #isFarBehind = false
+  #postponements = 0
   #isStopped = false
   /** Steps were dropped, so only a replay of the log can bring them back on this device. */
   #hasFailed = false
@@ -124,6 +125,12 @@ export class HistoryWriter {
     return this.#forgetting.has(id)
   }
 
+  /** Until the result is called, a backlog waits for a pause or a `flush`, however long. The log is retained for it. */
+  postpone(): () => void {
+    this.#postponements++
+    return () => void this.#postponements--
+  }
+
   /** Writes all queued commands. They are not necessarily synced. */
   async flush(): Promise<void> {
     this.#timer?.cancel()
@@ -162,6 +169,7 @@ export class HistoryWriter {
   /** Erasing waits for no pause. */
   #flushAt(): number {
     if (this.#burst === null || this.#purged.size + this.#forgetting.size > 0) return 0
+    if (this.#postponements > 0 && this.hasBacklog) return this.#burst.last + flushMs
     return Math.min(this.#burst.last + flushMs, this.#burst.first + putOffMsMax)
   }
 

@@ -196,6 +196,10 @@ export class History {
     return this.#writer.flush()
   }
 
+  postpone(): () => void {
+    return this.#writer.postpone()
+  }
+
   close(withinMs: number): Promise<void> {
     return this.#writer.close(withinMs)
   }

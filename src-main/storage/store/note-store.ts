@@ -154,6 +154,10 @@ export class NoteStore {
     this.#failureChanged = listener
   }
 
+  postpone(): () => void {
+    return this.#waiting.postpone()
+  }
+
   /** Resolves when everything reflected before is durable; rejects with `DiskFailed` when a write fails. */
   async flush(): Promise<void> {
     await this.#running

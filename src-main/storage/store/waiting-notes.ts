@@ -21,6 +21,7 @@ export interface WaitingNote {
 export class WaitingNotes {
   readonly #notes = new Map<NoteId, WaitingNote>()
   readonly #putOffMs: number
+  readonly #postponements = new Set<symbol>()
   #length = 0
   #changedAt = 0
 
@@ -36,11 +37,20 @@ export class WaitingNotes {
     return this.#notes.has(id)
   }
 
+  /** Until the result is called, notes wait for a pause, however many and however long. Erasing ends that. */
+  postpone(): () => void {
+    const token = Symbol()
+    const isErasing = [...this.#notes.values()].some(({ note }) => mayErase(note))
+    if (!isErasing) this.#postponements.add(token)
+    return () => void this.#postponements.delete(token)
+  }
+
   /** Replaces a waiting state of the note without extending its deadline. Returns the due time. */
   put(id: NoteId, note: HeldNote | null, { since, now }: { since: number; now: number }): number {
     this.#changedAt = now
+    if (mayErase(note)) this.#postponements.clear()
     const due = this.#merge(id, { note, since, due: now + delayOf(note) }, this.#notes.get(id))
-    return this.#length > waitingLengthMax ? now : this.#atNextPause(due)
+    return this.#isOverfull ? now : this.#atNextPause(due)
   }
 
   /** Requeues a note after a failed write. A newer waiting state wins. */
@@ -58,7 +68,7 @@ export class WaitingNotes {
 
   /** The longest-waiting note comes first. */
   due(now: number): NoteId[] {
-    if (this.#length > waitingLengthMax) return this.ids()
+    if (this.#isOverfull) return this.ids()
     return [...this.#notes].filter(([, { due }]) => due <= now).map(([id]) => id)
   }
 
@@ -68,14 +78,19 @@ export class WaitingNotes {
 
   /** When to write next: in a pause, or when it was put off for long enough. Infinity when nothing waits. */
   nextDue(): number {
-    if (this.#length > waitingLengthMax) return 0
+    if (this.#isOverfull) return 0
     let next = Number.POSITIVE_INFINITY
     for (const { due } of this.#notes.values()) next = Math.min(next, due)
     return this.#atNextPause(next)
   }
 
+  get #isOverfull(): boolean {
+    return this.#length > waitingLengthMax && this.#postponements.size === 0
+  }
+
   #atNextPause(due: number): number {
-    return Math.max(due, Math.min(this.#changedAt + settleMs, due + this.#putOffMs))
+    const putOffMs = this.#postponements.size > 0 ? Number.POSITIVE_INFINITY : this.#putOffMs
+    return Math.max(due, Math.min(this.#changedAt + settleMs, due + putOffMs))
   }
 
   /** Null when nothing waits. */
@@ -97,6 +112,11 @@ export class WaitingNotes {
     this.#notes.set(id, { note: next.note, since, due })
     return due
   }
+}
+
+/** The file may hold a purged note, or forgotten versions. */
+function mayErase(note: HeldNote | null): boolean {
+  return note === null || note.historyStart !== undefined
 }
 
 function delayOf(note: HeldNote | null): number {

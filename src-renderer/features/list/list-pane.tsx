@@ -11,6 +11,7 @@ import { useSelected, useStore } from '../../ui/store.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
 import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
 import { OtherFiles } from './file-hits.tsx'
+import { IndexingLine } from './indexing-line.tsx'
 import { ListMenu } from './list-menu.tsx'
 import { NoteList } from './note-list.tsx'
 import { useSearches } from './saved-searches.ts'
@@ -51,6 +52,7 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
       <NoteList />
       {isFloating ? <div className="list-corner">{newNote}</div> : null}
       <OtherFiles />
+      <IndexingLine />
       <SelectionBar />
     </>
   )

@@ -27,7 +27,7 @@ export async function measureStarts(print: (line: object) => void): Promise<void
         const contender = {
           machine: await Machine.create(),
           project,
-          takesFirstKey: name !== 'against',
+          takesFirstKey: !name.startsWith('against'),
         }
         contenders[name] = contender
         if (project !== leastApp) await fillWithNotes(contender.machine, notes, project)

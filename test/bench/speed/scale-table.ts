@@ -26,17 +26,19 @@ const figures: Named<Figure> = {
   },
   restartMiB: { label: 'memory just after it, MiB', target: '200' },
   searchedMiB: { label: 'memory after searching, MiB', target: '200' },
-  commonMs: { label: 'search, a common word, ms', ...search },
-  absentMs: { label: 'search, a word that is nowhere, ms', ...search },
+  commonMs: { label: 'search 30 s after the import, a common word, ms' },
+  absentMs: { label: 'the same, a word that is nowhere, ms' },
   firstSearchMs: { label: 'first search after a restart, ms', base: 'timesSmallest' },
   restartedCommonMs: { label: 'a common word after a restart, ms', ...search },
   restartedAbsentMs: { label: 'a word that is nowhere after a restart, ms', ...search },
-  importSeconds: { label: 'import, s', target: '0.5 times 1b9a311' },
+  importSeconds: { label: 'import, s', base: 'timesSmallest', target: '12 times the smallest' },
   importCpuSeconds: { label: 'its processor time, s' },
-  importMiB: { label: 'memory just after it, MiB', target: '350' },
+  togetherMiB: { label: 'most memory of device and reader together, MiB', target: '700' },
+  importMiB: { label: 'memory just after it, MiB' },
   settledMiB: { label: 'half a minute later, MiB' },
-  importPeakMiB: { label: 'the most until then, MiB' },
   backgroundSeconds: { label: 'until its background work has ended, s (at least 30)' },
+  importPeakMiB: { label: 'most memory of the device until then, MiB' },
+  secondImportSeconds: { label: 'second import of the same files, s' },
 }
 
 /** `sizes` ascend, and begin with 0. */
@@ -62,7 +64,9 @@ export function rowsOf(
 
 function allRounded(entries: readonly [string | number, number | undefined][]): Named<number> {
   return Object.fromEntries(
-    entries.flatMap(([name, value]) => (value === undefined ? [] : [[name, rounded(value)]])),
+    entries.flatMap(([name, value]) =>
+      value === undefined || Number.isNaN(value) ? [] : [[name, rounded(value)]],
+    ),
   )
 }
 
@@ -72,17 +76,16 @@ const ratioLabels: Named<string> = {
   timesAgainst: 'times the other build',
 }
 
-/** Markdown, with the other build's values in parentheses. */
+/** Markdown, with the other builds' values in parentheses, in the order of `--against`. */
 export function tableOf(rows: readonly Row[], sizes: readonly number[]): string {
   const names = sizes.map((notes) => (notes > 0 ? `${notes.toLocaleString('en')} notes` : 'empty'))
   const head = ['', ...names, 'ratios', 'target at 50,000']
-  const body = rows.map(({ figure, values: { quire, against }, ratios }) => [
+  const body = rows.map(({ figure, values: { quire, ...others }, ratios }) => [
     figures[figure]?.label ?? figure,
-    ...sizes.map((notes) =>
-      against?.[notes] === undefined
-        ? String(quire?.[notes] ?? '')
-        : `${quire?.[notes]} (${against[notes]})`,
-    ),
+    ...sizes.map((notes) => {
+      const theirs = Object.values(others).flatMap((values) => values[notes] ?? [])
+      return `${quire?.[notes] ?? ''}${theirs.length > 0 ? ` (${theirs.join(', ')})` : ''}`
+    }),
     Object.entries(ratios)
       .map(([name, ratio]) => `${ratio} ${ratioLabels[name]}`)
       .join(', '),

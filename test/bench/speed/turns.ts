@@ -1,13 +1,13 @@
 /** Contenders are measured in turns, so that whatever else the machine does hits all of them alike. */
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { type DeviceHost, here } from '../../support/headless-device.ts'
 import { releaseProgram } from '../../support/releases.ts'
 import { rounded, statsOf } from '../editing/stats.ts'
 
-/** `NAME… [--against COMMIT|DIR] [--turns N] [--notes N,N] [--part NAME]` */
+/** `NAME… [--against COMMIT|DIR,…] [--turns N] [--notes N,N] [--part NAME]` */
 export const commandLine = parseArgs({
   allowPositionals: true,
   options: {
@@ -35,8 +35,14 @@ async function programOf(against: string): Promise<string> {
   return releaseProgram(stdout.trim(), 'whole')
 }
 
-const { against } = commandLine.values
-const program = against === undefined ? null : await programOf(against)
+const others = commandLine.values.against?.split(',') ?? []
+/** By name: `against`, and with several also their commit or folder. */
+const programs = new Map<string, string>()
+for (const other of others)
+  programs.set(
+    others.length === 1 ? 'against' : `against ${basename(other)}`,
+    await programOf(other),
+  )
 
 /** The sizes that `--notes` names, ascending, or else the usual ones. */
 export function noteCounts(usual: readonly number[]): readonly number[] {
@@ -46,16 +52,19 @@ export function noteCounts(usual: readonly number[]): readonly number[] {
   return [...new Set(notes.split(',').map(Number))].sort((a, b) => a - b)
 }
 
-/** `quire`: this build. `against`: the other one, if one was named. */
+/** This build as `quire`, and then the others. */
 export function builds(): Named<DeviceHost> {
-  if (program === null) return { quire: here }
-  return { quire: here, against: { ...here, spawn: (_program, args) => here.spawn(program, args) } }
+  const hosts: Record<string, DeviceHost> = { quire: here }
+  for (const [name, program] of programs)
+    hosts[name] = { ...here, spawn: (_program, args) => here.spawn(program, args) }
+  return hosts
 }
 
 /** The folders of the same builds. */
 export function projects(): Named<string> {
   const quire = resolve(import.meta.dirname, '../../..')
-  return program === null ? { quire } : { quire, against: resolve(program, '../..') }
+  const folders = [...programs].map(([name, program]) => [name, resolve(program, '../..')])
+  return { quire, ...Object.fromEntries(folders) }
 }
 
 /** The part that `--part` names, or else all. */

@@ -32,13 +32,14 @@ export async function importVault(
   device: HeadlessDevice,
   zip: Buffer,
   notes = vaultNotes,
+  outcome: 'imported' | 'unchanged' = 'imported',
 ): Promise<void> {
   const { token } = device.apiFile()
   const { body } = await device.call('POST', '/v1/import', undefined, {
     body: new Uint8Array(zip),
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/zip' },
   })
-  if (body.imported !== notes) throw new Error(`${body.imported} notes were imported`)
+  if (body[outcome] !== notes) throw new Error(`${body[outcome]} notes were ${outcome}`)
 }
 
 /** A note's id alone takes this much. */

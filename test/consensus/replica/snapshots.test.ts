@@ -10,6 +10,7 @@ import {
   heldBackFactor,
   type SnapshotLimits,
   Snapshots,
+  urgentFactor,
 } from '../../../src-main/consensus/replica/snapshots.ts'
 import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { entriesOf, entryOf, snapshotOf, votersAlone } from '../../support/entries.ts'
@@ -245,5 +246,18 @@ test.each([{ entries: 1 }, { bytes: 1 }])(
       return snapshots.isDue
     })
     expect(due.indexOf(true)).toBe(heldBackFactor - 1)
+  },
+)
+
+test.each([{ entries: 1 }, { bytes: 1 }])(
+  'a held-back snapshot is urgent before it is due, by %o',
+  (limits) => {
+    const { snapshots } = acceptor(limits, () => true)
+    const urgent = Array.from({ length: urgentFactor }, () => {
+      snapshots.applied([{ ...entryOf(1, 1), data: new Uint8Array(1) }])
+      return snapshots.isUrgent
+    })
+    expect(urgent.indexOf(true)).toBe(urgentFactor - 1)
+    expect(snapshots.isDue).toBe(false)
   },
 )

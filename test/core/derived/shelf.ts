@@ -46,6 +46,8 @@ export class Shelf {
   readonly failures: unknown[] = []
   /** Runs while a text is being read. */
   duringRead: (id: string) => void = () => undefined
+  /** Each size of the backlog that was reported. */
+  readonly backlogs: number[] = []
   passesOverAll = 0
   /** How often a text was derived. */
   parses = 0
@@ -89,6 +91,7 @@ export class Shelf {
     const offload = { ...noOffload, lengthMin: 0, run }
     this.cache = new DerivedCache({
       dataKind: () => null,
+      progressed: () => void this.backlogs.push(this.cache.backlog.roughSize),
       disk,
       dir,
       clock,

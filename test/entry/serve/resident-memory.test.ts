@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import {
   busyGrowthPercent,
+  busyGrowthPercentMin,
   growthPercent,
   keepMemorySmall,
   largeHeapBytes,
@@ -68,4 +69,9 @@ test.each([
   expect(collect).toHaveBeenCalledTimes(collections)
   work(100, 0)
   expect(collect).toHaveBeenCalledTimes(collections)
+})
+
+test('a larger heap gathers no more garbage, until that would take too many collections', () => {
+  expect(growthPercent(true, 2 * largeHeapBytes)).toBe(busyGrowthPercent / 2)
+  expect(growthPercent(true, 20 * largeHeapBytes)).toBe(busyGrowthPercentMin)
 })

@@ -34,7 +34,7 @@ async function opened(path: string, data: string | Uint8Array, reading: ReaderOp
   const { items } = value(await reader.open({ kind: 'file', source: '', file }, options))
   const read = async (): Promise<string[]> => {
     const lines: string[] = []
-    for await (const item of items({ attachments: true, derived: false })) {
+    for await (const item of items(true)) {
       if (item.kind === 'note') lines.push(`note ${item.note.path}`)
       else if (item.kind === 'text') lines.push(`text ${item.path}`)
       else if (item.kind === 'attachment') lines.push(`attachment ${item.file.path}`)

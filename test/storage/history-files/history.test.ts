@@ -146,6 +146,23 @@ test.each([
   expect(ms).toBe(writtenMs)
 })
 
+test.each([
+  [backlogNotesMax, putOffMsMax],
+  [backlogNotesMax + 1, 2 * putOffMsMax],
+])('[H4] only a backlog can be postponed: %i notes wait %i ms', async (notes, waitedMs) => {
+  let resume = (): void => undefined
+  const ms = await firstCall('write', (author, history, at) => {
+    if (at === 0) {
+      resume = history.postpone()
+      createAll(history, Array(notes - 1).fill('more'), 10)
+    }
+    if (at === 2 * putOffMsMax) resume()
+    author.edit(0, 0, 'x', history)
+  })
+  expect(ms).toBeGreaterThanOrEqual(waitedMs)
+  expect(ms).toBeLessThanOrEqual(waitedMs + flushMs)
+})
+
 test('the history of a purged note is deleted without waiting for a pause or a sync', async () => {
   const ms = await firstCall('remove', (_, history, at) => {
     if (at === 0) history.purged(noteId)

@@ -12,6 +12,7 @@ import type { ProgressReports } from '../../../core/cluster/replication/progress
 import type { ReplicationStatus } from '../../../core/cluster/replication/replication-status.ts'
 import type { Roster } from '../../../core/cluster/roster.ts'
 import type { Recovery } from '../../../core/data-dir/recover.ts'
+import type { DerivedCache } from '../../../core/derived/derived-cache.ts'
 import type { KeptNotes } from '../../../core/notes/documents/kept-notes.ts'
 import type { Proposer } from '../../../core/notes/documents/proposer.ts'
 import type { DebouncedStatus } from '../../../core/notes/reading/debounced-status.ts'
@@ -44,6 +45,7 @@ export interface StatusParts {
   readonly renames: { readonly stamp: string }
   readonly keptNotes: Pick<KeptNotes, 'all'>
   readonly view: Pick<NotesView, 'total' | 'uncreatedDataNotes'>
+  readonly derived: Pick<DerivedCache, 'backlog'>
   readonly attachments: Attachments
   outdatedGuests(): readonly OutdatedGuest[]
   notices(): readonly string[]

@@ -94,6 +94,7 @@ function statusOf(input: StatusInput): Status {
   const dataNotes = member.byIndex.dataNotesHeldAt() + member.view.uncreatedDataNotes
   const failure = failureText(member.self.failure)
   const diagnostics = diagnosticsOf(member)
+  const unindexedNotes = member.derived.backlog.roughSize
   const update = awaitedUpdate(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
   return {
@@ -123,6 +124,7 @@ function statusOf(input: StatusInput): Status {
       replacements: waiting.map(({ path, reason }) => ({ path, ...textField('reason', reason) })),
     }),
     ...(update === null ? {} : textField('awaitedUpdate', update)),
+    ...(unindexedNotes > 0 && { unindexedNotes }),
     keptNotes: member.keptNotes.all,
     renamesStamp: member.renames.stamp,
     ...textField('sentence', sentence(groupView(input, commands + waitingFilesOf(member)))),

@@ -247,7 +247,13 @@ export class NotesView {
   }
 
   async search(request: SearchRequest): Promise<SearchResult> {
-    return search(await this.searchIndex.candidates(request), request, this.#ports.clock)
+    const { clock } = this.#ports
+    const candidates = await this.searchIndex.candidates(request)
+    if (!candidates.isCatchingUp) return search(candidates, request, clock)
+    // Ranking would work out all their titles without a pause.
+    await this.warmCache()
+    // No hit may be missing for lack of the index. A regular expression never uses that, and keeps its budget.
+    return search(candidates, request.regex ? request : { ...request, isPatient: true }, clock)
   }
 
   *#ids(): Iterable<NoteId> {

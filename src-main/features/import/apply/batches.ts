@@ -1,49 +1,49 @@
-/** Stores a large import as it goes, so that its texts leave memory, and hands what the reader has derived to the search. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { snapshotBytes } from '../../../consensus/replica/snapshots.ts'
-import type { ParsedText } from '../../../core/derived/derive-text.ts'
+/** Decides when an import's history and note files are written: after its answer, or earlier if a batch is full. */
 import { DiskFailed } from '../../../storage/disk/disk.ts'
 import type { ImportParts } from './existing-notes.ts'
 
-/**
- * In UTF-16 units: about 8,000 notes. Only texts that a snapshot holds leave memory, so a smaller batch would free none. A smaller
- * import leaves the storing to the background, and so answers sooner.
- */
-export const batchLengthMax = snapshotBytes
+/** Of text in UTF-8: about 65,000 notes of 2 KB. Storing a batch takes longer than importing it, so only memory limits its size. */
+export const batchBytesMax = 128 * 1024 * 1024
 
 export class Batches {
   readonly #member: ImportParts
-  #length = 0
-  #hasDerived = false
+  readonly #bytesMax: number
+  #bytes = 0
 
-  constructor(member: ImportParts) {
+  constructor(member: ImportParts, bytesMax = batchBytesMax) {
     this.#member = member
+    this.#bytesMax = bytesMax
   }
 
+  /** [H4] A snapshot must not overtake the history, however short the notes are, and whatever else has filled the log. */
   get isFull(): boolean {
-    return this.#length >= batchLengthMax
+    return this.#bytes >= this.#bytesMax || this.#member.replica.isSnapshotUrgent
   }
 
-  created(id: NoteId, text: string, derived: ParsedText | undefined): void {
-    this.#length += text.length
-    if (derived === undefined) return
-    this.#hasDerived = true
-    this.#member.derived.adopt(id, text, derived)
+  /** Keeps the background's writing from competing with the import. The outbox or the log has each note. */
+  async during<T>(work: () => Promise<T>): Promise<T> {
+    const resumeHistory = this.#member.history.postpone()
+    const resumeFiles = this.#member.files.store.postpone()
+    try {
+      return await work()
+    } finally {
+      resumeHistory()
+      resumeFiles()
+    }
+  }
+
+  created(text: string): void {
+    this.#bytes += Buffer.byteLength(text)
   }
 
   /** Does now what the background would do after the import. Notes that the group has not committed stay in memory. */
   async store(): Promise<void> {
-    const { history, files, derived, replica, texts, self } = this.#member
-    this.#length = 0
+    const { history, files, replica, texts, self } = this.#member
+    this.#bytes = 0
     if (self.writeBlocker() !== null) return
-    await Promise.all([history.flush(), files.store.flush().catch(leaveToStore), derived.flush()])
+    await Promise.all([history.flush(), files.store.flush().catch(leaveToStore)])
     await replica.snapshotIfDue()
     await texts.evictIdle()
-  }
-
-  /** Afterwards a search reads none of the derived texts. */
-  async end(): Promise<void> {
-    if (this.#hasDerived) await this.#member.derived.flush()
   }
 }
 

@@ -6,7 +6,6 @@ import { nameFieldsIn } from '../../../../src-shared/links/note-names.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
-import type { DerivedCache } from '../../../core/derived/derived-cache.ts'
 import { exportPathsInSteps, type NamedNote } from '../../../core/note-files/export-paths.ts'
 import type { KnownNote, NoteVersions } from '../../../core/note-files/reading/known-note.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
@@ -27,10 +26,9 @@ export interface ImportParts {
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get' | 'isGiven'>
   readonly texts: Pick<TextEviction, 'note' | 'evictIdle'>
-  readonly derived: Pick<DerivedCache, 'adopt' | 'flush'>
-  readonly history: Pick<History, 'flush'>
-  readonly files: { readonly store: Pick<NoteStore, 'flush'> }
-  readonly replica: Pick<Replica, 'snapshotIfDue'>
+  readonly history: Pick<History, 'flush' | 'postpone'>
+  readonly files: { readonly store: Pick<NoteStore, 'flush' | 'postpone'> }
+  readonly replica: Pick<Replica, 'snapshotIfDue' | 'isSnapshotUrgent'>
   readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'summary' | 'metadata'>
   readonly historyView: NoteVersions
   readonly attachments: Attachments

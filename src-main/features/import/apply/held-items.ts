@@ -44,7 +44,7 @@ export class HeldItems {
     const read = fits ? constant(text) : reread
     if (read === undefined) return false
     if (fits) this.#length += text.length
-    this.notes.push({ ...file, derived: fits ? file.derived : undefined, converted, text: read })
+    this.notes.push({ ...file, converted, text: read })
     return true
   }
 }

@@ -13,7 +13,6 @@ import type {
 } from '../../../../src-shared/ipc/imports.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
-import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
@@ -46,6 +45,11 @@ export interface UploadFrom {
   readonly notebook?: string | null
 }
 
+export interface ImportOptions extends ReaderOptions {
+  /** Instead of `batchBytesMax`. */
+  readonly batchBytes?: number
+}
+
 type Ports = Omit<ImporterPorts, 'known'>
 
 /** How many of the latest imports can be undone. They are remembered until the device stops. */
@@ -57,7 +61,7 @@ export class Importing {
   readonly #parts: () => Promise<ImportParts>
   readonly #disk: Disk
   readonly #hasMirroredFile: (id: NoteId) => boolean
-  readonly #options: ReaderOptions
+  readonly #options: ImportOptions
   readonly #undoable = new Map<
     string,
     { readonly member: ImportParts; readonly undo: ImportUndo }
@@ -70,7 +74,7 @@ export class Importing {
     parts: () => Promise<ImportParts>,
     disk: Disk,
     hasMirroredFile: (id: NoteId) => boolean,
-    options: ReaderOptions,
+    options: ImportOptions,
   ) {
     this.#options = options
     this.#parts = parts
@@ -150,10 +154,10 @@ export class Importing {
     if (!found.ok) return found
     const member = found.value
     const writes = member.writes(by)
-    const batches = new Batches(member)
+    const batches = new Batches(member, this.#options.batchBytes)
     const ports = () => ({ ...this.#ports(member, language, writes), notebook, batches })
     const { report, changes, moved } = await writes.inBatch(() =>
-      importAll(member, opened, ports, control, true),
+      batches.during(() => importAll(member, opened, ports, control, true)),
     )
     const removed = await removeFormerNames(member, moved)
     const id = randomUUID()
@@ -164,7 +168,6 @@ export class Importing {
       metadata: (id) => member.view.metadata(id),
       text: (id) => textOf(member, id),
     })
-    await batches.end()
     this.#undoable.set(id, { member, undo })
     for (const old of [...this.#undoable.keys()].slice(0, -undoableImportsMax))
       this.#undoable.delete(old)
@@ -268,22 +271,15 @@ async function importAll(
   const report = new Report()
   const changes: (readonly ImportedChange[])[] = []
   const moved: (readonly FileRecord[])[] = []
-  for (const { source, formats, listing, items } of opened) {
+  for (const { source, listing, items } of opened) {
     if (control.isCancelled) break
     const known = await runStepsInSlices(knownNotes(member), turns())
     const importer = new NoteImporter({ ...ports(), known, control }, source, listing)
-    // An import that is repeated creates few notes, so deriving all would be wasted.
-    const isRepeated = hasNotesFrom(known, [source, ...formats.map(({ label }) => label)])
-    const wanted = { attachments: isWriting, derived: isWriting && !isRepeated }
-    report.add(await importer.import(items(wanted)))
+    report.add(await importer.import(items(isWriting)))
     changes.push(importer.changes)
     moved.push(importer.movedFiles)
   }
   return { report: report.summary, changes: changes.flat(), moved: moved.flat() }
-}
-
-function hasNotesFrom(known: readonly KnownNote[], sources: readonly string[]): boolean {
-  return known.some(({ origin }) => origin !== null && sources.includes(origin.imported.source))
 }
 
 function describe(opened: readonly ReadExport[]): Pick<ImportPreview, 'formats' | 'codePage'> {

@@ -1,7 +1,6 @@
 import { pushTo } from '../../../../src-shared/base/collections.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { linkKey } from '../../../../src-shared/links/name-table.ts'
-import type { ParsedText } from '../../../core/derived/derive-text.ts'
 import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
 import type { MarkdownText } from '../../../core/note-files/markdown-file.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
@@ -21,7 +20,6 @@ export interface KnownFile extends FileName, MarkdownText, Pick<SourceFile, 'mod
   readonly entry: ManifestEntry | null
   /** What the text says about itself, if the reader has found that out. */
   readonly metadata?: Converted | undefined
-  readonly derived?: ParsedText | undefined
   /** The id that follows from the note's id in another app. No other note matches then. */
   readonly keyedId?: NoteId | undefined
   /** That note keeps its path, though the file has another. */

@@ -185,11 +185,11 @@ export class NoteImporter {
     given: Omit<TextItem, 'kind' | 'isRereadable'>,
     report: Report,
   ): Promise<void> {
-    const { path, modifiedAt, entry, decoded, metadata, derived, reread } = given
+    const { path, modifiedAt, entry, decoded, metadata, reread } = given
     if (!decoded.ok) return void report.reject(path, decoded.error)
     const { warnings, ...text } = decoded.value
     report.warn(path, warnings)
-    const file = { source: this.#source, path, modifiedAt, ...text, entry, metadata, derived }
+    const file = { source: this.#source, path, modifiedAt, ...text, entry, metadata }
     await this.#text(file, report, undefined, reread)
   }
 
@@ -202,7 +202,7 @@ export class NoteImporter {
   }
 
   async #note(item: NoteItem, report: Report): Promise<void> {
-    const { note, source = this.#source, derived } = item
+    const { note, source = this.#source } = item
     const { path, text: _text, ...rest } = note
     const claim = note.key === undefined ? null : this.#keyed.claim(source, note)
     const { title, tags, text, warnings } = validMetadata(note)
@@ -214,7 +214,6 @@ export class NoteImporter {
       bom: false,
       hash,
       entry: null,
-      derived: text === note.text ? derived : undefined,
     }
     const converted = { ...rest, title, tags, warnings }
     if (claim === null) return this.#text(file, report, converted)

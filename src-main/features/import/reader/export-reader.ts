@@ -13,13 +13,12 @@ import type { ExportFacts, NotOpened } from '../open-import.ts'
 import { turns } from '../turns.ts'
 import type { Upload } from '../uploads.ts'
 import { Attempts } from './attempts.ts'
-import type { Wanted } from './messages.ts'
 import type { AttachmentItem, ReadItem } from './read-items.ts'
 import { ReaderEnded, type ReaderOptions, ReaderProcess } from './reader-process.ts'
 
 export interface ReadExport extends ExportFacts {
   /** May be called again, but not concurrently. */
-  items(wanted: Wanted): AsyncIterable<ReadItem>
+  items(withAttachments: boolean): AsyncIterable<ReadItem>
 }
 
 interface Export {
@@ -59,7 +58,7 @@ export class ExportReader {
       try {
         const facts = await this.#open(one, await this.#running())
         if (!facts.ok) return facts
-        return ok({ ...facts.value, items: (wanted) => this.#items(one, wanted) })
+        return ok({ ...facts.value, items: (withAttachments) => this.#items(one, withAttachments) })
       } catch (cause) {
         if (!(cause instanceof ReaderEnded)) throw cause
         if (opening.refuse(cause) !== null) continue
@@ -113,11 +112,11 @@ export class ExportReader {
     return process
   }
 
-  async *#items(one: Export, wanted: Wanted): AsyncGenerator<ReadItem> {
+  async *#items(one: Export, withAttachments: boolean): AsyncGenerator<ReadItem> {
     const { reading, upload } = one
     for (let fromStep: number | null = 0; fromStep !== null; ) {
       try {
-        return yield* this.#attempt(one, fromStep, wanted)
+        return yield* this.#attempt(one, fromStep, withAttachments)
       } catch (cause) {
         if (!(cause instanceof ReaderEnded)) throw cause
         fromStep = reading.refuse(cause, fromStep)
@@ -128,11 +127,15 @@ export class ExportReader {
     }
   }
 
-  async *#attempt(one: Export, fromStep: number, wanted: Wanted): AsyncGenerator<ReadItem> {
+  async *#attempt(
+    one: Export,
+    fromStep: number,
+    withAttachments: boolean,
+  ): AsyncGenerator<ReadItem> {
     const { id, reading } = one
     reading.setStep(null)
     const process = await this.#holding(one)
-    process.send({ kind: 'read', id, fromStep, wanted, refusals: reading.refusals })
+    process.send({ kind: 'read', id, fromStep, withAttachments, refusals: reading.refusals })
     const slice = turns()
     let response = await process.next()
     try {

@@ -5,14 +5,13 @@ import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { noOffload } from '../../../logic/scheduling/offload.ts'
 import { Scratch } from '../containers/scratch.ts'
 import { Unreadable } from '../importer.ts'
-import { derivedBytesMin } from '../limits.ts'
 import { type OpenedImport, openImport } from '../open-import.ts'
 import { watchSteps } from '../steps.ts'
 import type { StoredFile } from '../uploads.ts'
 import { decodeFile } from './decoded-file.ts'
 import { DeviceLink, type Order, pieceBytesMax } from './device-link.ts'
 import type { Job, Refusals } from './messages.ts'
-import { type AttachmentItem, derivedOf, readItems, textOfItem } from './read-items.ts'
+import { type AttachmentItem, readItems, textOfItem } from './read-items.ts'
 import { startWatchdog } from './watchdog.ts'
 
 type JobOf<Kind> = Extract<Job, { kind: Kind }>
@@ -65,18 +64,13 @@ class Jobs {
     await this.link.respond({ kind: 'opened', outcome: ok({ source, formats, codePage, listing }) })
   }
 
-  async #read({ id, fromStep, wanted, refusals }: JobOf<'read'>): Promise<void> {
+  async #read({ id, fromStep, withAttachments, refusals }: JobOf<'read'>): Promise<void> {
     this.#countSteps(refusals)
     const { opened, language } = this.#export(id)
-    const isDeriving = wanted.derived && opened.textBytes >= derivedBytesMin
     for await (const item of readItems(opened.items(), language)) {
       if (this.#step < fromStep) continue
-      if (item.kind === 'attachment') await this.#sendAttachment(item, wanted.attachments)
-      else {
-        const text = textOfItem(item)
-        const whole = isDeriving ? { ...item, ...derivedOf(text) } : item
-        await this.link.respond({ kind: 'item', item: whole }, text?.length)
-      }
+      if (item.kind === 'attachment') await this.#sendAttachment(item, withAttachments)
+      else await this.link.respond({ kind: 'item', item }, textOfItem(item)?.length)
     }
     await this.link.respond({ kind: 'end' })
   }

@@ -10,14 +10,6 @@ import type { AttachmentItem, ReadItem } from './read-items.ts'
 /** The steps of a job that exceeded a limit, by their number. A job takes the same steps each time. */
 export type Refusals = ReadonlyMap<number, Reason>
 
-/** What the device will use of the items. */
-export interface Wanted {
-  /** Otherwise they come without their bytes. */
-  readonly attachments: boolean
-  /** The words and links of each text, if the export is large. */
-  readonly derived: boolean
-}
-
 export type Job =
   /** A folder's files have come before, as `files`. */
   | {
@@ -32,7 +24,8 @@ export type Job =
       readonly id: number
       /** The device has the items before this step. */
       readonly fromStep: number
-      readonly wanted: Wanted
+      /** Otherwise they come without their bytes. */
+      readonly withAttachments: boolean
       readonly refusals: Refusals
     }
   | { readonly kind: 'reread'; readonly id: number; readonly path: string }

@@ -3,7 +3,6 @@ import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { manifestName } from '../../../../src-shared/notes/file-names.ts'
 import { checkedName } from '../../../../src-shared/notes/file-path.ts'
-import { deriveText, type ParsedText, signedLengthMax } from '../../../core/derived/derive-text.ts'
 import {
   type Manifest,
   type ManifestEntry,
@@ -19,14 +18,9 @@ import type { ImportItem, SourceFile } from '../importer.ts'
 import { beginStep, StepRefused } from '../steps.ts'
 import { type DecodedFile, decodeFile } from './decoded-file.ts'
 
-interface Derived {
-  /** The text's words and links, if they were asked for. */
-  readonly derived?: ParsedText | undefined
-}
+export type NoteItem = Extract<ImportItem, { kind: 'note' }>
 
-export type NoteItem = Extract<ImportItem, { kind: 'note' }> & Derived
-
-export interface TextItem extends Pick<SourceFile, 'path' | 'modifiedAt'>, Derived {
+export interface TextItem extends Pick<SourceFile, 'path' | 'modifiedAt'> {
   readonly kind: 'text'
   readonly entry: ManifestEntry | null
   readonly decoded: Outcome<DecodedFile, Reason>
@@ -43,8 +37,7 @@ export type AttachmentItem = Extract<ImportItem, { kind: 'attachment' }> & {
 }
 
 export type ReadItem =
-  | Exclude<ImportItem, { kind: 'file' | 'attachment' | 'note' }>
-  | NoteItem
+  | Exclude<ImportItem, { kind: 'file' | 'attachment' }>
   | AttachmentItem
   | TextItem
 
@@ -92,11 +85,6 @@ async function readFile(file: SourceFile, manifest: Manifest, language: string):
 export function textOfItem(item: ReadItem): string | null {
   if (item.kind === 'note') return item.note.text
   return item.kind === 'text' && item.decoded.ok ? item.decoded.value.text : null
-}
-
-/** A long text is left to the device's thread, where no limit of the import applies to it. */
-export function derivedOf(text: string | null): Derived {
-  return text === null || text.length > signedLengthMax ? {} : { derived: deriveText(text) }
 }
 
 function normalized(path: string): string {

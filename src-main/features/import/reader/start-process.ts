@@ -25,6 +25,8 @@ export type StartProcess = (
  * because V8 leaves more garbage in a larger heap.
  */
 const heapMiBMax = 1536
+/** V8 takes three times this for new objects. Its default of 16 would be a third of the reader. */
+const semiSpaceMiBMax = 4
 
 /** The desktop app cannot run as Node, and brings its own. */
 export const startNodeProcess: StartProcess = (file, args, events) => {
@@ -32,7 +34,11 @@ export const startNodeProcess: StartProcess = (file, args, events) => {
     ? ['--import', pathToFileURL(createRequire(file).resolve('tsx')).href]
     : []
   const child = fork(file, args, {
-    execArgv: [...loader, `--max-old-space-size=${heapMiBMax}`],
+    execArgv: [
+      ...loader,
+      `--max-old-space-size=${heapMiBMax}`,
+      `--max-semi-space-size=${semiSpaceMiBMax}`,
+    ],
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   })

@@ -1,61 +1,45 @@
-import { createHash } from 'node:crypto'
-import { afterAll, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { snapshotBytes } from '../../../../src-main/consensus/replica/snapshots.ts'
-import { deriveText } from '../../../../src-main/core/derived/derive-text.ts'
+import { Batches, batchBytesMax } from '../../../../src-main/features/import/apply/batches.ts'
 import { heldLengthMax } from '../../../../src-main/features/import/apply/held-items.ts'
-import { derivedBytesMin } from '../../../../src-main/features/import/limits.ts'
 import { isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import { Household, value } from '../../../app/support/devices.ts'
 import { notesOn, upload, zipOf } from '../exports.ts'
 
 const household = new Household()
 afterAll(() => household.close())
+afterEach(() => vi.restoreAllMocks())
 
 const from = { source: 'Garden', isConfirmed: true }
 
-test('the reader derives the words and links of a large upload, and they are stored when the import answers', async () => {
-  const device = await household.start('Laptop')
-  const notes = {
-    'Beans.md': '---\naliases: [Pulses]\n---\nSee [[Gate]] #garden\n\n- [ ] Sow marrows',
-    'Gate.md': 'Oil the **hinges** ![](photo.bin)',
-    'Shed.html': '<p>Rakes and <a href="Gate.md">spades</a></p>',
-  }
-  const photo = createHash('shake256', { outputLength: derivedBytesMin }).digest()
-  value(await upload(device, 'Garden.zip', zipOf({ ...notes, 'photo.bin': photo }), from))
-  const { derived, machine } = await device.member()
-  const numbers = [...machine.state.notes.values()].map(({ id, chain }) =>
-    derived.segments.docNumberOf(id, chain),
-  )
-  expect(numbers.map((number) => number >= 0)).toEqual([true, true, true])
-  for (const { id, text } of await notesOn(device))
-    expect(derived.known(id)).toEqual(deriveText(text).facts)
-  const page = { tag: null, trashed: null, limit: 5, cursor: null }
-  expect(value(await device.notes.list({ ...page, query: 'hinges' })).notes).toMatchObject([
-    { title: 'Gate' },
-  ])
+test('a batch is full at `batchBytesMax` of UTF-8', async () => {
+  const batches = new Batches(await (await household.start('Laptop')).member())
+  const mebibyte = 'é'.repeat(2 ** 19)
+  for (let count = 1; count < batchBytesMax / 2 ** 20; count++) batches.created(mebibyte)
+  batches.created(`${mebibyte.slice(1)}e`)
+  expect(batches.isFull).toBe(false)
+  batches.created('e')
+  expect(batches.isFull).toBe(true)
 })
 
-test('pictures do not make an import wait for its index', async () => {
+test('[H4] an import leaves its files to the background, unless a snapshot would overtake the history', async () => {
   const device = await household.start('Laptop')
-  const photo = createHash('shake256', { outputLength: derivedBytesMin }).digest()
-  const { derived } = await device.member()
-  const adopt = vi.spyOn(derived, 'adopt')
-  const zip = zipOf({ 'Gate.md': 'Oil the hinges ![](photo.jpg)', 'photo.jpg': photo })
-  expect(value(await upload(device, 'Garden.zip', zip, from)).files.created).toHaveLength(1)
-  expect(adopt).not.toHaveBeenCalled()
-})
-
-test('what was derived from another text than the note’s is not used', async () => {
-  const device = await household.start('Laptop')
-  value(await upload(device, 'Gate.md', 'See [[Beans]]'))
-  const { derived } = await device.member()
-  const [{ id } = { id: '' }] = await notesOn(device)
-  derived.adopt(id, 'See [[Peas]]', deriveText('See [[Peas]]'))
-  expect(await derived.facts(id)).toEqual(deriveText('See [[Beans]]').facts)
+  const { replica, history, files } = await device.member()
+  const store = vi.spyOn(Batches.prototype, 'store')
+  const resume = vi.fn()
+  for (const writer of [history, files.store]) vi.spyOn(writer, 'postpone').mockReturnValue(resume)
+  value(await upload(device, 'Gate.md', 'Oil the hinges'))
+  expect(store).not.toHaveBeenCalled()
+  expect(resume).toHaveBeenCalledTimes(2)
+  vi.spyOn(replica, 'isSnapshotUrgent', 'get').mockReturnValueOnce(true)
+  value(await upload(device, 'Beans.md', 'Sow in May'))
+  expect(store).toHaveBeenCalledOnce()
 })
 
 test('the texts of a full batch leave memory, and the import can still be repeated and undone', async () => {
-  const device = await household.start('Laptop')
+  const device = await household.start('Laptop', undefined, {
+    importing: { batchBytes: snapshotBytes },
+  })
   const longNotes = 40
   const line = 'Water the tomatoes, then the beans, and close the gate of the garden behind you.\n'
   // More than `heldLengthMax` too, so that the second import reads some files again.
