@@ -60,8 +60,39 @@ export function selectAll(root: HtmlElement, selector: string): HtmlElement[] {
   return Array.from(root.querySelectorAll(selector))
 }
 
+export function isElement(node: HtmlNode): node is HtmlElement {
+  return node.nodeType === 1
+}
+
+/** In the order of the page. */
+export function descendantsOf(parent: HtmlNode, found: HtmlNode[] = []): HtmlNode[] {
+  for (let node = parent.firstChild; node; node = node.nextSibling) {
+    found.push(node)
+    descendantsOf(node, found)
+  }
+  return found
+}
+
+/** The nearest first. */
+export function ancestorsOf(node: HtmlNode): HtmlElement[] {
+  const ancestors: HtmlElement[] = []
+  for (let up = node.parentNode; up?.nodeType === 1; up = up.parentNode) ancestors.push(up)
+  return ancestors
+}
+
+export function rowsOf(table: HtmlElement): HtmlElement[] {
+  return Array.from(table.children).flatMap((child) => {
+    if (child.nodeName === 'TR') return [child]
+    return Array.from(child.children).filter((row) => row.nodeName === 'TR')
+  })
+}
+
+export function classOf(element: HtmlElement): string {
+  return element.getAttribute('class') ?? ''
+}
+
 export function hasClass(element: HtmlElement, name: string): boolean {
-  return (element.getAttribute('class') ?? '').split(/\s+/).includes(name)
+  return classOf(element).split(/\s+/).includes(name)
 }
 
 /** Pasted HTML has its styles under another name: in the window, parsing a style violates the content security policy. */

@@ -1,9 +1,12 @@
 /** Finds formulas. KaTeX, MathJax and Wikipedia write each twice, as MathML and as visual markup; only one copy is kept. */
 import { type HtmlElement, hasClass, remove, replace, replaceByMarkdown, selectAll } from './dom.ts'
+import { formulasInScripts, restoreMathml } from './mathjax.ts'
 import { texOf } from './mathml.ts'
+import { type Formula, formulasInText, texOfPicture } from './tex-sources.ts'
 
 const wrappers = /\b(?:katex|mwe-math|MathJax|MJX_Assistive)|^MJX-/
 
+/** Replaces the formula together with its other forms. */
 function write(formula: HtmlElement, source: string): void {
   let whole = formula
   let isBlock = formula.getAttribute('display') === 'block'
@@ -16,10 +19,14 @@ function write(formula: HtmlElement, source: string): void {
   // A copy of a formula alone may lack the element around its two forms.
   const twin = whole.nextElementSibling
   if (twin && hasClass(twin, 'katex-html')) remove(twin)
+  place({ element: whole, tex: source, isBlock })
+}
+
+function place({ element: whole, tex: source, isBlock }: Formula): void {
   const tex = source.trim()
   if (tex === '') remove(whole)
   else if (isBlock && !isInCell(whole)) replaceByMarkdown(whole, `$$\n${tex}\n$$`, 'block')
-  else replaceByMarkdown(whole, `$${tex.replace(/\s*\n\s*/g, ' ')}$`)
+  else replaceByMarkdown(whole, `$${tex.replace(/(?<!\\)%.*\n/g, '\n').replace(/\s*\n\s*/g, ' ')}$`)
 }
 
 function isInCell({ parentNode }: HtmlElement): boolean {
@@ -55,16 +62,25 @@ function convertStacks(root: HtmlElement): void {
 }
 
 export function convertFormulas(root: HtmlElement): void {
+  formulasInScripts(root).forEach(place)
+  restoreMathml(root)
   for (const math of selectAll(root, 'math')) {
     const own = selectAll(math, 'annotation').find(
       (each) => each.getAttribute('encoding') === 'application/x-tex',
     )
     write(math, own?.textContent?.trim() || texOf(math))
   }
-  // Wikipedia hides its MathML, so a copy has only the picture, with the TeX as its description.
   for (const picture of selectAll(root, 'img')) {
-    const tex = picture.getAttribute('alt')
-    if (tex && /\bmwe-math-fallback/.test(picture.getAttribute('class') ?? '')) write(picture, tex)
+    const tex = texOfPicture(picture)
+    if (tex !== null) write(picture, tex)
   }
+  for (const drawn of selectAll(root, '.katex-display,.katex')) {
+    const element = drawn.parentNode
+    const tex = ['data-math', 'data-latex', 'data-tex']
+      .map((name) => element?.getAttribute(name))
+      .find(Boolean)
+    if (element && tex) place({ element, tex, isBlock: hasClass(drawn, 'katex-display') })
+  }
+  formulasInText(root).forEach(place)
   convertStacks(root)
 }

@@ -1,20 +1,26 @@
 /** Rewrites what browsers, word processors and editors express by styles and classes as plain elements. */
+
+import { cleanListings } from './code-listings.ts'
 import {
   closest,
+  descendantsOf,
   type HtmlElement,
   inlineStyle,
   isStyledAsBlock,
+  markdownAttribute,
   moveChildren,
   remove,
   rename,
   replace,
   replaceByMarkdown,
+  rowsOf,
   selectAll,
   styleOf,
   textWithLines,
   unwrap,
 } from './dom.ts'
 import { fencedCode } from './escape.ts'
+import { convertFootnotes } from './footnotes.ts'
 import { convertFormulas } from './formulas.ts'
 import { inlineClassRules, keepApart, showsLineBreaks } from './spacing.ts'
 
@@ -27,14 +33,15 @@ export const cellsAttribute = 'data-quire-cells'
 
 const blocks = 'p,div,ul,ol,table,pre,blockquote,h1,h2,h3,h4,h5,h6'
 
-export function languageOf(element: HtmlElement): string {
+function languageOf(element: HtmlElement): string {
   const around = [element.querySelector('code'), element, element.parentNode]
   for (const candidate of around) {
     if (candidate?.nodeType !== 1) continue
     const named = /\b(?:language|lang|highlight-source)-([\w+#-]+)/.exec(
       candidate.getAttribute('class') ?? '',
     )
-    const language = candidate.getAttribute('data-language') ?? named?.[1]
+    const language =
+      candidate.getAttribute('data-language') ?? named?.[1] ?? candidate.getAttribute('data-lang')
     if (language) return language
   }
   return ''
@@ -64,13 +71,6 @@ function convertCode(root: HtmlElement): void {
       replaceByMarkdown(element, spans.join('\n'), 'block')
     } else replaceByMarkdown(element, fencedCode(code, languageOf(element)), 'block')
   }
-}
-
-export function rowsOf(table: HtmlElement): HtmlElement[] {
-  return Array.from(table.children).flatMap((child) => {
-    if (child.nodeName === 'TR') return [child]
-    return Array.from(child.children).filter((row) => row.nodeName === 'TR')
-  })
 }
 
 /** A table that holds tables, or has one column and no head, only arranges the page. */
@@ -149,12 +149,29 @@ function convertStyles(root: HtmlElement): void {
   }
 }
 
-/** `**a****b**` and `****a****` are not bold. */
+/** Within backticks, the signs of emphasis and links would be shown as code. So emphasis goes, and a link comes outside. */
+function flattenInlineCode(root: HtmlElement): void {
+  for (const code of selectAll(root, 'code')) {
+    for (const styled of selectAll(code, 'b,strong,i,em,u,mark,span'))
+      if (!styled.hasAttribute(markdownAttribute)) unwrap(styled)
+    if (!code.querySelector('a,sup,sub,s,del')) continue
+    for (const text of descendantsOf(code)) {
+      if (text.nodeType !== 3) continue
+      const part = code.ownerDocument.createElement('code')
+      replace(text, part)
+      part.appendChild(text)
+    }
+    unwrap(code)
+  }
+}
+
+/** `**a****b**` and `****a****` are not bold, and two spans of code in a row would show their backticks. */
 function mergeEmphasis(root: HtmlElement): void {
   for (const [selector, names] of [
     ['b,strong', /^(B|STRONG)$/],
     ['i,em', /^(I|EM)$/],
     ['s,del,strike', /^(S|DEL|STRIKE)$/],
+    ['code', /^CODE$/],
   ] as const) {
     for (const element of selectAll(root, selector)) {
       const before = element.previousElementSibling
@@ -220,16 +237,19 @@ function normalizeLists(root: HtmlElement): void {
   }
 }
 
-export function normalize(root: HtmlElement): void {
+export function normalize(root: HtmlElement, takenLabels: Iterable<string>): void {
   convertFormulas(root)
   inlineClassRules(root)
   const invisible = 'head,title,script,style,template,noscript,svg,select,colgroup,xml'
   for (const element of selectAll(root, invisible)) remove(element)
+  cleanListings(root)
+  convertFootnotes(root, takenLabels)
   unwrapLayoutTables(root)
   convertCode(root)
   convertWordLists(root)
   keepApart(root)
   convertStyles(root)
+  flattenInlineCode(root)
   mergeEmphasis(root)
   convertCheckboxes(root)
   normalizeLists(root)

@@ -6,6 +6,7 @@ import {
   type HtmlElement,
   type HtmlNode,
   inlineStyle,
+  isElement,
   isStyledAsBlock,
   markdownAttribute,
   remove,
@@ -15,7 +16,7 @@ import {
 
 /** Longer style sheets are not read. UTF-16 units. */
 const sheetLengthMax = 200_000
-const layoutProperty = /^\s*(?:white-space|display)/i
+const layoutProperty = /^\s*(?:white-space|display|(?:-webkit-)?user-select)/i
 const cellProperty = /^\s*(?:font-weight|font-style|text-decoration)/i
 
 /** Copies rules for a plain class into the elements: those for layout, and those by which Excel formats a cell. */
@@ -49,7 +50,6 @@ export function inlineClassRules(root: HtmlElement): void {
 }
 
 const inlineNames = /^(?:SPAN|A|B|STRONG|I|EM|U|S|FONT|SMALL|LABEL|TIME|CODE|BUTTON|CITE|\w+-.*)$/
-const isElement = (node: HtmlNode): node is HtmlElement => node.nodeType === 1
 
 function keepsLines(element: HtmlElement, inherited: boolean): boolean {
   const value = styleOf(element, 'white-space-collapse') || styleOf(element, 'white-space')

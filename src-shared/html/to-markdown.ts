@@ -5,6 +5,7 @@ import {
   markdownAttribute,
   parseHtml,
   remove,
+  rowsOf,
   selectAll,
   styleOf,
 } from './dom.ts'
@@ -15,13 +16,8 @@ import {
   linkLabel,
   markdownTable,
 } from './escape.ts'
-import {
-  cellsAttribute,
-  checkedAttribute,
-  markerAttribute,
-  normalize,
-  rowsOf,
-} from './normalize.ts'
+import { noteAttribute, referenceAttribute } from './footnotes.ts'
+import { cellsAttribute, checkedAttribute, markerAttribute, normalize } from './normalize.ts'
 
 /** The most columns or rows that one cell may span. */
 export const spanMax = 100
@@ -32,6 +28,8 @@ const withoutBreaks = (text: string): string => text.replaceAll(lineBreak, '')
 const oneLine = (text: string): string => withoutBreaks(text).replace(/\s+/g, ' ').trim()
 // Marks the start of a link until the end, because an exclamation mark before it would make it a picture.
 const linkStart = '\ufdd2'
+// Surrounds a footnote's reference until the end, because the signs beside it could make it a link.
+const referenceEdge = '\ufdd3'
 
 type Replacement = (content: string, element: HtmlElement) => string
 
@@ -54,6 +52,14 @@ function listItem(content: string, item: HtmlElement): string {
     .replace(/\n\n(?=(?:-|1\.) )/, (gap) => (content.includes('```') ? gap : '\n'))
     .replace(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`)
   return `\n${marker}${box}${text}\n`
+}
+
+function footnote(content: string, note: HtmlElement): string {
+  const text = withoutBreaks(content)
+    .trim()
+    .replace(/\n(?=.)/g, '\n    ')
+  const gap = /^(?:```|\$\$|\| |- |\d+\. )/.test(text) ? '\n    ' : ' '
+  return `\n\n[^${note.getAttribute(noteAttribute)}]:${gap}${text}\n\n`
 }
 
 function link(content: string, element: HtmlElement): string {
@@ -166,6 +172,13 @@ function createService(): TurndownService {
     (element) => byName.has(element.nodeName),
     (content, element) => byName.get(element.nodeName)?.(content, element) ?? content,
   )
+  add('footnote', (element) => element.hasAttribute(noteAttribute), footnote)
+  add(
+    'reference',
+    (element) => element.hasAttribute(referenceAttribute),
+    (_, element) =>
+      `${referenceEdge}[^${element.getAttribute(referenceAttribute)}]${referenceEdge}`,
+  )
   add(
     'markdown',
     (element) => element.hasAttribute(markdownAttribute),
@@ -205,9 +218,9 @@ function joinPlainLines(root: HtmlElement): void {
   }
 }
 
-/** Converts an element of `parseHtml`, and changes it on the way. */
-export function elementToMarkdown(root: HtmlElement): string {
-  normalize(root)
+/** Converts an element of `parseHtml`, and changes it on the way. Its footnotes get labels that the text of `note` does not use. */
+export function elementToMarkdown(root: HtmlElement, note = ''): string {
+  normalize(root, note.toLowerCase().match(/(?<=\[\^)[\w-]+(?=\])/g) ?? [])
   joinPlainLines(root)
   service ??= createService()
   return withoutBreaks(service.turndown(root as never))
@@ -217,6 +230,8 @@ export function elementToMarkdown(root: HtmlElement): string {
     .replaceAll('\ufdd1', '')
     .replaceAll(`!${linkStart}`, '\\!')
     .replaceAll(linkStart, '')
+    .replace(/(?<!\\)[[^]\ufdd3|\ufdd3\(/g, '\\$&')
+    .replaceAll(referenceEdge, '')
     .trim()
 }
 
@@ -245,9 +260,9 @@ export function htmlToCells(html: string): readonly (readonly string[])[] | null
   }
 }
 
-export function htmlToMarkdown(html: string): string {
+export function htmlToMarkdown(html: string, note = ''): string {
   try {
-    return elementToMarkdown(parseHtml(html))
+    return elementToMarkdown(parseHtml(html), note)
   } catch (error) {
     if (error instanceof RangeError) return escapeMarkdown(htmlToText(html))
     throw error

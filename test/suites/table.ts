@@ -132,6 +132,7 @@ export const slow = [
   'features/import/apply/reimport-property.test.ts',
   'features/import/apply/twins.test.ts',
   'features/import/changed-canvases.test.ts',
+  'features/import/changed-conversion.test.ts',
   'features/import/drawings.test.ts',
   'features/import/mirrored-vault.test.ts',
   'features/import/moves.test.ts',

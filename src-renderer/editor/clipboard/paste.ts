@@ -82,7 +82,7 @@ class Pasting {
       const values = converter?.htmlToCells(inert) ?? plainCellsIn(text, false)
       if (this.#fill(position.range, values)) return
     }
-    const markdown = converter?.htmlToMarkdown(inert) ?? ''
+    const markdown = converter?.htmlToMarkdown(inert, this.#view.state.doc.toString()) ?? ''
     if (this.#fill(position.range, markdownCellsIn(markdown))) return
     const isInline = !markdown.includes('\n') && !text.includes('\n')
     const [lead, tail] = [/^ /, / $/].map((edge) => (isInline && edge.test(text) ? ' ' : ''))

@@ -104,13 +104,14 @@ export function fitted(markdown: string, around: Around): string {
   const isBlank = (line: string) => !/[^\s>]/.test(line)
   const last = markdown.slice(markdown.lastIndexOf('\n') + 1)
   const needsGap = /^(?:\| |---)/.test(markdown) && !isBlank(around.lineAbove)
-  const endsGap = last.startsWith('| ') && !isBlank(around.lineBelow)
+  const endsInFootnote = /^\[\^[\w-]+\]:/.test(markdown.match(/^\S.*/gm)?.at(-1) ?? '')
+  const endsGap = (endsInFootnote || last.startsWith('| ')) && !isBlank(around.lineBelow)
   const gap = (beside: string, needsEmptyLine: boolean): string => {
     if (!isBlank(beside)) return '\n\n'
     return needsEmptyLine ? '\n' : ''
   }
   const lead = opensBlock.test(markdown) ? gap(around.before, needsGap) : ''
-  const tail = opensBlock.test(last.trimStart()) ? gap(around.after, endsGap) : ''
+  const tail = endsInFootnote || opensBlock.test(last.trimStart()) ? gap(around.after, endsGap) : ''
   return (lead + markdown + tail).replaceAll('\n', `\n${quote}`)
 }
 

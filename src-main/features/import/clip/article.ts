@@ -5,6 +5,7 @@ import { utf8Length } from '../../../../src-shared/base/utf8.ts'
 import {
   closest,
   type HtmlElement,
+  markdownAttribute,
   parseHtml,
   remove,
   replaceByMarkdown,
@@ -15,7 +16,10 @@ import { elementToMarkdown } from '../../../../src-shared/html/to-markdown.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import { decodeText, systemLanguage } from '../../../core/note-files/reading/encoding.ts'
 import { declaredEncoding } from '../text/html-note.ts'
-import { frontMatterFor, ownAddressOf, publishedIn, titleOf, typeable } from './page-facts.ts'
+import { cutOut } from './cut-out.ts'
+import { datelinesIn } from './dateline.ts'
+import { frontMatterFor, ownAddressOf, publishedIn } from './page-facts.ts'
+import { titleOf, typeable } from './page-title.ts'
 import { preparePage, wordsOf } from './prepare-page.ts'
 import { runReadability } from './readability.ts'
 
@@ -56,7 +60,7 @@ export function articleOf({ url, html, encoding }: Page): Outcome<Article, Messa
   const text = typeof html === 'string' ? html : decoded(html, encoding)
   if (text === undefined) return fail(unreadable)
   try {
-    return articleIn(parseHtml(text.replace(/\p{Surrogate}/gu, '\ufffd')), url)
+    return articleIn(parseHtml(printable(text)), url)
   } catch {
     return fail(unreadable) // nested too deeply, or beyond the libraries in another way
   }
@@ -64,7 +68,23 @@ export function articleOf({ url, html, encoding }: Page): Outcome<Article, Messa
 
 function decoded(bytes: Uint8Array, encoding = ''): string | undefined {
   const head = Buffer.from(bytes.subarray(0, headBytes)).toString('latin1')
-  return decodeText(bytes, systemLanguage(), encoding || declaredEncoding(head))?.text
+  const decode = (all: Uint8Array) =>
+    decodeText(all, systemLanguage(), encoding || declaredEncoding(head))?.text
+  const isPrintable = (byte: number): boolean => byte >= 0x20 || (byte >= 0x09 && byte <= 0x0d)
+  // Control characters are the sign of a binary file, unless it begins as a page does.
+  return decode(bytes) ?? (/^\s*</.test(head) ? decode(bytes.filter(isPrintable)) : undefined)
+}
+
+/** Without the characters that a browser does not show and a note cannot hold, also where they are written as numbers. */
+function printable(html: string): string {
+  return html
+    .replace(/&#(x[\da-f]+|\d+);?/gi, (entity, digits: string) => {
+      const code = Number(`0${digits}`)
+      return code < 0x20 || code === 0x7f ? String.fromCharCode(code) : entity
+    })
+    .replace(/[\v\f\x85]/g, ' ')
+    .replace(/[^\P{Cc}\t\n\r]/gu, '')
+    .replace(/\p{Surrogate}/gu, '\ufffd')
 }
 
 function articleIn(root: HtmlElement, url: string | null): Outcome<Article, Message> {
@@ -72,12 +92,17 @@ function articleIn(root: HtmlElement, url: string | null): Outcome<Article, Mess
   const baseElement = root.querySelector('base[href]')?.getAttribute('href') ?? ''
   const base = URL.parse(baseElement, source ?? undefined)?.href ?? source ?? undefined
   const published = publishedIn(root)
-  const headings = selectAll(root, 'h1').map(wordsOf)
-  preparePage(root)
+  preparePage(root, source)
   const found = runReadability(root)
-  const content = parseHtml(found?.content ?? '')
-  if (found === null || proseBytesIn(content) < articleBytesMin) return fail(noArticle)
-  const title = titleOf(found.title ?? '', headings.map(typeable))
+  if (!found?.content) return fail(noArticle)
+  const title = titleOf(root, found, source)
+  const datelines = datelinesIn(
+    root,
+    found.content.find(({ nodeType }) => nodeType === 3),
+  )
+  const dateInAddress = /\/(\d{4}\/\d\d\/\d\d)\//.exec(source ?? '')?.[1] ?? ''
+  const content = cutOut(root, found.content)
+  if (proseBytesIn(content) < articleBytesMin) return fail(noArticle)
   const heading = content.querySelector('h2')
   if (heading && typeable(wordsOf(heading)) === title) remove(heading)
   resolveLinks(content, base)
@@ -85,14 +110,18 @@ function articleIn(root: HtmlElement, url: string | null): Outcome<Article, Mess
   const frontMatter = frontMatterFor({
     source,
     author: found.byline ?? '',
-    dates: [found.publishedTime ?? '', ...published],
+    dates: [found.publishedTime ?? '', ...published, dateInAddress, ...datelines],
   })
   return ok({ title, parts: [frontMatter, ...partsOf(content, base), '\n'] })
 }
 
 function proseBytesIn(content: HtmlElement): number {
   const bytesIn = (element: HtmlElement): number => utf8Length(wordsOf(element))
-  return selectAll(content, 'a[href]').reduce((sum, link) => sum - bytesIn(link), bytesIn(content))
+  const formulas = selectAll(content, `[${markdownAttribute}]`).map((each) =>
+    each.getAttribute(markdownAttribute),
+  )
+  const all = bytesIn(content) + utf8Length(formulas.join(''))
+  return selectAll(content, 'a[href]').reduce((sum, link) => sum - bytesIn(link), all)
 }
 
 /** A link that does not lead to the web or to a person keeps only its words: it might find a note or a file of the user's. */
@@ -107,11 +136,11 @@ function resolveLinks(content: HtmlElement, base: string | undefined): void {
   }
 }
 
-function isLeftOpen(text: string): boolean {
+function mayBeginLink(text: string): boolean {
   let depth = 0
   for (const [bracket] of text.matchAll(/[[\]]/g))
     depth = Math.max(0, depth + (bracket === '[' ? 1 : -1))
-  return depth > 0 || text.endsWith(']')
+  return depth > 0 || text.endsWith(']') || text.includes('](')
 }
 
 /** The converter escapes each text by itself, so `[1]` and a following `(see below)` would become a link. */
@@ -121,7 +150,7 @@ function escapeOpenBrackets(element: HtmlElement): void {
   for (let node = element.firstChild, next = node; node; node = next) {
     next = node.nextSibling
     if (node.nodeType === 1) escapeOpenBrackets(node as HtmlElement)
-    if (node.nodeType !== 3 || !isLeftOpen(node.textContent ?? '')) continue
+    if (node.nodeType !== 3 || !mayBeginLink(node.textContent ?? '')) continue
     for (const piece of node.textContent?.match(/\[|[^[]+/g) ?? []) {
       const part = element.ownerDocument.createTextNode(piece)
       element.insertBefore(part, node)
@@ -137,7 +166,7 @@ function partsOf(content: HtmlElement, base: string | undefined): (string | Pict
   const pictures: Picture[] = []
   for (const image of selectAll(content, 'img')) {
     const written = image.getAttribute('src')?.trim() ?? ''
-    if (written === '' || closest(image, /^CODE$/)) {
+    if (written === '' || closest(image, /^(CODE|PRE)$/)) {
       remove(image)
       continue
     }

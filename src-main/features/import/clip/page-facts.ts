@@ -2,7 +2,7 @@
 import { withinBytes } from '../../../../src-shared/base/utf8.ts'
 import { type HtmlElement, selectAll } from '../../../../src-shared/html/dom.ts'
 import { isPageAddress } from '../../../../src-shared/ipc/clips.ts'
-import { titleLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { onOneLine } from '../../../../src-shared/notes/title.ts'
 import { setProperty } from '../../../../src-shared/properties/set-property.ts'
 import { isDate } from '../../../../src-shared/time/local-time.ts'
@@ -27,34 +27,16 @@ export function ownAddressOf(root: HtmlElement): string | null {
 
 /** Dates of publication in the places that Readability does not read, the most reliable first. */
 export function publishedIn(root: HtmlElement): readonly string[] {
-  return valuesOf(root, [
+  const data = selectAll(root, 'script[type="application/ld+json"]').map((each) => each.textContent)
+  const stated = valuesOf(root, [
     '[itemprop="datePublished"]',
-    'meta[name="article:published_time"]',
+    'meta[name="article:published_time"],meta[property="og:published_time"]',
     'meta[name="citation_publication_date"],meta[name="citation_date"]',
     'meta[name="date"],meta[name="dc.date"],meta[name="DC.date"],meta[name="DC.date.issued"]',
     'time[pubdate],time.published,time.dt-published',
     'article time[datetime]',
   ])
-}
-
-/** Some sites mark their titles with invisible characters, which nobody could type in a link. Joiners belong to words and emoji. */
-export function typeable(title: string): string {
-  return onOneLine(title.replace(/[\u200b\u202a-\u202e\u2060-\u2064\ufeff]/g, ''))
-}
-
-/** A title that only adds the site's name to one of the main `headings` loses it. */
-export function titleOf(written: string, headings: readonly string[]): string | null {
-  const whole = typeable(written)
-  const isWithoutSite = (heading: string): boolean =>
-    whole.startsWith(heading) && /^ ?[-|·•–—»_] ?\S/.test(whole.slice(heading.length).trimStart())
-  const title =
-    headings.find((each) => each !== '' && isWithoutSite(each)) ?? (whole || headings[0])
-  return (
-    title
-      ?.slice(0, titleLengthMax)
-      .replace(/\p{Surrogate}/gu, '')
-      .trim() || null
-  )
+  return [...stated, /"datePublished"\s*:\s*"([^"]+)/.exec(data.join())?.[1] ?? '']
 }
 
 /** The day as the publisher wrote it, whatever this device's zone. */
@@ -74,9 +56,11 @@ interface Facts {
 
 /** With the empty line after it. What is not known is left out. */
 export function frontMatterFor({ source, author, dates }: Facts): string {
+  const name = withinBytes(onOneLine(author).replace(/^by:? |\p{Surrogate}/giu, ''), authorBytesMax)
   const properties = {
     source,
-    author: withinBytes(onOneLine(author).replace(/^by:? /i, ''), authorBytesMax),
+    // A page must not link to the user's notes.
+    author: linkInValue(name) === null ? name : name.replaceAll('[', '\\['),
     date: dates.map(dayOf).find(Boolean),
   }
   let text = ''

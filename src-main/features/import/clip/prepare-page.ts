@@ -1,23 +1,26 @@
 /** Rewrites the parts of a page that Readability would drop or garble, because it judges by class names and runs after scripts. */
+
+import { cleanListings } from '../../../../src-shared/html/code-listings.ts'
 import {
+  classOf,
   closest,
   type HtmlElement,
   markdownAttribute,
   remove,
   replace,
-  replaceByMarkdown,
   selectAll,
-  styleOf,
-  textWithLines,
   unwrap,
 } from '../../../../src-shared/html/dom.ts'
+import {
+  convertFootnotes,
+  noteAttribute,
+  referenceAttribute,
+} from '../../../../src-shared/html/footnotes.ts'
 import { convertFormulas } from '../../../../src-shared/html/formulas.ts'
-import { languageOf } from '../../../../src-shared/html/normalize.ts'
 import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
 import { onOneLine } from '../../../../src-shared/notes/title.ts'
+import { markHidden, placeStreamedParts } from './visibility.ts'
 
-/** Line numbers of code, and Wikipedia's links for editing. */
-const clutter = 'td.gutter,td.rouge-gutter,.linenos,td.lntd:first-child,.mw-editsection'
 /** An element with less text than this around a block only frames it, perhaps with a label or a button. */
 const frameLengthMax = 40
 
@@ -25,52 +28,64 @@ export function wordsOf(element: HtmlElement): string {
   return onOneLine(element.textContent ?? '')
 }
 
-export function preparePage(root: HtmlElement): void {
-  for (const element of selectAll(root, `[${markdownAttribute}]`))
-    element.removeAttribute(markdownAttribute)
-  for (const element of selectAll(root, clutter)) remove(element)
-  keepFormulas(root)
-  keepCode(root)
+export function preparePage(root: HtmlElement, source: string | null): void {
+  for (const attribute of [markdownAttribute, noteAttribute, referenceAttribute])
+    for (const element of selectAll(root, `[${attribute}]`)) element.removeAttribute(attribute)
+  placeStreamedParts(root)
+  if (source !== null && !root.querySelector('base[href]')) shortenOwnLinks(root, source)
+  findPictures(root)
+  convertFormulas(root)
+  markHidden(root)
+  cleanListings(root)
+  convertFootnotes(root)
   keepHeadings(root)
   removeFrames(root)
-  findPictures(root)
-  // Readability removes styles, but the converter needs them to keep words and lines apart.
-  for (const element of selectAll(root, '[style]'))
-    element.setAttribute('data-style', element.getAttribute('style') ?? '')
 }
 
-/** A formula's source is hidden, or in a script. */
-function keepFormulas(root: HtmlElement): void {
-  convertFormulas(root)
-  for (const script of selectAll(root, 'script[type^="math/tex"]')) {
-    if (script.getAttribute('type')?.includes('display'))
-      replaceByMarkdown(script, `$$\n${script.textContent?.trim()}\n$$`, 'block')
-    else replaceByMarkdown(script, `$${wordsOf(script)}$`)
+/** A browser saves the links within a page with the page's whole address. */
+function shortenOwnLinks(root: HtmlElement, source: string): void {
+  const page = source.replace(/#.*/, '')
+  for (const link of selectAll(root, 'a[href]')) {
+    const address = link.getAttribute('href') ?? ''
+    if (address.startsWith(`${page}#`)) link.setAttribute('href', address.slice(page.length))
   }
 }
 
-/** Highlighted code has classes such as `comment` and `header`. */
-function keepCode(root: HtmlElement): void {
-  for (const block of selectAll(root, 'pre')) {
-    for (const button of selectAll(block, 'button')) remove(button)
-    block.setAttribute('data-language', languageOf(block))
-    block.textContent = textWithLines(block)
-    block.removeAttribute('class')
-  }
+/** Readers' comments have a form, dates or classes of their own, and related articles are links. */
+function isChapter(section: HtmlElement, heading: HtmlElement): boolean {
+  if (section.querySelector('textarea,time,article')) return false
+  const parts = selectAll(section, 'div,ol,ul,li,p,form')
+  if (
+    parts.some(
+      (part) =>
+        /comment|reply|disqus/i.test(`${classOf(part)} ${part.getAttribute('id')}`) &&
+        !closest(part, /^PRE$/),
+    )
+  )
+    return false
+  if (/^(ARTICLE|MAIN)$/.test(section.previousElementSibling?.nodeName ?? '')) return false
+  const linked = selectAll(section, 'a').map(wordsOf).join('')
+  return 2 * linked.length < wordsOf(section).length - wordsOf(heading).length
 }
+
+const lettersOf = (text: string): string => text.toLowerCase().replace(/\P{L}/gu, '')
 
 /** A heading's id is made from its words, which may well be "related" or "comment". */
 function keepHeadings(root: HtmlElement): void {
-  for (const heading of selectAll(root, 'h2,h3,h4,h5,h6')) {
+  for (const heading of selectAll(root, 'h1,h2,h3,h4,h5,h6')) {
     for (const link of selectAll(heading, 'a[href^="#"]')) {
       if (/[\p{L}\p{N}]/u.test(wordsOf(link))) unwrap(link)
       else remove(link)
     }
-    heading.removeAttribute('id')
-    if (/header/i.test(heading.getAttribute('class') ?? '')) heading.removeAttribute('class')
-    const slug = wordsOf(heading).toLowerCase().replace(/\W+/g, '-')
+    if (heading.nodeName !== 'H1') heading.removeAttribute('id')
+    if (heading.nodeName !== 'H1' && /header/i.test(classOf(heading)))
+      heading.removeAttribute('class')
     const section = heading.parentNode
-    if (slug.includes('-') && section?.getAttribute('id') === slug) section.removeAttribute('id')
+    const id = section?.getAttribute('id') ?? ''
+    const name = lettersOf(wordsOf(heading))
+    if (section === null || name === '' || !lettersOf(id).endsWith(name)) continue
+    if ((lettersOf(id) === name && /\p{L}-\p{L}/u.test(id)) || isChapter(section, heading))
+      section.removeAttribute('id')
   }
 }
 
@@ -85,8 +100,9 @@ function removeFrames(root: HtmlElement): void {
   for (const block of selectAll(root, 'pre,th')) {
     const framed = block.nodeName === 'TH' ? closest(block, /^TABLE$/) : block
     for (let frame = framed?.parentNode; framed && frame?.nodeName === 'DIV'; ) {
-      const isHidden = frame.hasAttribute('hidden') || styleOf(frame, 'display') === 'none'
-      if (isHidden || lengthOf(frame) - lengthOf(framed) > frameLengthMax) break
+      if (frame.hasAttribute('hidden') || lengthOf(frame) - lengthOf(framed) > frameLengthMax) break
+      // A frame may name the language.
+      if (framed === block) block.setAttribute('class', `${classOf(block)} ${classOf(frame)}`)
       unwrap(frame)
       frame = framed.parentNode
     }
@@ -97,6 +113,7 @@ const lazySources = ['data-src', 'data-original', 'data-lazy-src', 'data-actuals
 
 /** Gives each picture the `src` that a browser would end up with, and removes counting pixels. */
 function findPictures(root: HtmlElement): void {
+  for (const figure of selectAll(root, 'figure')) fillFigure(figure)
   for (const image of selectAll(root, 'img')) {
     const source = sourceOf(image)
     if (source === '') continue
@@ -109,6 +126,15 @@ function findPictures(root: HtmlElement): void {
     if (/lazy/i.test(image.getAttribute('class') ?? '')) image.removeAttribute('class')
   }
   for (const fallback of selectAll(root, 'noscript')) showFallback(fallback)
+}
+
+/** A script would put the picture into its empty figure. */
+function fillFigure(figure: HtmlElement): void {
+  const source = [...lazySources, 'itemid'].map((name) => figure.getAttribute(name)).find(Boolean)
+  if (!source || !/\b(jpe?g|png|webp)\b/i.test(source) || figure.querySelector('img')) return
+  const image = figure.ownerDocument.createElement('img')
+  image.setAttribute('src', source)
+  figure.insertBefore(image, figure.firstChild)
 }
 
 /** A picture for browsers without scripts takes the place of its placeholders, such as a blurred copy. */

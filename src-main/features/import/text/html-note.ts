@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { cleanListings } from '../../../../src-shared/html/code-listings.ts'
 import { type HtmlElement, parseHtml, selectAll } from '../../../../src-shared/html/dom.ts'
 import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
 import { elementToMarkdown, htmlToText } from '../../../../src-shared/html/to-markdown.ts'
@@ -30,6 +31,8 @@ export function* convertHtml(
     const root = wellFormed ?? parseHtml(repaired)
     const unparsed = wellFormed === null ? lostWords(textOfMarkup(repaired), parsedText(root)) : []
     rules.prepare?.(root)
+    // Line numbers and buttons are not the page's words.
+    cleanListings(root)
     const expected = expectedText(root)
     for (const element of selectAll(root, 'a,img,video,audio,source,embed,iframe')) {
       const attribute = element.nodeName === 'A' ? 'href' : 'src'

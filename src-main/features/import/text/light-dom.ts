@@ -234,6 +234,8 @@ export function parseWellFormed(markup: string): HtmlElement | null {
       if (open === element && rawTextNames.test(element.nodeName))
         at = html.indexOf(`</${name}`, at)
       if (at < 0) return null
+      // It may hold a formula, or say how formulas are written.
+      if (open.nodeName === 'SCRIPT') open.textContent = html.slice(token.lastIndex, at)
     }
   }
   return open === root && isUnderstood ? (root as unknown as HtmlElement) : null

@@ -68,7 +68,7 @@ export function expectedText(root: HtmlElement): string {
     (element) =>
       notTextName.test(element.nodeName) ||
       /^(math|iframe|video|audio|desc|metadata)$/i.test(element.nodeName) ||
-      /\b(katex|mwe-math)/.test(element.getAttribute('class') ?? ''),
+      /\b(katex|mwe-math|MathJax)/.test(element.getAttribute('class') ?? ''),
   )
 }
 

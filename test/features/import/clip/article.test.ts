@@ -12,6 +12,7 @@ import { ok } from '../../../../src-shared/base/outcome.ts'
 import { htmlToMarkdown } from '../../../../src-shared/html/to-markdown.ts'
 import { typedPageAddress } from '../../../../src-shared/ipc/clips.ts'
 import { frontMatterOf, textUnder } from '../../../../src-shared/markdown/front-matter.ts'
+import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { onOneLine } from '../../../../src-shared/notes/title.ts'
 import { pageOf, png, prose } from './site.ts'
@@ -106,6 +107,7 @@ test('a backslash at the end of a description does not swallow its bracket', () 
 
 test.each([
   ['<img src="data:image/gif;base64,R0lGOD" data-src="a?format=jpg" width="1" height="1">'],
+  ['<figure itemid="a?format=jpg" itemtype="https://schema.org/ImageObject"></figure>'],
   ['<img srcset="small.jpg 1x, a?format=jpg 2x">'],
   ['<picture><source srcset="w_1,h_1/b.jpg 400w,\na?format=jpg 800w"><img alt=""></picture>'],
   ['<img class="lazy" src="spinner.gif"><noscript><img src="a?format=jpg"></noscript>'],
@@ -185,8 +187,10 @@ test('whatever a page says, its properties are text, and only attachments are pi
       const matter = frontMatterOf(text)
       expect(matter.problem).toBeNull()
       expect(textUnder(matter, 'source')).toBe(url)
-      expect(textUnder(matter, 'author') ?? '').toBe(onOneLine(author))
-      for (const { destination, isEmbed } of linksOf(text.slice(matter.end)))
+      const name = onOneLine(author)
+      const asText = linkInValue(name) ? name.replaceAll('[', '\\[') : name
+      expect(textUnder(matter, 'author') ?? '').toBe(asText)
+      for (const { destination, isEmbed } of linksOf(text))
         expect(destination, text).toMatch(isEmbed ? /^stored\.png$/ : /^https:/)
     }),
     { numRuns: Number(process.env.RUNS ?? 60) },
