@@ -21,4 +21,17 @@ export const sources: readonly DataSource[] = [
     commit: '473697347a0eaac790a6596229c741b3915f3b77',
     folders: { 'import/obsidian/kepano': '' },
   },
+  {
+    url: 'https://github.com/kepano/defuddle.git',
+    commit: '6de16345bbc822e69397bd6a126861bad9ff469f',
+    folders: {
+      'clip/defuddle/fixtures': 'tests/fixtures',
+      'clip/defuddle/expected': 'tests/expected',
+    },
+  },
+  {
+    url: 'https://github.com/mozilla/readability.git',
+    commit: 'ab4027a8b37669745016869a37a504727992b2ba',
+    folders: { 'clip/readability': 'test/test-pages' },
+  },
 ]
