@@ -109,11 +109,19 @@ function removeButton(button: HtmlElement, block: HtmlElement): void {
   if (toolbar !== undefined || isControl) remove(toolbar ?? button)
 }
 
+/** Some highlighters give a gutter's name to the lines themselves, and a line may be just a number. */
+function guttersIn(block: HtmlElement): HtmlElement[] {
+  const { length } = textIn(block)
+  const isLine = (part: HtmlElement): boolean =>
+    hasClass(part, 'line') || hasClass(part, 'code-line') || textIn(part).length === length
+  return selectAll(block, 'span,div,a,i,ul').filter(
+    (part) => isGutter(part) && textIn(part) !== '' && !isLine(part),
+  )
+}
+
 function cleanBlock(block: HtmlElement): void {
   for (const button of selectAll(block, 'button')) removeButton(button, block)
-  const { length } = textIn(block)
-  for (const part of selectAll(block, 'span,div,a,i,ul')) {
-    if (!isGutter(part) || textIn(part) === '' || textIn(part).length === length) continue
+  for (const part of guttersIn(block)) {
     const row = part.parentNode
     remove(part)
     // Without its number, an empty line would have no height.

@@ -45,6 +45,11 @@ test.each([
     '```\n40\n```',
   ],
   [
+    'a line that is a number, and is numbered by a style sheet',
+    `<pre><code>${['6 * 7', '42'].map((line) => `<span class="code-line line-number">${line}\n</span>`).join('')}</code></pre>`,
+    '```\n6 * 7\n42\n```',
+  ],
+  [
     'numbers beside blocks',
     `<pre>${numbered('<div><span>NUMBER</span><div>CODE</div></div>')}</pre>`,
     sum,
