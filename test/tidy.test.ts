@@ -423,7 +423,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/history': deviceModule('history'),
   'src-main/features/files': deviceModule('files'),
   'src-main/features/pdf-text': deviceModule('pdf-text', 'pdfjs-dist'),
-  'src-main/features/export': deviceModule('export', 'yazl'),
+  'src-main/features/export': deviceModule('export', 'yazl', 'fflate'),
   'src-main/features/tasks': deviceModule('tasks'),
   'src-main/features/activity': deviceModule('activity'),
   'src-main/features/drafts': deviceModule('drafts'),
@@ -440,7 +440,6 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/guests': deviceModule('guests'),
   'src-main/features/views': deviceModule('views'),
   'src-main/app': deviceModule('app'),
-  'src-main/app/guest/unsent.ts': deviceModule('app', 'fflate'),
   'src-main/app/membership': {
     ...deviceModule('app'),
     modules: [

@@ -1,5 +1,9 @@
 /** Starts a phone's engine. This file imports no code, so that it can run before the window's script. */
 
+import type { SalvageWorkerName, SavedNotes } from '../../src-shared/ipc/guest.ts'
+
+const script = '/phone-worker.js'
+
 export interface EngineWorker {
   readonly worker: Worker
   /** It owns the storage, and takes calls. */
@@ -9,7 +13,7 @@ export interface EngineWorker {
 }
 
 export function startWorker(): EngineWorker {
-  const worker = new Worker('/phone-worker.js')
+  const worker = new Worker(script)
   // Safari freezes a page that it keeps for Back, and the worker with it, which would hold the storage against the next page.
   addEventListener('pagehide', ({ persisted }) => {
     if (!persisted) return
@@ -25,4 +29,16 @@ export function startWorker(): EngineWorker {
     })
   const failed = new Promise<void>((resolve) => worker.addEventListener('error', () => resolve()))
   return { worker, ready: signaled('ready'), crashed: Promise.race([signaled('crashed'), failed]) }
+}
+
+/** Reads what it can of a storage on which the engine crashes. The worker stays, since a blob may not outlive its maker. */
+export function salvageNotes(): Promise<SavedNotes | null> {
+  const worker = new Worker(script, { name: 'salvage' satisfies SalvageWorkerName })
+  return new Promise((resolve, reject) => {
+    worker.addEventListener('error', ({ message }) => reject(new Error(message)))
+    worker.addEventListener('message', ({ data }) => {
+      if (typeof data !== 'string') resolve(data)
+      else if (data.startsWith('{"crashed"')) reject(new Error(JSON.parse(data).crashed))
+    })
+  })
 }

@@ -1,12 +1,15 @@
 /** What a phone shows in place of the window, until that can start. */
+
 import { type ReactNode, type SubmitEvent, useEffect, useState } from 'react'
 import { errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairedGuest } from '../../src-shared/ipc/guest.ts'
 import { errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
+import { salvageNotes } from '../bridge/engine-worker.ts'
 import { Button, classes } from '../ui/button.tsx'
 import { type Readable, useStore } from '../ui/store.ts'
 import type { GuestStore } from './guest-status.ts'
+import { SaveAll } from './save-all.tsx'
 import { SaveUnsent } from './save-unsent.tsx'
 import { contactText } from './sync-texts.ts'
 import { UpdateOffer } from './update-offer.tsx'
@@ -95,6 +98,7 @@ export function Setup({ bridge, guest, updates, isFailing, onDone }: SetupProps)
               {t('Quire can’t open this phone’s storage, and keeps trying. Nothing was deleted.')}
             </p>
             <TryAgain />
+            <SaveAll pack={salvageNotes} />
           </>
         ) : null}
         {update}
@@ -107,6 +111,7 @@ export function Setup({ bridge, guest, updates, isFailing, onDone }: SetupProps)
         <Screen title={t('Your notes couldn’t be opened')}>
           <p>{errorText(status.error)}</p>
           <TryAgain />
+          <SaveAll pack={() => bridge.call('guest/export', null)} />
           <SaveUnsent bridge={bridge} />
           {update}
         </Screen>

@@ -5,6 +5,7 @@ import { useStore } from '../ui/store.ts'
 import { useNow } from '../ui/time.ts'
 import { HostAddresses } from './host-addresses.tsx'
 import { usePhone } from './phone-state.ts'
+import { SaveAll } from './save-all.tsx'
 import { SaveUnsent } from './save-unsent.tsx'
 import { contactText, evictionText, unsentText } from './sync-texts.ts'
 
@@ -26,14 +27,15 @@ export function SyncDialog({ onClose }: DialogProps) {
         {connection === 'revoked' ? (
           <p>
             {t(
-              'Your notes are still here. To pair again, first save the unsent notes as files, and import them on your computer. Then remove Quire from this phone, clear its site data in the browser, and choose Devices → Add a phone on your computer.',
+              'Your notes are still here, and this may be their only copy. To pair again, save all notes and import them on your computer. Only once you see your notes and pictures there, remove Quire and its site data from this phone, and choose Devices → Add a phone.',
             )}
           </p>
         ) : (
           <p>{t('Quire syncs while it is open and {host} is in reach.', { host })}</p>
         )}
         {connection === 'revoked' ? null : <HostAddresses guest={guest} />}
-        {unsent > 0 || connection === 'revoked' ? <SaveUnsent bridge={bridge} /> : null}
+        <SaveAll pack={() => bridge.call('guest/export', null)} />
+        {unsent > 0 ? <SaveUnsent bridge={bridge} /> : null}
         {mayBeEvicted ? <p>{evictionText}</p> : null}
       </div>
     </Dialog>

@@ -62,7 +62,24 @@ export type WorkerSignal =
   | { readonly waiting: true }
   | { readonly crashed: string }
 
-/** The calls that only a phone's worker answers, also before pairing. An answer with a `Uint8Array` is posted as an object. */
+/** `Blob`, which pure code cannot name. */
+type PlatformBlob = typeof globalThis extends { Blob: { prototype: infer B } } ? B : never
+
+/** All that a phone holds, as an export. */
+export interface SavedNotes {
+  readonly name: string
+  readonly file: PlatformBlob
+  readonly notes: number
+  /** The attachments that are not in it. */
+  readonly lacking: readonly string[]
+  /** The storage is damaged, so notes may be missing or outdated. */
+  readonly isPartial: boolean
+}
+
+/** A worker of this name opens nothing. It posts the result of `guest/export` once, for a storage that makes the others crash. */
+export type SalvageWorkerName = 'salvage'
+
+/** The calls that only a phone's worker answers, also before pairing. An answer with a `Uint8Array` or a `Blob` is posted as an object. */
 export interface GuestCalls {
   'guest/status': { params: null; result: GuestStatus }
   /** Answers when the host has confirmed or refused. */
@@ -77,6 +94,8 @@ export interface GuestCalls {
     params: null
     result: { readonly name: string; readonly bytes: Uint8Array<ArrayBuffer> } | null
   }
+  /** Null: the phone holds nothing. Also after `failed`. */
+  'guest/export': { params: null; result: SavedNotes | null }
   /** An attachment, which is fetched first if need be. Null: it is unknown, or neither here nor to be had from the host now. */
   'guest/file': {
     params: { readonly hash: string }

@@ -68,6 +68,7 @@ export const slow = [
   'app/carried-notes.test.ts',
   'app/failure.test.ts',
   'app/guest/phone.test.ts',
+  'app/guest/saved/',
   'app/known-storage-bugs.test.ts',
   'app/known-sync-bugs.test.ts',
   'app/newer-files.test.ts',

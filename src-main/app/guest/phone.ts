@@ -2,7 +2,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { GuestStatus } from '../../../src-shared/ipc/guest.ts'
+import type { GuestStatus, SavedNotes } from '../../../src-shared/ipc/guest.ts'
 import { newerFile } from '../../core/data-dir/recover.ts'
 import type { DialPorts } from '../../features/guests/host-socket.ts'
 import type { Pairing } from '../../features/guests/link-protocol.ts'
@@ -17,9 +17,10 @@ import { GuestDevice } from './guest-device.ts'
 import { damaged, readGuest } from './guest-file.ts'
 import type { GuestMembership } from './guest-membership.ts'
 import type { GuestPorts } from './guest-storage.ts'
+import { type HeldNotes, heldBy, salvageHeld } from './held-notes.ts'
 import { KeptPairing } from './kept-pairing.ts'
 import { pairingFile, readPairing, type StoredPairing } from './pairing-file.ts'
-import { salvageUnsent, type UnsentZip, zipUnsent } from './unsent.ts'
+import { type UnsentZip, zipAll, zipUnsent } from './saved-notes.ts'
 
 export interface PhonePorts
   extends DialPorts,
@@ -123,11 +124,19 @@ export class Phone {
   }
 
   /** Null: nothing is unsent. */
-  async unsent(): Promise<UnsentZip | null> {
+  async unsent(): Promise<UnsentZip> {
+    return zipUnsent(await this.#held(), this.#ports)
+  }
+
+  async export(): Promise<SavedNotes | null> {
+    return zipAll(await this.#held(), this.#ports)
+  }
+
+  async #held(): Promise<HeldNotes> {
     const member = await this.device?.member()
     const status = this.status()
-    if (member === undefined || status.kind !== 'paired') return salvageUnsent(this.#ports)
-    return zipUnsent(member, Object.keys(status.badges))
+    if (member === undefined || status.kind !== 'paired') return salvageHeld(this.#ports)
+    return heldBy(member, Object.keys(status.badges))
   }
 
   async close(): Promise<void> {

@@ -138,6 +138,13 @@ export class Naming {
     return record.state === 'active' ? 'has' : 'trashed'
   }
 
+  /** The records of this content, also pending and deleted ones. */
+  recordsWithHash(hash: string): FileRecord[] {
+    return [...this.#ports.state().files.values(), ...this.records].filter(
+      (each) => each.hash === hash,
+    )
+  }
+
   /** Assigns the requested name or a similar one. The returned name is safe to write into a text. `isAvoided` rules free names out. */
   async name(requested: NamedFile, isAvoided?: (name: string) => boolean): Promise<NamedFile> {
     if (this.replacements.latestAt(fileKey(requested))?.hash === requested.hash) return requested

@@ -26,6 +26,7 @@ import { folded } from '../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { draftOf } from '../../logic/edits/draft.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
+import type { Lineage } from './copies/lineage.ts'
 import { checkedPath } from './markdown-file.ts'
 
 /** The fields of a note needed for export. `body` may be the committed text or include pending edits. */
@@ -40,6 +41,9 @@ export type ExportedNote = Pick<
     readonly names?: FieldMap
     /** Set if the export carries unsent edits: the text that they were made on. */
     readonly base?: string
+    /** Set in a phone's zip, which also says whether the note is `trashed`. */
+    readonly copy?: Lineage
+    readonly trashed?: boolean
     /** In an outline, whose `body` is empty: the links that may name a file. See note-outlines.ts. */
     readonly fileLinks?: readonly string[]
     /** The links of a long `body`, which another thread has parsed. */

@@ -5,7 +5,11 @@ import { linkLengthMax } from '../../../src-shared/files/links.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { noteIdSchema, tagsSchema } from '../../../src-shared/ipc/schemas.ts'
 import { formerNamesMax, nameFieldsIn } from '../../../src-shared/links/note-names.ts'
-import { type FieldValues, fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import {
+  type FieldValues,
+  fieldsWithDefaults,
+  toStoredFields,
+} from '../../../src-shared/notes/fields.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { type FieldMap, readFieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import {
@@ -19,6 +23,8 @@ import {
   type JsonFile,
   type JsonFileError,
 } from '../../storage/disk/json-file.ts'
+import { type Details, detailsOf } from './copies/details.ts'
+import { bareLineage, fingerprintOf, lineageSchema } from './copies/lineage.ts'
 
 /**
  * `quire.json` holds an export's metadata, so that the Markdown files stay unchanged. The file is optional: without it, the
@@ -26,6 +32,7 @@ import {
  */
 
 const time = z.string().refine(isWallTime)
+const hash = z.string().regex(/^[0-9a-f]{64}$/)
 const entrySchema = z.object({
   /** Path inside the export, with `/`. */
   path: z.string().max(pathLengthMax),
@@ -33,9 +40,12 @@ const entrySchema = z.object({
   /** The revision of the exported text; 0 if the text was not committed. */
   rev: z.int().min(0),
   /** SHA-256 (hex) of that text. */
-  text: z.string().regex(/^[0-9a-f]{64}$/),
+  text: hash,
   /** Only for a phone's unsent edits: the text that they were made on. */
   base: z.string().optional(),
+  /** These two only in a phone's zip. */
+  copy: lineageSchema.optional(),
+  trashed: z.boolean().optional(),
   /** The links that the export changed, in the order of the text: as written, and as the note has them. */
   links: z.array(z.tuple([z.string(), z.string().max(linkLengthMax)])).optional(),
   /** Null: derived from the text. */
@@ -49,6 +59,8 @@ const entrySchema = z.object({
   origin: z
     .object({ source: z.string().max(pathLengthMax), path: z.string().min(1).max(pathLengthMax) })
     .nullable(),
+  /** SHA-256 (hex) of that file's text at its last import. */
+  imported: hash.optional(),
 })
 
 function readNames(value: unknown): FieldMap {
@@ -57,6 +69,10 @@ function readNames(value: unknown): FieldMap {
   return Object.fromEntries(fitting.slice(0, 2 * formerNamesMax))
 }
 
+const fileLineageSchema = z.object({
+  formerNames: z.array(z.string()),
+  formerHashes: z.array(hash),
+})
 const fileSchema = z.object({
   path: z.string().max(pathLengthMax),
   source: z.string().max(pathLengthMax),
@@ -66,6 +82,8 @@ const fileSchema = z.object({
   isMissing: z.boolean().optional(),
   /** Of a data note with unsent edits: the text that they were made on. */
   base: z.string().optional(),
+  /** Only in a phone's zip. A data note then has an entry among the notes too. */
+  copy: fileLineageSchema.optional(),
 })
 const manifestSchema = z.object({
   notes: z.array(z.unknown()),
@@ -74,23 +92,30 @@ const manifestSchema = z.object({
 
 const manifestFile: JsonFile<z.infer<typeof manifestSchema>, object> = {
   path: manifestName,
-  version: 2,
+  version: 3,
   versionField: 'quire',
   schema: manifestSchema,
-  migrations: { 1: manifestSchema },
+  migrations: { 1: manifestSchema, 2: manifestSchema },
 }
 
 export type ManifestEntry = z.infer<typeof entrySchema> & FieldValues
 
 export type ManifestFile = z.infer<typeof fileSchema>
 
+export type FileLineage = z.infer<typeof fileLineageSchema>
+
+/** What the manifest says about an attachment. */
+export interface ListedFile extends Pick<ManifestFile, 'source' | 'base' | 'copy'> {
+  /** In its source. */
+  readonly path: string
+  /** Of a canvas or a base in a phone's zip. */
+  readonly entry?: ManifestEntry | undefined
+}
+
 /** The manifest's entries, by export path. */
 export interface Manifest {
   readonly notes: ReadonlyMap<string, ManifestEntry>
-  readonly files: ReadonlyMap<
-    string,
-    { readonly source: string; readonly path: string; readonly base?: string }
-  >
+  readonly files: ReadonlyMap<string, ListedFile>
 }
 
 export const noManifest: Manifest = { notes: new Map(), files: new Map() }
@@ -99,8 +124,9 @@ export function manifestOf(
   notes: readonly ManifestEntry[],
   files: readonly ManifestFile[],
 ): Uint8Array {
-  // Earlier releases read only version 1, which has no bases.
-  const quire = [...notes, ...files].some(({ base }) => base !== undefined) ? 2 : 1
+  // The lowest version that holds it, so that earlier releases read a device's export.
+  const all = [...notes, ...files]
+  const quire = all.some(({ copy }) => copy) ? 3 : all.some(hasBase) ? 2 : 1
   return encodeJsonFile(manifestFile, { quire, notes, ...(files.length === 0 ? {} : { files }) })
 }
 
@@ -118,13 +144,33 @@ export function readManifest(bytes: Uint8Array): Outcome<Manifest, JsonFileError
     return entry === undefined ? [] : { ...entry, ...fieldsWithDefaults(Object(each)) }
   })
   const files = (read.value.files ?? []).flatMap((each) => fileSchema.safeParse(each).data ?? [])
+  const isUnsentZip = [...entries, ...files].some(hasBase)
+  const notes = new Map(entries.map((each) => [each.path, isUnsentZip ? asCopy(each) : each]))
+  const unknown = isUnsentZip ? { formerNames: [], formerHashes: [] } : undefined
   return ok({
-    notes: new Map(entries.map((entry) => [entry.path, entry])),
+    notes,
     files: new Map(
-      files.map(({ path, source, name, base }) => [
+      files.map(({ path, source, name, base, copy = unknown }) => [
         path,
-        { source, path: name, ...(base !== undefined && { base }) },
+        { source, path: name, base, copy, entry: notes.get(path) },
       ]),
     ),
   })
+}
+
+function hasBase({ base }: Pick<ManifestFile, 'base'>): boolean {
+  return base !== undefined
+}
+
+/** Version 2 has only the base of each text, and does not tell which details the phone has changed. */
+function asCopy(entry: ManifestEntry): ManifestEntry {
+  const { copy, text, updatedAt, base } = entry
+  if (copy !== undefined) return entry
+  const versions = base === undefined ? [] : [fingerprintOf(base, '')]
+  return { ...entry, copy: { ...bareLineage(text, updatedAt), versions, before: detailsIn(entry) } }
+}
+
+export function detailsIn(entry: ManifestEntry): Details {
+  const fields = { ...entry.names, ...toStoredFields(entry) }
+  return detailsOf({ ...entry, fields, trashed: entry.trashed === true })
 }

@@ -60,6 +60,7 @@ const phoneCalls = new Map([
     phone.reconnect(address),
   ),
   own('guest/unsent', z.null(), (_, phone) => phone.unsent()),
+  own('guest/export', z.null(), (_, phone) => phone.export()),
   own('guest/file', z.object({ hash: z.string() }), async ({ hash }, { device }) =>
     device !== null && isHash(hash) ? device.file(hash) : null,
   ),

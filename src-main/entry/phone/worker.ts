@@ -1,7 +1,9 @@
 /** The entry of a phone's worker: the engine, on IndexedDB, for one page. */
 import './node/globals.ts'
-import type { WorkerSignal } from '../../../src-shared/ipc/guest.ts'
+import type { SalvageWorkerName, WorkerSignal } from '../../../src-shared/ipc/guest.ts'
+import { salvageHeld } from '../../app/guest/held-notes.ts'
 import { Phone } from '../../app/guest/phone.ts'
+import { zipAll } from '../../app/guest/saved-notes.ts'
 import { servePhone } from '../operations/phone-frames.ts'
 import type { Frame } from '../operations/window-frames.ts'
 import { phoneDisk } from './phone-disk.ts'
@@ -26,9 +28,16 @@ function crash(reason: unknown): void {
 
 function post(frame: Frame): void {
   if (hasCrashed) return
-  const answer = 'answer' in frame ? (frame.answer as { readonly bytes?: unknown } | null) : null
+  const answer = 'answer' in frame ? (frame.answer as Record<string, unknown> | null) : null
   if (answer?.bytes instanceof Uint8Array) postMessage(frame, [answer.bytes.buffer])
+  else if (answer?.file instanceof Blob) postMessage(frame)
   else postMessage(JSON.stringify(frame))
+}
+
+/** A failure of IndexedDB costs only what it was to read. */
+async function salvage(): Promise<void> {
+  const ports = { ...workerPorts, disk: phoneDisk(workerPorts.log.warn) }
+  postMessage(await zipAll(await salvageHeld(ports), ports))
 }
 
 /** Never resolves: the lock is held until the worker ends. */
@@ -46,8 +55,10 @@ self.addEventListener('unhandledrejection', (event) =>
   crash((event as PromiseRejectionEvent).reason),
 )
 
+const job = self.name === ('salvage' satisfies SalvageWorkerName) ? salvage : run
+
 void navigator.locks.request(lockName, { ifAvailable: true }, (lock) => {
-  if (lock !== null) return run()
+  if (lock !== null) return job()
   signal({ waiting: true })
-  return navigator.locks.request(lockName, run)
+  return navigator.locks.request(lockName, job)
 })

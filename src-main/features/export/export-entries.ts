@@ -1,4 +1,5 @@
 import { runStepsInSlices, type Slice } from '../../../src-shared/base/time-slices.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
@@ -7,6 +8,7 @@ import { exportFilesInSteps } from '../../core/note-files/export-files.ts'
 import { ExportLinks } from '../../core/note-files/export-links.ts'
 import { type ExportedNote, exportPathsInSteps } from '../../core/note-files/export-paths.ts'
 import {
+  type FileLineage,
   type ManifestEntry,
   type ManifestFile,
   manifestOf,
@@ -23,6 +25,8 @@ export interface ExportSource {
   /** Loads the note that an outline stands for. */
   whole(note: ExportedNote): Promise<ExportedNote>
   readonly slice: Slice
+  /** Given for a phone's zip. */
+  readonly lineageOf?: (file: FileRecord) => FileLineage
 }
 
 export interface ExportEntry {
@@ -35,7 +39,7 @@ export interface ExportEntry {
 
 /** The files of an export: notes, attachments and the manifest. */
 export async function* exportEntries(source: ExportSource): AsyncGenerator<ExportEntry> {
-  const { whole, slice } = source
+  const { whole, slice, lineageOf } = source
   const all = [...source.notes]
   const notes = all.filter(({ dataKind }) => dataKind === undefined)
   const files = withDataNotes(source.files, all)
@@ -54,18 +58,20 @@ export async function* exportEntries(source: ExportSource): AsyncGenerator<Expor
     }
     yield { path, mtime: timeOf(outline.updatedAt), compress: true, content }
   }
-  const bases = new Map(all.map(({ id, base }) => [id, base]))
+  const copies = new Map(all.filter(({ copy }) => copy).map((note) => [note.id, note]))
   const manifestFiles: ManifestFile[] = []
   for (const { path, file } of placed) {
     await slice()
     const { source, path: name } = file
     const isHere = await files.isHere(file)
-    const base = bases.get(file.note ?? '')
+    const note = copies.get(file.note ?? '')
+    if (note !== undefined) entries.push(entryOf(path, note))
     manifestFiles.push({
       path,
       source,
       name,
-      ...(base !== undefined && { base }),
+      ...(note?.base !== undefined && { base: note.base }),
+      ...(lineageOf && { copy: lineageOf(file) }),
       ...(isHere ? {} : { isMissing: true }),
     })
     if (!isHere) continue
@@ -90,8 +96,10 @@ function entryOf(path: string, note: ExportedNote): ManifestEntry {
     rev,
     text: textHash(body),
     ...(note.base !== undefined && { base: note.base }),
+    ...(note.copy && { copy: note.copy, trashed: note.trashed }),
     ...metadata,
     origin,
+    ...(note.origin && { imported: note.origin.imported.text }),
     ...(note.names && { names: note.names }),
   }
 }

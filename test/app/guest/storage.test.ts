@@ -145,6 +145,11 @@ test.each([
     const files = await phone.unsent()
     const [, picture] = /^# Trip\nGröße !\[\]\((.*)\)$/.exec(files['Trip.md'])
     expect(files[picture]).toBe('GIF89a view')
+    expect(await phone.call('guest/export', null)).toMatchObject({
+      notes: 1,
+      lacking: [],
+      isPartial: true,
+    })
     expect(contents()).toEqual(before)
   },
 )

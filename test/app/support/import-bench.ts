@@ -132,7 +132,11 @@ export class ImportBench {
 
   #importer(source: string, listing: Listing | null = null): NoteImporter {
     const { clock, writes } = this.desk
-    const known = exportPaths(this.notes()).map(({ path, note }) => ({ ...note, path }))
+    const known = exportPaths(this.notes()).map(({ path, note }) => ({
+      ...note,
+      path,
+      fields: this.desk.machine.state.notes.get(note.id)?.fields,
+    }))
     return new NoteImporter(
       {
         clock,

@@ -16,6 +16,7 @@ export interface KnownNote {
   readonly notebook?: string | null
   /** The fields that renames have left. */
   readonly names?: FieldMap
+  readonly fields?: FieldMap
   readonly createdAt?: string
 }
 

@@ -1,7 +1,9 @@
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
-import { revAfter } from '../../../logic/edits/queue.ts'
+import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../logic/edits/rebase.ts'
+import { pushed } from './based-edit.ts'
 import { settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { PlannedEdit } from './planned-edit.ts'
 import { pushingMerge } from './text-edits.ts'
@@ -20,12 +22,16 @@ export interface ImportedFile {
   readonly keepsOrigin?: boolean
   /** Fields to set with it, because the file has moved. */
   readonly settings?: readonly FieldSetting[]
+  /** The file or the note is a copy from another device. Without a base, an added line may be a deleted one, and is a conflict. */
+  readonly isCopied?: boolean
+  /** With `keepsOrigin`: what to save in the same write, given the result of the merge. */
+  readonly edits?: (merged: { rev: number; text: string }) => readonly MetadataEdit[]
 }
 
 /** Plans to merge what changed in the file with what the screen shows, and to record the file as the note's origin. */
 export function planFile(
   planned: Document,
-  { source, path, bom, base, text, hash, keepsOrigin, settings = [] }: ImportedFile,
+  { source, path, bom, base, text, hash, keepsOrigin, settings = [], ...file }: ImportedFile,
   baseRev: number | null,
 ): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
   const { text: screen, note } = planned
@@ -40,12 +46,17 @@ export function planFile(
     ],
     length: Math.max(text.length, screen.length),
     finish(document, edit, at) {
-      const after = pushingMerge(baseRev)(document, edit, at)
-      if (!after.ok || keepsOrigin) return after
+      const isUnsure = file.isCopied && base === null && screen !== '' && edit.conflicting === null
+      const after = isUnsure
+        ? pushed(document, { ...edit, merged: withoutSides(revAfter(document.pending)) }, at)
+        : pushingMerge(baseRev)(document, edit, at)
+      if (!after.ok) return after
+      const merged = { rev: Math.max(1, revAfter(after.value.pending)), text: after.value.text }
+      if (keepsOrigin) return withMetadataEdits(after.value, file.edits?.(merged) ?? [], at)
       // How to rebuild the file's text from the note's history. `note` is the one that `toFile` was computed for.
       const reverse =
-        after.value.text === text
-          ? { rev: Math.max(1, revAfter(after.value.pending)) }
+        merged.text === text
+          ? { rev: merged.rev }
           : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
       const origin = { path, bom, imported: { source, text: hash, ...reverse } }
       const edits = [{ kind: 'origin', origin } as const, ...settings.map(settingEdit)]

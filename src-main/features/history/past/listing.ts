@@ -26,10 +26,10 @@ import { hasTag, isInNotebook, tagsOf } from '../../../../src-shared/notes/scope
 import type { SearchRegex } from '../../../../src-shared/notes/search-matches.ts'
 import { TextMemo } from '../../../../src-shared/notes/text-memo.ts'
 import { type ListNotes, readListRequest } from '../../../core/notes/reading/note-list.ts'
+import type { NoteState } from '../../../core/notes/reading/note-state.ts'
 import { cursorAfter } from '../../../core/notes/reading/page-cursor.ts'
 import type { Result } from '../../../core/requests/errors.ts'
 import { excerptOf } from '../../../core/search/search-excerpts.ts'
-import type { NoteState } from './note-state.ts'
 import type { PastNotes, PastRow } from './past-notes.ts'
 import type { Collection, When } from './timelines.ts'
 

@@ -5,6 +5,13 @@ import { type Slice, sleep, timeSlices } from '../../../../src-shared/base/time-
 import { type Burst, isUnknown, type Moment } from '../../../../src-shared/ipc/past.ts'
 import type { HeldNote } from '../../../../src-shared/notes/evicted-text.ts'
 import { byAge } from '../../../../src-shared/notes/list-order.ts'
+import {
+  type NoteState,
+  reaches,
+  stateAt,
+  stateOf,
+  stepsIn,
+} from '../../../core/notes/reading/note-state.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import type { History } from '../../../storage/history-files/history.ts'
@@ -12,7 +19,6 @@ import { lengthOf } from '../../../storage/history-files/waiting-steps.ts'
 import { walkSliceMs } from '../past-texts.ts'
 import { type Arrivals, broughtUntil, lateNotes } from './late-notes.ts'
 import { burstsOf, momentOf, positionAt } from './moments.ts'
-import { type NoteState, reaches, stateAt, stateOf, stepsIn } from './note-state.ts'
 
 /** History beyond this size, in UTF-16 units, is read from its files again for each new moment. */
 export const keptLengthMax = 48 * 1024 * 1024

@@ -11,8 +11,8 @@ import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { type Head, headOf } from '../../../../src-shared/notes/title.ts'
 import { deriveText } from '../../../core/derived/derive-text.ts'
 import { parseWeight } from '../../../core/derived/derived-cache.ts'
+import type { NoteState } from '../../../core/notes/reading/note-state.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
-import type { NoteState } from './note-state.ts'
 
 /** The oldest are dropped. */
 const versionFactsMax = 100_000

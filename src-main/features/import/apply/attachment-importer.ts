@@ -1,3 +1,4 @@
+import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import {
   addressOf,
@@ -18,15 +19,15 @@ import { isReadableFile } from '../../../core/attachments/data-notes/file-identi
 import { broughtSave, isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
 import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
 import type { Reimported } from '../../../core/attachments/reimport.ts'
+import type { ListedFile } from '../../../core/note-files/manifest.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
 import { MirrorTwins } from '../../../logic/matching/mirror-twins.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
 import type { SourceAttachment } from '../importer.ts'
+import { putBeside, takeCopiedAttachment } from './copies/copied-attachment.ts'
+import type { CopiedFile } from './copies/copy-importer.ts'
 
-export interface Address extends Pick<NamedFile, 'source' | 'path'> {
-  /** In a phone's zip of unsent notes: the text on which a canvas or a base was edited. */
-  readonly base?: string
-}
+export type Address = Omit<ListedFile, 'entry'>
 
 /** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
 export class AttachmentImporter {
@@ -58,6 +59,20 @@ export class AttachmentImporter {
     this.#attachments.named(hash)
   }
 
+  /** Null: it is no canvas or base, or an attachment has its name. */
+  async asDataNote(
+    content: Content,
+    address: Address,
+  ): Promise<Pick<CopiedFile, 'text' | 'data'> | null> {
+    const file = this.#fileAt(content, address)
+    const kind = dataKindOfPath(file.path)
+    const text = await this.#attachments.dataWriter.readText(file)
+    const present = this.#attachments.at(addressOf(file))
+    if (kind === null || !isReadableFile(file.path, text)) return null
+    if (present !== null && !isDataFile(present)) return null
+    return { text, data: { kind, namesake: present?.note } }
+  }
+
   isTaken(content: Content, address: Address): boolean {
     return this.#statusOf(content, address) === 'taken'
   }
@@ -79,6 +94,12 @@ export class AttachmentImporter {
     this.#keys.add(fileKey(file))
     // An export repeats a file that notes in several folders link to.
     if (this.#waiting.has(fileKey(file))) await this.settle()
+    const copied =
+      address.copy && (await takeCopiedAttachment(this.#attachments, file, address.copy))
+    if (copied) {
+      this.drop(content)
+      return copied
+    }
     const status = this.#attachments.naming.statusOf(file)
     const error = validatePath(path)
     this.#twins ??= new MirrorTwins(this.#attachments.records())
@@ -100,7 +121,9 @@ export class AttachmentImporter {
         const isSameName =
           [record, ...formerNames].some((each) => each?.path.normalize() === path.normalize()) &&
           !isRepeated
-        return mayReplace && isSameName ? await this.#replace(file) : fail(nameTakenReason)
+        return (mayReplace || address.copy) && isSameName
+          ? await this.#replace(file)
+          : fail(nameTakenReason)
       }
       if (status !== 'trashed' || record === null) return ok(null)
       const restored = await this.#attachments.mark(record, 'active')
@@ -201,8 +224,5 @@ const reimportReasons: Record<Reimported, Reason> = {
     'import.attachment-merged',
     'It has changed both there and in Quire. The changes were merged.',
   ),
-  conflict: message(
-    'import.attachment-conflict',
-    'It has changed both there and in Quire. Quire keeps its version, and has put this one beside it with “conflict” in its name.',
-  ),
+  conflict: putBeside,
 }

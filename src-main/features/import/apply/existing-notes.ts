@@ -13,7 +13,7 @@ import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
-import { draftOfDocument } from '../../../logic/edits/document.ts'
+import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import type { NoteStore } from '../../../storage/store/note-store.ts'
@@ -26,11 +26,15 @@ export interface ImportParts {
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get' | 'isGiven'>
   readonly texts: Pick<TextEviction, 'note' | 'evictIdle'>
-  readonly history: Pick<History, 'flush' | 'postpone'>
+  readonly history: Pick<History, 'flush' | 'frames' | 'postpone'>
   readonly files: { readonly store: Pick<NoteStore, 'flush' | 'postpone'> }
   readonly replica: Pick<Replica, 'snapshotIfDue' | 'isSnapshotUrgent'>
   readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'summary' | 'metadata'>
-  readonly historyView: NoteVersions
+  readonly historyView: NoteVersions & {
+    document(id: NoteId): Promise<Document | null>
+    /** Fetches what is missing of the note's history. */
+    whole(id: NoteId): Promise<unknown>
+  }
   readonly attachments: Attachments
   writes(by?: WindowId): Writes
 }
@@ -53,8 +57,9 @@ export function* knownNotes({ view, documents, machine }: ImportParts): Steps<Kn
     const { title, notebook, createdAt } = summary
     const document = documents.get(id)
     const note = document === undefined ? machine.state.notes.get(id) : draftOfDocument(document)
-    const names = nameFieldsIn(note?.fields ?? {})
-    notes.push({ id, title, body: '', notebook, createdAt, origin: note?.origin ?? null, names })
+    const { fields = {}, origin = null } = note ?? {}
+    const names = nameFieldsIn(fields)
+    notes.push({ id, title, body: '', notebook, createdAt, origin, names, fields })
   }
   const paths = yield* exportPathsInSteps(notes)
   return paths.map(({ path, note }) => ({ ...note, path }))

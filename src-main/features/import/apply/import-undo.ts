@@ -8,9 +8,15 @@ import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { NoteMetadata } from '../../../core/notes/reading/notes-view.ts'
 import type { ImportedFile } from '../../../core/notes/writes/imported-file.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
+import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { turns } from '../turns.ts'
 
-export type ImportedChange =
+export type ImportedChange = Change & {
+  /** They take back what a copy has changed besides the text. */
+  readonly undo?: readonly MetadataEdit[]
+}
+
+type Change =
   /** `hash`: `textHash` of the imported text. */
   | { readonly kind: 'created'; readonly id: NoteId; readonly path: string; readonly hash: string }
   | {
@@ -69,7 +75,8 @@ export class ImportUndo {
     const metadata = new Map(this.#changes.map(({ id }) => [id, this.#readMetadata(id)]))
     const undone = { trashed: 0, reverted: 0, kept: [] as ReportLine[] }
     const undo = async (change: ImportedChange): Promise<void> => {
-      if (metadata.get(change.id) === null) return
+      const isTrashedByImport = change.undo?.length && this.#metadata.get(change.id) === null
+      if (metadata.get(change.id) === null && !isTrashedByImport) return
       const isSame = metadata.get(change.id) === this.#metadata.get(change.id)
       const reason = this.#ports.hasMirroredFile(change.id)
         ? mirrored
@@ -93,12 +100,13 @@ export class ImportUndo {
 
   /** Returns why the note was kept, or null. */
   async #trash(
-    { id, hash }: ImportedChange & { kind: 'created' },
+    { id, hash, undo = [] }: ImportedChange & { kind: 'created' },
     hasSameMetadata: boolean,
   ): Promise<Text | null> {
     const text = await this.#ports.text(id)
     if (!hasSameMetadata || textHash(text ?? '') !== hash)
       return message('import.edited-since', 'It was edited after the import.')
+    for (const edit of undo) await this.#ports.writes.editMetadata(id, edit, wait)
     const written = await this.#ports.writes.editMetadata(id, { kind: 'trash' }, wait)
     return written.ok ? null : causeOf(written.error)
   }
@@ -107,8 +115,10 @@ export class ImportUndo {
     change: ImportedChange & { kind: 'changed' },
     hasSameMetadata: boolean,
   ): Promise<Text | null> {
-    const { id, before, after, base } = change
-    const file = { ...change.file, settings: hasSameMetadata ? change.settings : [] }
+    const { id, before, after, base, undo = [] } = change
+    // The last edit takes back the copy's mark, so that importing it again brings its changes again.
+    const edits = () => (hasSameMetadata ? undo : undo.slice(-1))
+    const file = { ...change.file, edits, settings: hasSameMetadata ? change.settings : [] }
     const merge = (from: string, text: string) =>
       this.#ports.writes.importFile(id, { ...file, base: from, text, hash: textHash(text) }, wait)
     let written = await merge(after, before)

@@ -15,6 +15,7 @@ import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
+import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { DiskScratch } from '../containers/scratch.ts'
 import type { ImportItem, SourceFile } from '../importer.ts'
@@ -242,6 +243,9 @@ export class Importing {
       files: new AttachmentImporter(attachments),
       isGiven: (id) => documents.isGiven(id),
       text: (id) => textOf(member, id),
+      document: (id) => historyView.document(id),
+      frames: (id) => historyView.whole(id).then(() => member.history.frames(id)),
+      usesDataNotes: () => usesDataNotes(member.machine.state),
       revisionOf: (id, text) => historyView.revisionOf(id, text),
       version: async (id, rev) => {
         const version = await historyView.version(id, rev)
@@ -254,6 +258,7 @@ export class Importing {
 const unwrittenFiles: ImporterPorts['files'] = {
   store: async () => ok({ hash: '', size: 0, type: '' }),
   name: async () => ok(null),
+  asDataNote: async () => null,
   isTaken: () => false,
   movedFrom: () => [],
   drop: () => undefined,

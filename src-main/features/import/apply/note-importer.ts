@@ -28,24 +28,27 @@ import { type DecodingPorts, decodeFile } from '../reader/decoded-file.ts'
 import type { AttachmentItem, NoteItem, ReadItem, TextItem } from '../reader/read-items.ts'
 import { turns } from '../turns.ts'
 import type { Address, AttachmentImporter } from './attachment-importer.ts'
+import { CopyImporter, type CopyPorts, isCopied } from './copies/copy-importer.ts'
 import { FileMatcher, type Matched } from './file-matcher.ts'
 import { addressesIn, type HeldAttachment, HeldItems, isInVaults, isKeyed } from './held-items.ts'
 import { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
 import { type Identity, KeyedNotes } from './keyed-notes.ts'
 import { type KnownFile, KnownFiles } from './known-files.ts'
-import { NoteWriter, type WriterPorts } from './note-writer.ts'
+import { NoteWriter } from './note-writer.ts'
 import { compare } from './same-note.ts'
 import type { ImportControl } from './staged-imports.ts'
 import { Tasks } from './tasks.ts'
 import { unsureTwin } from './twins.ts'
 import type { Listing } from './vaults.ts'
 
-export interface ImporterPorts extends WriterPorts, DecodingPorts {
+export interface ImporterPorts extends CopyPorts, DecodingPorts {
   /** The existing notes, without the trash. */
   readonly known: Iterable<KnownNote>
   readonly files: Pick<AttachmentImporter, keyof AttachmentImporter>
   readonly control?: ImportControl
+  /** Whether canvases and bases are notes in this group. */
+  usesDataNotes(): boolean
 }
 
 /** A file that has not passed the reader is Markdown, which is decoded here. */
@@ -62,6 +65,7 @@ export class NoteImporter {
   readonly #keyed: KeyedNotes
   readonly #matcher: FileMatcher
   readonly #writer: NoteWriter
+  readonly #copies: CopyImporter
   readonly #held = new HeldItems()
   #manifest: Manifest = noManifest
   #hasNotes = false
@@ -75,6 +79,7 @@ export class NoteImporter {
     this.#keyed = new KeyedNotes(known, ports)
     this.#matcher = new FileMatcher(known, ports, source, listing)
     this.#writer = new NoteWriter(ports, known, listing?.top ?? '')
+    this.#copies = new CopyImporter(ports, known, this.#writer)
   }
 
   /** What was written so far, for undo. */
@@ -122,6 +127,7 @@ export class NoteImporter {
   }
 
   async #importHeld(tasks: Tasks, report: Report): Promise<void> {
+    for (const taking of this.#copies.takeHeld(report)) await tasks.add(taking)
     const { attachments } = this.#held
     const notes = this.#held.notes.splice(0)
     const rejected = report.refused.map(({ path }) => path)
@@ -262,6 +268,15 @@ export class NoteImporter {
     const named = exported ?? { source: source ?? this.#source, path }
     const stored = await files.store({ ...given, path }, named)
     if (!stored.ok) return report.reject(path, stored.error)
+    if (exported?.entry?.copy && this.#ports.usesDataNotes()) {
+      const { entry, source } = exported
+      const note = await files.asDataNote(stored.value, exported)
+      if (note !== null) {
+        files.drop(stored.value)
+        const file = { ...note, source, path, hash: stored.value.hash, bom: false, entry }
+        return this.#text(file, report, undefined)
+      }
+    }
     const isFixed = (exported ?? source) !== undefined
     const held = { path, content: stored.value, named, isFixed }
     const mayHaveMoved = !isFixed && this.#matcher.mayHaveMoves
@@ -291,6 +306,10 @@ export class NoteImporter {
   ): Promise<void> {
     const matcher = this.#matcher
     this.#hasNotes = true
+    if (isCopied(file)) {
+      this.#control.done++
+      return this.#copies.take(file, report)
+    }
     const same = await matcher.identify(file)
     if (same !== null) {
       this.#control.done++

@@ -1,27 +1,32 @@
 /** Creates or updates the note of one imported file. */
+
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
 import { namedSince } from '../../../../src-shared/links/note-names.ts'
 import type { VaultPath } from '../../../../src-shared/markdown/paths.ts'
 import { toStoredFields } from '../../../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
-import { inOrder } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { inOrder, withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import { marksIn } from '../../../core/note-files/copies/copy-marks.ts'
+import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
 import { datesOf } from '../../../core/note-files/reading/front-matter-metadata.ts'
 import type { NoteTexts } from '../../../core/note-files/reading/known-note.ts'
 import { followingMove, inNotebook } from '../../../core/note-files/reading/moved-note.ts'
 import { type Converted, metadataIn } from '../../../core/note-files/reading/note-metadata.ts'
 import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
+import type { Creation } from '../../../logic/edits/opening.ts'
 import { derivedId } from '../../../logic/matching/derived-id.ts'
 import type { Batches } from './batches.ts'
 import type { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
 import type { KnownFile, KnownFiles } from './known-files.ts'
-import type { SameNote } from './same-note.ts'
+import { exportMark, type SameNote } from './same-note.ts'
 import { withoutStart } from './vaults.ts'
 
 export interface WriterPorts extends NoteTexts {
@@ -36,6 +41,11 @@ export interface WriterPorts extends NoteTexts {
 
 /** Total time that an import waits for commits, in ms. Later writes are saved locally and replicated afterwards. */
 const importWaitMs = 15_000
+
+export const outdatedCopy = message(
+  'import.copy-outdated',
+  'A later version of it was imported before, so this one changed nothing.',
+)
 
 export class NoteWriter {
   /** What was written so far, for undo. */
@@ -63,6 +73,7 @@ export class NoteWriter {
     const { text, hash, bom, path } = file
     const { note } = same
     const { id } = note
+    if (same.isOutdated) report.warn(path, [outdatedCopy])
     const isChanged = same.isChanged || movedTo !== null
     if (!same.isChanged && !isChanged && same.isRecorded)
       return void report.unchanged.push(displayPath(path))
@@ -71,14 +82,19 @@ export class NoteWriter {
     const move = movedTo === null ? null : followingMove(note, movedTo, notebook, clock.wall())
     const base = same.isChanged ? same.base : text
     const before = isChanged ? await this.#ports.text(id) : null
-    const imported = { ...from, path: movedTo ?? from.path, base, text, hash }
+    const isCopied = from.keepsOrigin || marksIn(note.fields ?? {}).length > 0
+    const imported = { ...from, isCopied, path: movedTo ?? from.path, base, text, hash }
     const settings = move?.settings ?? []
-    const written = await this.#ports.writes.importFile(id, { ...imported, settings }, this.#wait())
+    const written = await this.#ports.writes.importFile(
+      id,
+      { ...imported, settings, ...(same.edits && { edits: same.edits }) },
+      this.wait(),
+    )
     if (!written.ok) return report.reject(path, causeOf(written.error))
     ;(isChanged ? report.changed : report.unchanged).push(displayPath(path))
     if (before === null) return
     const after = before === base ? text : ((await this.#ports.text(id)) ?? text)
-    const undone = { file: from, settings: move?.undo ?? [] }
+    const undone = { file: from, settings: move?.undo ?? [], undo: same.undo ?? [] }
     this.changes.push({ kind: 'changed', id, path, before, after, base, ...undone })
   }
 
@@ -95,27 +111,17 @@ export class NoteWriter {
     this.#ports.batches?.created(file.text)
     const isTrashed =
       converted?.trashed &&
-      (await this.#ports.writes.editMetadata(id, { kind: 'trash' }, this.#wait())).ok
+      (await this.#ports.writes.editMetadata(id, { kind: 'trash' }, this.wait())).ok
     ;(isTrashed ? report.trashed : report.created).push(displayPath(path))
     if (!isTrashed) this.changes.push({ kind: 'created', id, path, hash })
   }
 
   #create(file: KnownFile, report: Report, converted: Converted | undefined, place: VaultPath) {
-    const { text, hash, bom, entry } = file
+    const { text, entry } = file
     const { path } = place
     const { writes, clock, notebook: destination = null } = this.#ports
-    const from = (at: VaultPath): Origin => {
-      return { path: at.path, bom, imported: { source: at.source, text: hash, rev: 1 } }
-    }
-    if (entry !== null) {
-      const { id, title, tags, createdAt, updatedAt } = entry
-      // A note that was written in Quire gets no origin, except to record a byte order mark.
-      const origin = entry.origin === null && !bom ? null : from(entry.origin ?? place)
-      const notebook = inNotebook(destination, entry.notebook)
-      const fields = inOrder({ ...entry.names, ...toStoredFields({ ...entry, notebook }) })
-      const note = { title, body: text, tags, fields, origin, createdAt, updatedAt }
-      return writes.create(note, this.#wait(), id)
-    }
+    if (entry !== null)
+      return writes.create(exportedCreation(file, entry, destination, place), this.wait(), entry.id)
     const metadata = converted ?? file.metadata ?? metadataIn(file)
     const { title, tags = [], createdAt = null, updatedAt = null } = metadata
     const { pinned = false, archived = false } = metadata
@@ -127,14 +133,14 @@ export class NoteWriter {
       body: text,
       tags,
       fields: toStoredFields({ pinned, archived, notebook: inNotebook(destination, folder) }),
-      origin: from(place),
+      origin: firstOrigin(file, place),
       ...datesOf({ createdAt, updatedAt }, file, clock.wall()),
     }
     // A file may be older than the note that has its name here, but that note keeps the links.
     const fields = this.#known.hasNameOf(path)
       ? namedSince(note.fields, path, clock.wall())
       : note.fields
-    return writes.create({ ...note, fields }, this.#wait(), file.keyedId ?? this.#idOf(file))
+    return writes.create({ ...note, fields }, this.wait(), file.keyedId ?? this.#idOf(file))
   }
 
   /** From the path that the file would have in a mirror of its folder. */
@@ -144,9 +150,36 @@ export class NoteWriter {
     return derivedId(inNotebook(notebook, inVault) ?? inVault, text, isGiven, hash)
   }
 
-  #wait(): { readonly ms: number } {
+  wait(): { readonly ms: number } {
     return { ms: Math.max(0, this.#deadline - this.#ports.clock.now()) }
   }
+}
+
+function firstOrigin({ hash, bom }: KnownFile, { source, path }: VaultPath): Origin {
+  return { path, bom, imported: { source, text: hash, rev: 1 } }
+}
+
+/** In place of the hash of a file that an earlier release's export does not describe. */
+const unknownHash = '0'.repeat(64)
+
+/** The note that a manifest describes. `destination`: see `WriterPorts.notebook`. */
+export function exportedCreation(
+  file: KnownFile,
+  entry: ManifestEntry,
+  destination: string | null,
+  place: VaultPath = file,
+): Omit<Creation, 'at'> {
+  const { title, tags, createdAt, updatedAt } = entry
+  // The origin describes the vault's file, which lacks the edits in the export [I11].
+  const hash = entry.imported ?? (entry.rev === 1 ? entry.text : unknownHash)
+  // A note that was written in Quire gets no origin, except to record a byte order mark.
+  const own = file.bom ? firstOrigin(file, place) : null
+  const origin = entry.origin === null ? own : firstOrigin({ ...file, hash }, entry.origin)
+  const notebook = inNotebook(destination, entry.notebook)
+  const listed = inOrder({ ...entry.names, ...toStoredFields({ ...entry, notebook }) })
+  const isEdited = entry.origin !== null && hash !== file.hash
+  const fields = isEdited ? withField(listed, exportMark(entry, file.text)) : listed
+  return { title, body: file.text, tags, fields, origin, createdAt, updatedAt }
 }
 
 /** A note keeps its origin, because its links resolve against that. Only a key follows a renamed file by itself. */

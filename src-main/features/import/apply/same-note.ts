@@ -1,10 +1,20 @@
 /** Compares a file with the note that it belongs to. */
 
+import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
+import {
+  markedText,
+  markField,
+  markOf,
+  marksIn,
+} from '../../../core/note-files/copies/copy-marks.ts'
 import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import { importedText, type NoteTexts } from '../../../core/note-files/reading/known-note.ts'
+import type { ImportedFile } from '../../../core/notes/writes/imported-file.ts'
+import { settingEdit } from '../../../core/notes/writes/metadata-edit.ts'
+import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
 import type { KnownFile } from './known-files.ts'
 
@@ -12,6 +22,11 @@ export type SameNote = {
   readonly note: KnownNote
   /** The file is a copy that left Quire, and the note's origin still describes the file that it came from. */
   readonly keepsOrigin?: boolean
+  /** The note has taken in a later export. */
+  readonly isOutdated?: boolean
+  /** Record such a copy in the note, and take that record back. */
+  readonly edits?: ImportedFile['edits']
+  readonly undo?: readonly MetadataEdit[]
 } & (
   | /** `isRecorded`: the note's origin needs no update. */
   { readonly isChanged: false; readonly isRecorded: boolean }
@@ -31,8 +46,12 @@ export async function compare(
   const copy = await compareCopy(file, note, current, texts)
   if (copy !== null) return copy
   const isRecorded = origin === null || isAsImported(file, origin)
-  if (current === file.text || (origin !== null && isRecorded))
-    return { note, isChanged: false, isRecorded }
+  if (current === file.text) return { note, isChanged: false, isRecorded }
+  if (origin !== null && isRecorded) {
+    // A note that came in an export knows only the hash of its file. From now on it can rebuild the text.
+    const isLacking = origin.imported.rev === 1 && (await importedText(note, texts)) === null
+    return { note, isChanged: false, isRecorded: !isLacking }
+  }
   const base = (await exportedText(file, note, texts)) ?? (await importedText(note, texts))
   if (base === file.text) return { note, isChanged: false, isRecorded: true }
   // The mirror takes in a file's changes without recording them in the origin.
@@ -48,7 +67,7 @@ export async function compare(
 }
 
 /**
- * For a phone's unsent note, and for this group's export of an imported one; otherwise null. Recorded as the origin, such a copy would
+ * For an export of an imported note; otherwise null. Recorded as the origin, such a copy would
  * make the next import of the original file take back every edit since the first.
  */
 async function compareCopy(
@@ -58,15 +77,55 @@ async function compareCopy(
   texts: NoteTexts,
 ): Promise<SameNote | null> {
   const { entry, text } = file
-  if (entry?.id !== note.id) return null
-  const isEditedImport =
-    entry.origin !== null && note.origin !== null && !isAsImported(file, note.origin)
-  const base = entry.base ?? (isEditedImport ? await exportedText(file, note, texts) : null)
-  if (base === null) return null
-  const isKnown = text === current || text === base || (await wasTakenIn(file, entry, texts))
-  return isKnown
-    ? { note, isChanged: false, isRecorded: true }
-    : { note, isChanged: true, base, keepsOrigin: true }
+  if (!entry?.origin || note.origin === null) return null
+  const known = { note, isChanged: false, isRecorded: true } as const
+  if (text === current || isAsImported(file, note.origin)) return known
+  const base = await exportedText(file, note, texts)
+  if (base === null) return compareForeign(file, entry, note, texts)
+  const isKnown = text === base || (await wasTakenIn(file, entry, texts))
+  return isKnown ? known : { note, isChanged: true, base, keepsOrigin: true }
+}
+
+/** An export does not name its group, so those of all other groups share one mark. */
+const otherGroups = 'export'
+
+/** Another group's export is merged from the one before it, or else from the vault's file. */
+async function compareForeign(
+  { text, hash }: KnownFile,
+  entry: ManifestEntry,
+  note: KnownNote,
+  texts: NoteTexts,
+): Promise<SameNote> {
+  const { id, origin, fields = {} } = note
+  const mark = marksIn(fields).find(({ phone }) => phone === otherGroups)
+  const known = { note, isChanged: false, isRecorded: true } as const
+  if (mark && hash.startsWith(mark.shown.hash)) return known
+  if (mark && hash === entry.text && entry.updatedAt < mark.savedAt)
+    return { ...known, isOutdated: true }
+  const base =
+    (mark && (await markedText(id, mark.rev, mark.shown, texts))) ??
+    (entry.imported === origin?.imported.text ? await importedText(note, texts) : null) ??
+    (await texts.version(id, 1))
+  if (base === text) return known
+  const field = markField(otherGroups)
+  return {
+    note,
+    isChanged: true,
+    base,
+    keepsOrigin: true,
+    edits: (merged) => [settingEdit(exportMark(entry, text, merged))],
+    undo: [settingEdit({ field, value: fields[field] ?? null })],
+  }
+}
+
+/** The record of an export that a note has taken in. */
+export function exportMark(
+  { updatedAt }: ManifestEntry,
+  text: string,
+  merged = { rev: 1, text },
+): FieldSetting {
+  const shown = { text, details: {} }
+  return markOf({ phone: otherGroups, savedAt: updatedAt, log: '', index: 0, shown }, merged)
 }
 
 /** Whether the note has had the file's text since it was exported. */

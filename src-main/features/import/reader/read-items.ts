@@ -4,6 +4,7 @@ import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { manifestName } from '../../../../src-shared/notes/file-names.ts'
 import { checkedName } from '../../../../src-shared/notes/file-path.ts'
 import {
+  type ListedFile,
   type Manifest,
   type ManifestEntry,
   newerManifest,
@@ -33,7 +34,7 @@ export interface TextItem extends Pick<SourceFile, 'path' | 'modifiedAt'> {
 
 export type AttachmentItem = Extract<ImportItem, { kind: 'attachment' }> & {
   /** Its name in the manifest. */
-  readonly exported?: { readonly source: string; readonly path: string } | undefined
+  readonly exported?: ListedFile | undefined
 }
 
 export type ReadItem =

@@ -1,4 +1,4 @@
-/** Invariant I11: a vault and the group's own exports of it can be imported in any order. */
+/** Invariant I11: a vault and any group's exports of it can be imported in any order. */
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import fc from 'fast-check'
@@ -73,4 +73,67 @@ test('a manifest has version 2 only if it holds a base text', () => {
     const read = readManifest(bytes)
     expect(read.ok && [...read.value.notes.values()]).toMatchObject(stored.notes)
   }
+})
+
+test.each(['the vault', 'an export'])(
+  '[I11] another group’s exports and the vault take no edit back, beginning with %s',
+  async (first) => {
+    const anyStep = fc.constantFrom('here', 'there', 'vault', 'same vault', 'export', 'old export')
+    await fc.assert(
+      fc.asyncProperty(fc.array(anyStep, { minLength: 4, maxLength: 8 }), async (steps) => {
+        const start = { vault: 100, quire: 100, copy: 100 }
+        const now = { ...start }
+        const here = await ImportBench.open()
+        const there = await ImportBench.open()
+        const importVault = (bench: ImportBench) =>
+          bench.import({ 'Plan.md': textOf({ ...start, vault: now.vault }) }, 'Vault')
+        await importVault(there)
+        if (first === 'the vault') await importVault(here)
+        const exports: { text: string; manifest: string }[] = []
+        for (const step of ['there', 'same vault', ...steps, 'same vault']) {
+          if (step === 'here') {
+            now.quire++
+            await here.write(here.note('Plan').id, textOf(now))
+          } else if (step.endsWith('vault')) {
+            if (step === 'vault') now.vault++
+            await importVault(here)
+          } else {
+            if (step === 'there') {
+              there.desk.clock.advance(1_000)
+              await there.write(there.note('Plan').id, textOf({ ...start, copy: ++now.copy }))
+              exports.push(await exported(there))
+            }
+            const { text, manifest } = exports.at(step === 'old export' ? 0 : -1)
+            await importExport(here, text, manifest)
+          }
+          expect(here.notes().map(({ body }) => body)).toEqual([textOf(now)])
+        }
+      }),
+      { seed: Number(process.env.SEED ?? 11), numRuns: Number(process.env.RUNS ?? 12) },
+    )
+  },
+)
+
+test('[I11] after an export that does not describe the vault’s file, that file removes nothing', async () => {
+  const there = await ImportBench.open()
+  await there.import({ 'Plan.md': '- tent\n- map\n' }, 'Vault')
+  await there.write(there.note('Plan').id, '- tent\n- map\n- rope\n')
+  const { text, manifest } = await exported(there)
+  const here = await ImportBench.open()
+  await importExport(here, text, manifest.replace(/,"imported":"\w+"/, ''))
+  await here.import({ 'Plan.md': '- tent\n- map\n' }, 'Vault')
+  expect(here.notes().map(({ body }) => body)).toEqual([text])
+})
+
+test('a vault’s file that has changed since another group’s export returns no line unnoticed', async () => {
+  const there = await ImportBench.open()
+  await there.import({ 'Plan.md': '- tent\n- map\n- rope\n' }, 'Vault')
+  const { id } = there.note('Plan')
+  await there.write(id, '- tent\n- map\n')
+  const { text, manifest } = await exported(there)
+  const here = await ImportBench.open()
+  await importExport(here, text, manifest)
+  const body = '- tent\n- map\n- rope\n- stove\n'
+  await here.import({ 'Plan.md': body }, 'Vault')
+  expect([...here.desk.machine.state.notes.values()]).toMatchObject([{ body, conflicts: [{}] }])
 })

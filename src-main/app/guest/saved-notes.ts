@@ -1,0 +1,119 @@
+/** A phone's notes and attachments as an export, which any device imports [V17]. */
+
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import { copyKindOf, isFormerContent } from '../../../src-shared/files/replacing.ts'
+import type { GuestCalls, SavedNotes } from '../../../src-shared/ipc/guest.ts'
+import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
+import type { ExportedNote } from '../../core/note-files/export-paths.ts'
+import type { FileLineage } from '../../core/note-files/manifest.ts'
+import { blobZip } from '../../features/export/blob-zip.ts'
+import { exportEntries } from '../../features/export/export-entries.ts'
+import { contentIn, isSoundIn } from '../../storage/contents/content-file.ts'
+import type { GuestPorts } from './guest-storage.ts'
+import type { HeldNotes } from './held-notes.ts'
+
+type Ports = Pick<GuestPorts, 'disk' | 'clock'>
+
+export type UnsentZip = GuestCalls['guest/unsent']['result']
+
+/** Other calls get a turn this often, in ms. */
+const sliceMs = 50
+
+/** Every note, also in Trash, and the attachments whose bytes are here. Null: there is nothing. */
+export async function zipAll(held: HeldNotes, ports: Ports): Promise<SavedNotes | null> {
+  const notes = await readNotes(held, held.notes.keys(), ports)
+  const records = held.files.filter(({ state }) => state === 'active')
+  if (notes.length + records.length === 0) return null
+  const zip = (isWanted: (file: FileRecord) => boolean) =>
+    zipOf({ held, notes, records, isWanted }, ports)
+  // A full phone may have no room for a second copy of its pictures.
+  const packed = await zip(() => true)
+    .catch(() => zip(held.isUnsent))
+    .catch(() => zip(() => false))
+  return {
+    ...packed,
+    name: `quire-phone-${ports.clock.wall().slice(0, 10)}.zip`,
+    notes: notes.length,
+    isPartial: held.isSalvaged || notes.length < held.notes.size,
+  }
+}
+
+/** The unsent notes, their attachments, and all others that the host has not confirmed. */
+export async function zipUnsent(held: HeldNotes, ports: Ports): Promise<UnsentZip> {
+  const unsent = await readNotes(held, held.unsentIds, ports)
+  const active = held.files.filter(({ state }) => state === 'active')
+  const records = [
+    ...new Set([...filesLinkedFrom(unsent, active), ...active.filter(held.isUnsent)]),
+  ]
+  if (unsent.length + records.length === 0) return null
+  const linked = records
+    .flatMap(({ note }) => note ?? [])
+    .filter((id) => !held.unsentIds.includes(id))
+  const notes = [...unsent, ...(await readNotes(held, linked, ports))]
+  const { file } = await zipOf({ held, notes, records, isWanted: () => true }, ports)
+  const bytes = new Uint8Array(await file.arrayBuffer())
+  return { name: `quire-unsent-${ports.clock.wall().slice(0, 10)}.zip`, bytes }
+}
+
+async function readNotes(
+  held: HeldNotes,
+  ids: Iterable<NoteId>,
+  ports: Ports,
+): Promise<ExportedNote[]> {
+  const notes: ExportedNote[] = []
+  const slice = slicesOf(ports)
+  for (const id of ids) {
+    const note = await held.notes.get(id)?.()
+    if (note) notes.push(note)
+    await slice()
+  }
+  return notes
+}
+
+interface Selection {
+  readonly held: HeldNotes
+  readonly notes: readonly ExportedNote[]
+  readonly records: readonly FileRecord[]
+  /** The others are only named in the manifest. */
+  isWanted(file: FileRecord): boolean
+}
+
+async function zipOf(
+  { held, notes, records, isWanted }: Selection,
+  ports: Ports,
+): Promise<Pick<SavedNotes, 'file' | 'lacking'>> {
+  const { disk } = ports
+  const texts = new Map(notes.map(({ id, body }) => [id, body]))
+  const lacking = new Set<string>()
+  const files: FilesOut = {
+    records,
+    async isHere(file) {
+      if (texts.has(file.note ?? '')) return true
+      const isHere = isWanted(file) && (await isSoundIn(disk, file.hash).catch(() => false))
+      if (!isHere) lacking.add(addressOf(file))
+      return isHere
+    },
+    async *stream(file) {
+      const text = texts.get(file.note ?? '')
+      yield* text === undefined ? contentIn(disk, file) : [toUtf8(text)]
+    },
+  }
+  const replaced = held.files.filter(isFormerContent)
+  const lineageOf = (file: FileRecord): FileLineage => ({
+    formerNames: [...(file.formerPaths ?? [])],
+    formerHashes: replaced
+      .filter((each) => copyKindOf(addressOf(each), addressOf(file)) !== null)
+      .map(({ hash }) => hash),
+  })
+  const slice = slicesOf(ports)
+  const entries = exportEntries({ notes, files, whole: async (note) => note, slice, lineageOf })
+  return { file: await blobZip(entries), lacking: [...lacking] }
+}
+
+function slicesOf({ clock }: Ports): Slice {
+  return timeSlices(clock, sliceMs, () => sleep(clock))
+}

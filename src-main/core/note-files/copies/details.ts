@@ -1,0 +1,39 @@
+/** A note's title, tags, fields and Trash as one flat record, which merges key by key. A default value is absent. */
+import { z } from 'zod'
+import { renamedField } from '../../../../src-shared/links/note-names.ts'
+import { fieldNames } from '../../../../src-shared/notes/fields.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+
+export const detailsSchema = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
+
+export type Details = Readonly<z.infer<typeof detailsSchema>>
+
+const tagSign = '#'
+const shownFields: readonly string[] = [...fieldNames, renamedField]
+
+export function detailsOf(note: Pick<Note, 'title' | 'tags' | 'fields' | 'trashed'>): Details {
+  const { title, tags, fields, trashed } = note
+  return {
+    ...(title !== null && { title }),
+    ...Object.fromEntries(tags.map((tag) => [tagSign + tag, true])),
+    ...Object.fromEntries(Object.entries(fields).filter(([name]) => shownFields.includes(name))),
+    ...(trashed && { trashed }),
+  }
+}
+
+export function differingKeys(one: Details, other: Details): string[] {
+  return Object.keys({ ...one, ...other }).filter((key) => one[key] !== other[key])
+}
+
+/** The edits that give these keys the values that they have in `details`. */
+export function editsTo(details: Details, keys: readonly string[]): MetadataEdit[] {
+  return keys.map((key): MetadataEdit => {
+    const value = details[key] ?? null
+    if (key === 'title') return { kind: 'title', title: value === null ? null : String(value) }
+    if (key === 'trashed') return { kind: value ? 'trash' : 'restore' }
+    if (!key.startsWith(tagSign)) return { kind: 'set', field: key, value }
+    const tags = [key.slice(tagSign.length)]
+    return { kind: 'tags', add: value ? tags : [], remove: value ? [] : tags }
+  })
+}
