@@ -12,8 +12,12 @@ export interface EngineWorker {
   readonly crashed: Promise<void>
 }
 
+/** Why the last worker has asked to be replaced. */
+let crashReason = ''
+
 export function startWorker(): EngineWorker {
-  const worker = new Worker(script)
+  const worker = new Worker(script, { name: crashReason })
+  crashReason = ''
   // Safari freezes a page that it keeps for Back, and the worker with it, which would hold the storage against the next page.
   addEventListener('pagehide', ({ persisted }) => {
     if (!persisted) return
@@ -24,7 +28,9 @@ export function startWorker(): EngineWorker {
   const signaled = (name: 'ready' | 'crashed') =>
     new Promise<void>((resolve) => {
       worker.addEventListener('message', ({ data }) => {
-        if (typeof data === 'string' && data.startsWith(`{"${name}"`)) resolve()
+        if (typeof data !== 'string' || !data.startsWith(`{"${name}"`)) return
+        if (name === 'crashed') crashReason = JSON.parse(data).crashed
+        resolve()
       })
     })
   const failed = new Promise<void>((resolve) => worker.addEventListener('error', () => resolve()))

@@ -55,7 +55,8 @@ export interface PairedGuest {
 
 /**
  * Beside the text frames of a window's socket, the worker posts these, also as JSON text. `ready`: it owns the storage and takes
- * calls. `waiting`: another tab owns it; `ready` follows when that one closes. `crashed`: the page must start another worker.
+ * calls. `waiting`: another tab owns it; `ready` follows when that one closes. `crashed`: the page must start another worker,
+ * with this reason as its name.
  */
 export type WorkerSignal =
   | { readonly ready: true }

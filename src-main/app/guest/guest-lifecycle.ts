@@ -2,7 +2,7 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
 import { haltedBy } from '../../core/cluster/failure.ts'
 import type { FeatureParts } from '../membership/feature-parts.ts'
-import { closeFiles, startNotes } from '../membership/stored-notes.ts'
+import { closeFiles, replayMs, startNotes } from '../membership/stored-notes.ts'
 import { GuestTicker } from './guest-ticker.ts'
 import type { LogScrubber } from './log-scrubber.ts'
 
@@ -31,7 +31,16 @@ export class GuestLifecycle {
     parts.fetcher.close()
     await startNotes(parts)
     parts.confirmed.start()
-    if (parts.self.failure?.kind !== 'halted') this.ticker.start()
+    if (parts.self.failure?.kind === 'halted') return
+    this.ticker.start()
+    await this.#sealFound()
+  }
+
+  /** An earlier run may have sent these edits without the space to record it, so no key or merge may change them [V26]. */
+  async #sealFound(): Promise<void> {
+    const { proposer, documents, conditions } = this.#parts
+    await conditions.until(() => [...proposer.pending].every(({ late }) => late === null), replayMs)
+    await Promise.all([...proposer.pending].map((open) => documents.carried.seal(open)))
   }
 
   /** From now on it hands edits over, and looks after the attachments, which a guest's memberships share. */
@@ -48,6 +57,7 @@ export class GuestLifecycle {
     replica.tick()
     proposer.tick()
     this.#followSnapshot()
+    this.#parts.conditions.check()
     if (!this.#isCurrent) return
     carrier.tick()
     attachments.tick()

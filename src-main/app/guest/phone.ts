@@ -12,6 +12,7 @@ import { Contents } from '../../storage/contents/contents.ts'
 import { NewerFile, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { DeviceEvents, listGapMs } from '../device/device-events.ts'
 import { Badges } from './badges.ts'
+import { FullStorage, type FullStoragePorts } from './full-storage.ts'
 import { Guest, versionFloorStep } from './guest.ts'
 import { GuestDevice } from './guest-device.ts'
 import { damaged, readGuest } from './guest-file.ts'
@@ -24,6 +25,7 @@ import { type UnsentZip, zipAll, zipUnsent } from './saved-notes.ts'
 
 export interface PhonePorts
   extends DialPorts,
+    FullStoragePorts,
     Omit<GuestPorts, 'contents' | 'versionFloor' | 'events'> {
   /** Where the app came from: "https://HOST:PORT". */
   readonly origin: string
@@ -40,6 +42,7 @@ export class Phone {
   readonly opening: Promise<void>
   readonly #ports: PhonePorts
   readonly #contents: Contents
+  readonly #storage: FullStorage
   readonly #badges = new Badges()
   readonly #announcing: Coalesced
   #state: State = { kind: 'unpaired' }
@@ -52,6 +55,7 @@ export class Phone {
     const { clock, disk, log } = ports
     this.#ports = ports
     this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
+    this.#storage = new FullStorage(ports)
     this.#announcing = new Coalesced(clock, listGapMs, () => this.announce())
     // They begin only with a device.
     const device = () => this.device as GuestDevice
@@ -144,6 +148,7 @@ export class Phone {
     this.#announcing.close()
     this.events.close()
     if (this.#state.kind !== 'paired') return
+    await this.#storage.close()
     await this.#state.pairing.close()
     await this.#state.device.drafts.close()
     await this.#state.device.guest.close()
@@ -164,6 +169,7 @@ export class Phone {
     const stored = pairing.ok ? pairing.value : null
     if (found.value !== null && found.value.id !== stored?.id) return damaged(pairingFile.path)
     const versionFloor = (stored?.versionFloor ?? 0) + versionFloorStep
+    if (found.value !== null) this.#storage.disk.defer(found.value.dir)
     const opened = await Guest.open(this.#guestPorts(versionFloor))
     if (!opened.ok) return opened.error
     if (opened.value !== null && stored !== null) await this.#begin(opened.value, stored)
@@ -195,6 +201,7 @@ export class Phone {
   }
 
   async #begin(guest: Guest, stored: StoredPairing): Promise<void> {
+    await this.#storage.watch(guest)
     const device = new GuestDevice(guest, this.#ports, this.events)
     device.loss.reportInterrupted(await this.#contents.cutOff())
     const pairing = new KeptPairing(this.#ports, stored, guest, () => this.#changed())
@@ -236,6 +243,7 @@ export class Phone {
     }
     return {
       ...this.#ports,
+      disk: this.#storage.disk,
       contents: this.#contents,
       versionFloor,
       events: {

@@ -1,4 +1,5 @@
 import { noGuests } from '../../core/cluster/guest-peers.ts'
+import type { DiskWriter } from '../../core/cluster/health.ts'
 import { LocalMember } from '../../core/cluster/local-member.ts'
 import { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
 import { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
@@ -45,7 +46,7 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
     /** The shell's warnings, and what was repaired at this start. */
     notices: () => [...options.notices, ...files.notices],
     /** Reports why the disk refuses writes to the log or the outbox; null: writes work again. */
-    blocked: (writer: 'log' | 'outbox', reason: TransientFailure | null): void => {
+    blocked: (writer: DiskWriter, reason: TransientFailure | null): void => {
       self.health.blocked(writer, reason)
       events.status()
     },

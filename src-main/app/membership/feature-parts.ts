@@ -205,6 +205,7 @@ function createAttachments(parts: NoteParts, changed: () => void): Attachments {
     isBeside: options.isBeside ?? false,
     isClosed: () => self.isClosed,
     writeBlocker: () => self.writeBlocker(),
+    maySend: () => self.maySend(),
     proposalBlocker: () => self.proposalBlocker(),
     state: () => machine.state,
     applied: () => machine.index,

@@ -88,6 +88,8 @@ export function createNoteParts(
     },
     Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),
   )
+  // While notes are migrated to it, a pending note counts as migrated already.
+  const mayCarry = () => !machine.isWaiting && !options.isBeside
   const carrier = new Carrier({
     clock,
     peers: parts.carriers,
@@ -100,8 +102,8 @@ export function createNoteParts(
     notes: documents.carried,
     pending: () => proposer.pending,
     isCutOff: () => parts.contact.isCutOff,
-    // While notes are migrated to it, a pending note counts as migrated already.
-    mayWrite: () => writeBlocker() === null && !machine.isWaiting && !options.isBeside,
+    mayWrite: () => writeBlocker() === null && mayCarry(),
+    maySend: () => self.maySend() && mayCarry(),
     arrived: (from, ids) => events.arrivedDirectly?.(from, ids),
   })
   const presence: PresenceExchange = new PresenceExchange({

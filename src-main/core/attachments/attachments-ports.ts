@@ -34,6 +34,8 @@ export interface AttachmentsPorts
   reads(): number
   /** Why writes are rejected now; null: they are allowed. */
   writeBlocker(): ApiError | null
+  /** Whether pending names are offered to peers. Absent: while writes are allowed. */
+  maySend?(): boolean
   /** Why replacing, trashing and purging are refused; null or absent: they are allowed. */
   proposalBlocker?(): ApiError | null
   readonly peers: Peers

@@ -107,6 +107,14 @@ export const diskFailures: Readonly<Record<TransientFailure, DeviceFailure>> = {
   ),
 }
 
+export const phoneStorageFull: DeviceFailure = userError(
+  'full',
+  message(
+    'trouble.phone-full',
+    'This phone’s storage is full. Saved edits are still sent. Free up some space to save new ones.',
+  ),
+)
+
 const rejections: Readonly<Partial<Record<DeviceFailure['kind'], Message>>> = {
   full: message('write.disk-full', 'The disk is full; free up some space and try again.'),
   'read-only': message(

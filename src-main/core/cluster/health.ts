@@ -10,13 +10,19 @@ import {
 } from './failure.ts'
 
 type DiskWriteFailure = TransientFailure | null
+/** `deferred`: a guest's writes wait in memory. */
+export type DiskWriter = 'log' | 'outbox' | 'deferred'
 
 /** A membership's failures. Each is tracked separately, so that none hides or clears another. */
 export class Health {
   #stopped: DeviceFailure | null = null
   #difference: DeviceFailure | null = null
   /** Why the disk currently refuses writes to the log and to the outbox. */
-  readonly #diskFailures: Record<'log' | 'outbox', DiskWriteFailure> = { log: null, outbox: null }
+  readonly #diskFailures: Record<DiskWriter, DiskWriteFailure> = {
+    log: null,
+    outbox: null,
+    deferred: null,
+  }
   #isOutdated = false
 
   /** The gravest one. An outdated app is last, because it is the only failure that still allows edits. */
@@ -24,7 +30,8 @@ export class Health {
     if (this.#stopped !== null) return this.#stopped
     const difference = this.#difference
     if (difference !== null) return this.#isOutdated ? updateFirst(difference) : difference
-    const error = this.#diskFailures.log ?? this.#diskFailures.outbox
+    const { log, outbox, deferred } = this.#diskFailures
+    const error = log ?? outbox ?? deferred
     if (error !== null) return diskFailures[error]
     return this.#isOutdated ? outdated : null
   }
@@ -40,7 +47,7 @@ export class Health {
   }
 
   /** The outbox may have space where the log, which needs more, has none. */
-  blocked(writer: 'log' | 'outbox', failure: DiskWriteFailure): void {
+  blocked(writer: DiskWriter, failure: DiskWriteFailure): void {
     this.#diskFailures[writer] = failure
   }
 

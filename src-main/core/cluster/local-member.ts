@@ -3,7 +3,7 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { Removal } from './conf-state.ts'
-import { type DeviceFailure, rejectionOf } from './failure.ts'
+import { type DeviceFailure, phoneStorageFull, rejectionOf } from './failure.ts'
 import { Health } from './health.ts'
 
 /** This device's own state as a member: its leader, whether it is still in the group, and whether it accepts writes. */
@@ -29,7 +29,8 @@ export class LocalMember {
   }
 
   get failure(): DeviceFailure | null {
-    return this.health.failure
+    const { failure } = this.health
+    return this.isGuest && failure?.kind === 'full' ? phoneStorageFull : failure
   }
 
   get isRemoved(): boolean {
@@ -48,6 +49,12 @@ export class LocalMember {
       'not-now',
       message('guest.needs-member', 'This can’t be done on a phone. Use one of your computers.'),
     )
+  }
+
+  /** Whether it passes its saved edits on to a peer. A guest has no other way out for them, and does so with a full disk too. */
+  maySend(): boolean {
+    if (this.isGuest && this.failure?.kind === 'full') return !this.isLeaving && !this.isClosed
+    return this.writeBlocker() === null
   }
 
   /** Why this device refuses writes now; null: they are allowed. */

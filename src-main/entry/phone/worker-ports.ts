@@ -35,7 +35,7 @@ const random: Random = {
 }
 
 /** The world of a worker, but for its disk. Long texts are worked on inline: the page has a thread of its own. */
-export const workerPorts: Omit<PhonePorts, 'disk'> = {
+export const workerPorts: Omit<PhonePorts, 'disk' | 'restart' | 'wasFull'> = {
   clock,
   random,
   offload: noOffload,

@@ -12,6 +12,8 @@ import { workerPorts } from './worker-ports.ts'
 /** Every release must take this lock before it opens the storage [V15]. */
 const lockName = 'quire-storage'
 
+const storageFull = 'the storage is full'
+
 let hasCrashed = false
 
 function signal(signal: WorkerSignal): void {
@@ -42,7 +44,12 @@ async function salvage(): Promise<void> {
 
 /** Never resolves: the lock is held until the worker ends. */
 function run(): Promise<never> {
-  const phone = new Phone({ ...workerPorts, disk: phoneDisk(crash) })
+  const phone = new Phone({
+    ...workerPorts,
+    disk: phoneDisk(crash),
+    restart: () => crash(storageFull),
+    wasFull: self.name === storageFull,
+  })
   const receive = servePhone(phone, post, workerPorts.log)
   self.onmessage = ({ data }: MessageEvent) => hasCrashed || receive(String(data))
   signal({ ready: true })

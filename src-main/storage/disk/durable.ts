@@ -145,7 +145,7 @@ export async function makeDurableDir(disk: Disk, dir: string): Promise<void> {
   await syncDirOrFail(disk, directoryOf(dir))
 }
 
-function directoryOf(name: string): string {
+export function directoryOf(name: string): string {
   return name.slice(0, Math.max(0, name.lastIndexOf('/')))
 }
 

@@ -25,6 +25,8 @@ export class TestPhone extends WorkerPage {
       log,
       random: systemRandom,
       offload: noOffload,
+      restart: () => this.receive({ crashed: 'the storage is full' }),
+      wasFull: false,
     })
     const receive = servePhone(this.engine, (frame) => this.receive(frame), log)
   }

@@ -21,6 +21,8 @@ export interface ExchangePorts
   isCutOff(): boolean
   /** Why writes are rejected now; null: they are allowed. */
   writeBlocker(): ApiError | null
+  /** Whether pending names are offered to peers. Absent: while writes are allowed. */
+  maySend?(): boolean
 }
 
 interface Files {
@@ -77,13 +79,19 @@ export class Exchange {
 
   /** Call once per tick. */
   tick(): void {
-    const { clock, peers, isCutOff, writeBlocker } = this.#ports
+    const {
+      clock,
+      peers,
+      isCutOff,
+      writeBlocker,
+      maySend = () => writeBlocker() === null,
+    } = this.#ports
     const { carried } = this.#files.naming
     if (carried.size === 0) this.#peers.clear()
     if (carried.size === 0 && !isCutOff()) return
     const online = peers.online()
     for (const [id, peer] of this.#peers) peer.wasAway ||= !online.includes(id)
-    if (online.length === 0 || !isCutOff() || writeBlocker() !== null) return
+    if (online.length === 0 || !isCutOff() || !maySend()) return
     if (clock.now() >= this.#shareAt) void this.#share()
     for (const id of carried.size === 0 ? [] : online) {
       let peer = this.#peers.get(id)

@@ -23,6 +23,8 @@ export interface CarrierPorts extends Omit<SenderPorts, 'sealDue'> {
   readonly notes: CarriedNotes
   /** False while this device refuses writes. */
   mayWrite(): boolean
+  /** Whether it sends its parcels. Absent: while it may write. */
+  maySend?(): boolean
   isRemoved(id: DeviceId): boolean
   /** Whether this peer may bring that author's parcels. Absent: any peer may. */
   mayBring?(from: DeviceId, author: DeviceId): boolean
@@ -73,7 +75,7 @@ export class Carrier {
   tick(): void {
     const { peers, clock, notes, pending, failed } = this.#ports
     if (!this.#ports.isCutOff()) return
-    const online = peers.online().filter((id) => this.#meets(id))
+    const online = peers.online().filter((id) => this.#sendsTo(id))
     if (online.length === 0) return
     for (const open of pending()) {
       if (open.document.replay?.isKept) notes.replayKept(open).catch(failed)
@@ -87,13 +89,18 @@ export class Carrier {
     return this.#ports.mayWrite() && !this.#ports.isRemoved(id)
   }
 
+  #sendsTo(id: DeviceId): boolean {
+    const { mayWrite, maySend = mayWrite, isRemoved } = this.#ports
+    return maySend() && !isRemoved(id)
+  }
+
   #senderTo(id: DeviceId): ParcelSender {
     const { clock, isCutOff } = this.#ports
     const sender: ParcelSender =
       this.#senders.get(id) ??
       new ParcelSender(id, {
         ...this.#ports,
-        isCutOff: () => isCutOff() && this.#meets(id) && this.#senders.get(id) === sender,
+        isCutOff: () => isCutOff() && this.#sendsTo(id) && this.#senders.get(id) === sender,
         sealDue: (open) => this.#sealTimes.isDue(open, clock.now()),
       })
     this.#senders.set(id, sender)

@@ -1,0 +1,149 @@
+import { type Disk, type DiskEntry, DiskFailed } from '../../storage/disk/disk.ts'
+import { ifThere, isTransient, unlessTransient, writeAll } from '../../storage/disk/durable.ts'
+import { OverlayDisk } from '../../storage/disk/overlay-disk.ts'
+import { groupDirs } from './guest-file.ts'
+
+/** Beyond this, memory counts as full too. */
+export const deferredBytesMax = 64 * 1024 * 1024
+
+type Change = (disk: Disk) => Promise<void>
+
+/**
+ * A guest's disk. Between `defer` and `stopDeferring`, the first change of the group's directory that finds no space waits in memory,
+ * and so do all after it. They are stored in their order, so the disk is always as a crash at some earlier moment would have left it.
+ */
+export class DeferringDisk implements Disk {
+  readonly #base: Disk
+  readonly #refused: (name: string) => void
+  readonly #deferred: Change[] = []
+  #deferredBytes = 0
+  /** Null while nothing waits. */
+  #overlay: OverlayDisk | null = null
+  /** Null: no change is deferred any more. */
+  #dir: string | null = null
+  #turn: Promise<unknown> = Promise.resolve()
+
+  /** `refused`: a write has failed for lack of space. */
+  constructor(base: Disk, refused: (name: string) => void) {
+    this.#base = base
+    this.#refused = refused
+  }
+
+  defer(dir: string): void {
+    this.#dir = dir
+  }
+
+  /** Stores the changes that wait, as far as there is space. */
+  async flush(): Promise<void> {
+    while (await this.#inTurn(() => this.#storeNext()));
+  }
+
+  /** False: changes still wait, and so it goes on. */
+  stopDeferring(): Promise<boolean> {
+    return this.#inTurn(async () => {
+      if (this.#overlay === null) this.#dir = null
+      return this.#dir === null
+    })
+  }
+
+  read(name: string, from: number, to: number, into?: Uint8Array): Promise<Uint8Array> {
+    return this.#shown.read(name, from, to, into)
+  }
+
+  names(dir: string): Promise<readonly string[]> {
+    return this.#shown.names(dir)
+  }
+
+  list(dir: string): Promise<readonly DiskEntry[]> {
+    return this.#shown.list(dir)
+  }
+
+  async write(name: string, at: number, bytes: Uint8Array): Promise<number> {
+    if (!this.#defers(name)) return this.#writeNow(name, at, bytes)
+    // The caller may reuse its buffer.
+    const copy = new Uint8Array(bytes)
+    await this.#change(name, (disk) => writeAll(disk, name, at, copy), copy.length)
+    return copy.length
+  }
+
+  sync(name: string): Promise<void> {
+    return this.#change(name, (disk) => disk.sync(name))
+  }
+
+  rename(from: string, to: string): Promise<void> {
+    return this.#change(from, (disk) => disk.rename(from, to))
+  }
+
+  truncate(name: string, size: number): Promise<void> {
+    return this.#change(name, (disk) => disk.truncate(name, size))
+  }
+
+  remove(name: string): Promise<void> {
+    return this.#change(name, (disk) => disk.remove(name))
+  }
+
+  makeDir(dir: string): Promise<void> {
+    return this.#change(dir, (disk) => disk.makeDir(dir))
+  }
+
+  syncDir(dir: string): Promise<void> {
+    return this.#change(dir, (disk) => ifThere(disk.syncDir(dir)))
+  }
+
+  get #shown(): Disk {
+    return this.#overlay ?? this.#base
+  }
+
+  #defers(path: string): boolean {
+    return path.split('/', 1)[0] === this.#dir
+  }
+
+  async #writeNow(name: string, at: number, bytes: Uint8Array): Promise<number> {
+    // A move to another log seals the edits anew, and must start from what is stored.
+    if (this.#dir !== null && groupDirs.some((dir) => name.startsWith(`${dir}/`))) throw full(name)
+    try {
+      const count = await this.#base.write(name, at, bytes)
+      if (count < bytes.length) this.#refused(name)
+      return count
+    } catch (error) {
+      if (isTransient(error)) this.#refused(name)
+      throw error
+    }
+  }
+
+  #change(path: string, change: Change, bytes = 0): Promise<void> {
+    if (!this.#defers(path)) return change(this.#base)
+    return this.#inTurn(async () => {
+      if (!this.#defers(path)) return change(this.#base)
+      if (this.#overlay === null && (await unlessTransient(change(this.#base)))) return
+      if (this.#deferredBytes + bytes > deferredBytesMax) throw full(path)
+      const overlay = this.#overlay ?? new OverlayDisk(this.#base)
+      await change(overlay)
+      this.#overlay = overlay
+      this.#deferred.push(change)
+      this.#deferredBytes += bytes
+    })
+  }
+
+  /** False: there is no change, or no space. */
+  async #storeNext(): Promise<boolean> {
+    const [change] = this.#deferred
+    if (change === undefined || !(await unlessTransient(change(this.#base)))) return false
+    this.#deferred.shift()
+    if (this.#deferred.length === 0) {
+      this.#overlay = null
+      this.#deferredBytes = 0
+    }
+    return true
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const mine = this.#turn.then(work)
+    this.#turn = mine.catch(() => undefined) // the caller gets the error
+    return mine
+  }
+}
+
+function full(name: string): DiskFailed {
+  return new DiskFailed('full', name, 'the storage is full')
+}
