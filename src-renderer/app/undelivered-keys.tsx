@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { useRef } from 'react'
+import { createRef } from 'react'
 import { flushSync } from 'react-dom'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { copyText } from '../bridge/clipboard.ts'
@@ -7,11 +7,21 @@ import type { UnconfirmedEdits } from '../session/unconfirmed.ts'
 import { useNotices } from '../ui/announce.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
-import { holdsText, undelivered } from '../ui/held-keys/held-keys.ts'
+import { heldText, holdsText, undelivered } from '../ui/held-keys/held-keys.ts'
 import { useStore, when } from '../ui/store.ts'
 import { useLayout } from '../workspace/layout-store.ts'
 import { useRouter } from '../workspace/router.ts'
 import './undelivered-keys.css'
+
+/** Of the offer's dialog, in which the user may type on. */
+const field = createRef<HTMLTextAreaElement>()
+
+/** All that is offered or held. */
+export function undeliveredText(): string {
+  const offer = undelivered.get()
+  const offered = offer === null ? '' : (field.current?.value ?? offer.text)
+  return [offered, heldText()].filter((text) => text.trim() !== '').join('\n')
+}
 
 /** Closing the window would drop text that is held or offered, so it asks first. */
 export function guardUndelivered(unconfirmed: UnconfirmedEdits): void {
@@ -23,6 +33,7 @@ export function guardUndelivered(unconfirmed: UnconfirmedEdits): void {
     subscribe: undelivered.subscribe,
   })
   unconfirmed.addFile({
+    isTyping: true,
     isUnsaved: holdsText.get,
     problem: () => null,
     flush: () => new Promise((resolve) => when(holdsText, () => !holdsText.get(), resolve)),
@@ -57,7 +68,6 @@ function OfferDialog({ text }: { readonly text: string }) {
   const notices = useNotices()
   const layout = useLayout()
   const router = useRouter()
-  const field = useRef<HTMLTextAreaElement>(null)
   const typed = (): string => field.current?.value ?? text
   const save = (): void => {
     const body = typed()

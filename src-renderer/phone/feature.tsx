@@ -11,6 +11,7 @@ import { ShareDialog } from './share-dialog.tsx'
 import { shareCurrentNote } from './share-note.ts'
 import { waitingShared } from './shared-text.ts'
 import { SyncLine } from './sync-line.tsx'
+import { keepUndelivered } from './undelivered-draft.ts'
 import type { Updates } from './updates.ts'
 
 interface Engine {
@@ -35,6 +36,7 @@ export function phoneFeature(services: Services, engine: Engine): Feature {
   }
   const start = (): void => {
     let wasHidden = false
+    keepUndelivered(services)
     // A phone ends an app in the background without `pagehide`.
     document.addEventListener('visibilitychange', () => {
       if (document.visibilityState === 'visible') return

@@ -1,12 +1,16 @@
+import { pushTo } from '../../src-shared/base/collections.ts'
 import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Status } from '../../src-shared/ipc/status.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import type { NoticeAction, Notices } from '../ui/announce.ts'
-import { createStore, type Readable } from '../ui/store.ts'
+import { createStore, type Readable, when } from '../ui/store.ts'
+import { textOf } from './difference.ts'
+import { pushEnds, resynchronize } from './resynchronize.ts'
 import type { NoteSession } from './session.ts'
 import { randomHex, type Sessions } from './sessions.ts'
+import { decodeSteps } from './step-codec.ts'
 import type { EditStorage, StoredEdits } from './stored-edits.ts'
 import { ageOf, nothingUnsent } from './unconfirmed.ts'
 
@@ -19,6 +23,9 @@ export interface EditRecovery {
   /** The name of another device for which this tab still stores unsent edits, or null. */
   readonly otherDevice: Readable<string | null>
 }
+
+/** What stays the same each time that an author's edits are stored. */
+type Marks = Pick<StoredEdits, 'rescue' | 'order'>
 
 interface Ports {
   readonly bridge: WindowBridge
@@ -36,18 +43,19 @@ interface Ports {
 export function preserveUnsentEdits(ports: Ports): EditRecovery {
   const { bridge, sessions, editStorage, status, notices } = ports
   const otherDevice = createStore<string | null>(null)
-  /** For each author with stored edits: the id of the note to create if the original note is deleted. */
-  const rescues = new Map<string, NoteId>()
+  /** For each author whose stored edits this page sends. */
+  const marks = new Map<string, Marks>()
+  let lastOrder = 0
   const rescuing = new Set<NoteSession>()
   let isDue = false
   /** The install that this page is connected to. Never changes once set. */
   let install: string | null = null
 
   const showAction = (id: NoteId): NoticeAction => ({ label: t('Show'), run: () => ports.open(id) })
-  const rescueOf = (author: string): NoteId => {
-    const rescue = rescues.get(author) ?? randomHex(16)
-    rescues.set(author, rescue)
-    return rescue
+  const marksOf = (author: string): Marks => {
+    const own = marks.get(author) ?? { rescue: randomHex(16), order: ++lastOrder }
+    marks.set(author, own)
+    return own
   }
   const save = (olderThanMs: number): boolean => {
     if (install === null) return sessions.unconfirmed().length === 0
@@ -57,13 +65,13 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
       held.add(session.author)
       const edits = ageOf(session) < olderThanMs ? null : session.unsentEdits
       if (edits === null) continue
-      const rescue = rescueOf(edits.author)
       const device = status.get()?.device.name ?? ''
-      if (!editStorage.save({ ...edits, rescue, install, device })) isAllSaved = false
+      if (!editStorage.save({ ...edits, ...marksOf(edits.author), install, device }))
+        isAllSaved = false
     }
-    for (const author of [...rescues.keys()]) {
+    for (const author of [...marks.keys()]) {
       if (held.has(author)) continue
-      rescues.delete(author)
+      marks.delete(author)
       editStorage.drop(author)
     }
     return isAllSaved
@@ -72,7 +80,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     isDue = false
     save(saveAfterMs)
     for (const session of sessions.unconfirmed()) void rescue(session)
-    if (sessions.unsent.get() > 0 || rescues.size > 0) schedulePoll()
+    if (sessions.unsent.get() > 0 || marks.size > 0) schedulePoll()
   }
   const schedulePoll = (): void => {
     if (!isDue) setTimeout(poll, saveAfterMs)
@@ -80,7 +88,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   }
   sessions.unsent.subscribe(() => {
     // At once: a phone may end the page before the next poll, and the stored edits would be taken for unsent.
-    if (sessions.unsent.get() === 0 && rescues.size > 0) save(saveAfterMs)
+    if (sessions.unsent.get() === 0 && marks.size > 0) save(saveAfterMs)
     schedulePoll()
   })
 
@@ -88,7 +96,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   const rescue = async (session: NoteSession): Promise<void> => {
     if (session.status.get().phase !== 'gone' || rescuing.has(session)) return
     rescuing.add(session)
-    const id = rescueOf(session.author)
+    const id = marksOf(session.author).rescue
     try {
       const made = await bridge.call('notes/create', { id, ...copyOfSession(session) })
       if (!made.ok) return
@@ -105,9 +113,22 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     }
   }
 
-  const resend = async (edits: StoredEdits): Promise<void> => {
-    rescues.set(edits.author, edits.rescue)
+  /** Later edits of a note wait for the earlier ones, but not for those that a sound device rejects, which it may do for ever. */
+  const makesWay = (session: NoteSession): boolean => {
+    const { unsent, problem } = session.status.get()
+    const steps = unsent - (session.title.get() === null ? 0 : 1)
+    return steps <= 0 || (problem !== null && status.get()?.trouble === null)
+  }
+  /** The stored edits of one note, one after the other: text that is typed at the same place goes behind what is there. */
+  const resend = async ([edits, ...later]: readonly StoredEdits[]): Promise<void> => {
+    if (edits === undefined) return
+    marks.set(edits.author, { rescue: edits.rescue, order: edits.order })
     const session = sessions.restore(edits)
+    when(
+      session.status,
+      () => makesWay(session),
+      () => void resend(later),
+    )
     await nothingUnsent(session)
     if (session.status.get().phase === 'gone') return
     notices.notify(t('Your unsaved changes were recovered and saved.'), showAction(edits.note), [
@@ -120,10 +141,33 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     if (install !== null) return
     install = alive.install
     const all = editStorage.all()
-    for (const edits of all) if (edits.install === install) void resend(edits)
+    lastOrder = Math.max(lastOrder, all.at(-1)?.order ?? 0)
+    const own = all.filter((edits) => edits.install === install)
+    const runs = new Map<string, StoredEdits[]>()
+    // Only a phone has one page at a time. A duplicate of a browser's tab may be sending the same edits.
+    for (const edits of own)
+      pushTo(runs, bridge.shell === 'phone' ? edits.note : edits.author, edits)
+    for (const run of runs.values()) void withArrivalChecked(bridge, run).then(resend)
     otherDevice.set(all.find((edits) => edits.install !== install)?.device ?? null)
   })
   return { now: () => save(Number.NEGATIVE_INFINITY), otherDevice }
+}
+
+/** Finds out which of a note's edits have not arrived, before any is sent: afterwards, the earlier ones could pass for the later. */
+async function withArrivalChecked(
+  bridge: WindowBridge,
+  ofNote: readonly StoredEdits[],
+): Promise<readonly StoredEdits[]> {
+  const id = ofNote[1]?.note
+  if (id === undefined) return ofNote
+  const opened = await bridge.call('notes/open', { id }).catch(unlessLost)
+  if (!opened?.ok) return ofNote
+  const text = textOf(opened.value.text)
+  return ofNote.map((stored) => {
+    const { base, edits } = decodeSteps(stored.text, stored.steps)
+    const { arrived } = resynchronize(base, edits, pushEnds(stored.sent, edits.length), text)
+    return arrived === 0 ? { ...stored, sent: 0, hasNotArrived: true } : stored
+  })
 }
 
 /** A new note with the session's text. A canvas or a base stays one, and has no first line to name it. */

@@ -74,8 +74,8 @@ export class NoteSession {
     return session
   }
 
-  #restore({ text, version, epoch, steps, sent, title }: UnsentEdits): void {
-    this.#sync.isRestored = true
+  #restore({ text, version, epoch, steps, sent, title, hasNotArrived }: UnsentEdits): void {
+    this.#sync.isRestored = !hasNotArrived
     this.title.set(title)
     if (steps.length > 0) {
       this.#document.decode(text, steps)

@@ -12,9 +12,12 @@ export interface StoredEdits extends UnsentEdits {
   readonly device: string
   /** The id of the note to create if the original was deleted. Fixed, so that duplicate tabs create only one note. */
   readonly rescue: NoteId
+  /** Higher for edits that were begun later. Version 1 lacks it, and reads as 0. */
+  readonly order: number
 }
 
 export interface EditStorage {
+  /** The earliest first. */
   all(): readonly StoredEdits[]
   /** False if the storage is full; the previously stored entry then remains. */
   save(edits: StoredEdits): boolean
@@ -22,13 +25,15 @@ export interface EditStorage {
 }
 
 const prefix = 'quire.words.'
-const version = 1
+const version = 2
 
 export function editStorageIn(storage: Storage): EditStorage {
   return {
     all: () => {
       const keys = Object.keys(storage).filter((key) => key.startsWith(prefix))
-      return keys.flatMap((key) => read(key.slice(prefix.length), storage.getItem(key)))
+      return keys
+        .flatMap((key) => read(key.slice(prefix.length), storage.getItem(key)))
+        .sort((a, b) => a.order - b.order)
     },
     save: ({ author, ...edits }) => {
       const key = prefix + author
@@ -43,5 +48,6 @@ export function editStorageIn(storage: Storage): EditStorage {
 /** An entry in another format is skipped but not deleted: another version of the page can read it. */
 function read(author: string, text: string | null): readonly StoredEdits[] {
   const { format, ...edits } = JSON.parse(text ?? '{}') as StoredEdits & { format?: number }
+  if (format === 1) return [{ ...edits, author, order: 0 }]
   return format === version ? [{ ...edits, author }] : []
 }

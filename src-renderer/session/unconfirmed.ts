@@ -42,6 +42,8 @@ export interface UnconfirmedEdits {
 }
 
 interface EditedFile {
+  /** It is keys on their way, perhaps to a field, whose draft is committed only after them. */
+  readonly isTyping?: boolean
   isUnsaved(): boolean
   /** Why the device has rejected an edit; null if it has not. */
   problem(): string | null
@@ -114,6 +116,9 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
       return sessions.unconfirmed().some((session) => isCut || ageOf(session) >= unsavedMs)
     },
     handOver: async () => {
+      const deadline = new Promise((resolve) => setTimeout(resolve, unsavedMs))
+      for (const file of unsavedFiles())
+        if (file.isTyping) await Promise.race([file.flush(), deadline])
       drafts.commitAll()
       for (const session of sessions.unconfirmed()) session.compositionEnded()
       await Promise.race([
@@ -122,7 +127,7 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
           ...additions.keys(),
           ...unsavedFiles().map((file) => file.flush()),
         ]).then(() => Promise.all(sessions.unconfirmed().map(nothingUnsent))),
-        new Promise((resolve) => setTimeout(resolve, unsavedMs)),
+        deadline,
       ])
       const left = sessions.unconfirmed()
       const edited = new Set([...left, ...additions.values(), ...unsavedFiles()]).size

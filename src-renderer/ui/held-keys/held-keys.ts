@@ -150,7 +150,7 @@ function offer(text: string, isInterrupted: boolean): void {
   undelivered.set({ text: earlier === null ? text : `${earlier.text}\n${text}`, isInterrupted })
 }
 
-function heldText(): string {
+export function heldText(): string {
   return textOf(held.filter((input) => typeof input !== 'function'))
 }
 

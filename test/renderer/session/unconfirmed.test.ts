@@ -18,3 +18,27 @@ test('handing over reports a file that is still being added after a second', asy
   await vi.advanceTimersByTimeAsync(unsavedMs)
   expect(await left).toEqual({ notes: 1, why: 'A file is still being added.' })
 })
+
+test('handing over commits a field only once the held keys have reached it', async () => {
+  const drafts = new DraftScene().openPage()
+  const unconfirmed = followUnconfirmed({
+    bridge: { connection: createStore({ kind: 'open', visit: 1 } as const) },
+    sessions: { unsent: createStore(0), unconfirmed: () => [] },
+    drafts,
+    status: createStore(null),
+    additions: new Map(),
+  })
+  const committed: string[] = []
+  const type = (text: string) =>
+    drafts.type('tag', { note: null, field: { kind: 'tag' } }, text, () => committed.push(text))
+  type('ur')
+  unconfirmed.addFile({
+    isTyping: true,
+    isUnsaved: () => drafts.get().get('tag')?.text === 'ur',
+    problem: () => null,
+    flush: () => Promise.resolve().then(() => type('urgent')),
+    subscribe: () => undefined,
+  })
+  await unconfirmed.handOver()
+  expect(committed).toEqual(['urgent'])
+})
