@@ -1,5 +1,7 @@
 import { ChevronRight, CircleAlert, CloudOff, Laptop } from 'lucide-react'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { useStatus } from '../bridge/status.ts'
 import { Button, classes } from '../ui/button.tsx'
 import { useDialogs } from '../ui/dialogs.tsx'
 import { useStore } from '../ui/store.ts'
@@ -23,6 +25,7 @@ export function SyncLine() {
   const unsent = useStore(phone.unsentCount)
   const mayBeEvicted = useStore(phone.mayBeEvicted)
   const isKnown = useStore(knowsOfEviction)
+  const status = useStatus()
   const now = useNow()
   const Icon = icons[guest.connection]
   const isWaiting = guest.connection === 'revoked' || (guest.connection === 'offline' && unsent > 0)
@@ -30,6 +33,11 @@ export function SyncLine() {
     <div className="phone-status">
       <HostNotice guest={guest} />
       <UpdateOffer updates={phone.updates} isNeeded={guest.needsUpdate} />
+      {status?.diagnostics.disk === 'full' ? (
+        <div className="phone-advice" role="status">
+          <p>{fieldText(status, 'trouble')}</p>
+        </div>
+      ) : null}
       {mayBeEvicted && !isKnown ? (
         <div className="phone-advice">
           <p>{evictionText}</p>

@@ -7,9 +7,10 @@ import { carriersOf } from '../../core/notes/carrying/carrier-rules.ts'
 import { diskRetryMs } from '../../core/notes/documents/disk-retry.ts'
 import { authoredCommands } from '../../logic/edits/parcels/handover.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
+import { DeferringDisk } from '../../storage/disk/deferring-disk.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { DeferringDisk } from './deferring-disk.ts'
 import type { Guest } from './guest.ts'
+import { otherDir, type StoredGuest } from './guest-file.ts'
 
 /** After a restart, new edits leave the last space to the saved ones for at most this long. */
 export const sendFirstMsMax = 20_000
@@ -26,7 +27,7 @@ export interface FullStoragePorts {
 }
 
 export class FullStorage {
-  /** For the guest. Call its `defer` before a stored one is opened. */
+  /** For the guest. */
   readonly disk: DeferringDisk
   readonly #ports: FullStoragePorts
   #wasRefused = false
@@ -40,6 +41,11 @@ export class FullStorage {
     this.disk = new DeferringDisk(ports.disk, (name) => {
       this.#wasRefused ||= neededToSend.test(name)
     })
+  }
+
+  /** Call before a stored guest is opened. A move to the other directory seals the edits anew, so it waits until all is stored. */
+  prepare(stored: StoredGuest): void {
+    this.disk.defer(stored.dir, otherDir(stored))
   }
 
   /** Await this before the guest connects or takes an edit. */

@@ -169,7 +169,7 @@ export class Phone {
     const stored = pairing.ok ? pairing.value : null
     if (found.value !== null && found.value.id !== stored?.id) return damaged(pairingFile.path)
     const versionFloor = (stored?.versionFloor ?? 0) + versionFloorStep
-    if (found.value !== null) this.#storage.disk.defer(found.value.dir)
+    if (found.value !== null) this.#storage.prepare(found.value)
     const opened = await Guest.open(this.#guestPorts(versionFloor))
     if (!opened.ok) return opened.error
     if (opened.value !== null && stored !== null) await this.#begin(opened.value, stored)

@@ -20,8 +20,6 @@ test('over its quota, a phone says so, sends what it has saved, and saves the re
   const id = await host.add({ body: '# Groceries\n\ntea' })
   const bodyOnHost = () => host.text(id)
   await phone.pair()
-  await phone.page.setViewportSize({ width: 360, height: 700 }) // TRIAL
-  phone.context.on('console', (m) => console.log(m.text())) // TRIAL
   await phone.openNote('Groceries')
   await phone.goOffline()
   await phone.type(' milk')
@@ -35,18 +33,13 @@ test('over its quota, a phone says so, sends what it has saved, and saves the re
   await expect.poll(() => phone.page.evaluate(refusesWrite), { timeout: 90_000 }).toBe(true)
   await phone.openNote('Groceries')
   await phone.type(' eggs')
-  const banner = () => phone.page.locator('.banner').filter({ hasText: 'storage is full' })
+  const banner = () => phone.page.getByText('storage is full').filter({ visible: true })
   await expect(banner()).toBeVisible()
   await phone.goOnline()
   await expect.poll(bodyOnHost).toBe('# Groceries\n\ntea milk')
   await expect(phone.badge).toContainText('Not saved yet')
-  await phone.page.screenshot({ path: '/tmp/store-1.png' }) // TRIAL
   await phone.reopen()
   await expect(banner()).toBeVisible()
-  await phone.page.setViewportSize({ width: 360, height: 700 }) // TRIAL
-  await phone.showList() // TRIAL
-  await phone.page.waitForTimeout(3000) // TRIAL
-  await phone.page.screenshot({ path: '/tmp/store-2.png' }) // TRIAL
 
   await session.send('Storage.overrideQuotaForOrigin', { origin })
   await expect.poll(bodyOnHost).toBe('# Groceries\n\ntea milk eggs')

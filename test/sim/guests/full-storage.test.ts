@@ -36,7 +36,7 @@ class App {
       }
       this.#storage = new FullStorage({ ...ports, restart, wasFull: this.#wasFull })
       this.#wasFull = false
-      this.#storage.disk.defer('group-a')
+      this.#storage.prepare({ dir: 'group-a' })
       return { ...ports, disk: this.#storage.disk }
     }
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DeferringDisk, deferredBytesMax } from '../../../src-main/app/guest/deferring-disk.ts'
+import { DeferringDisk, deferredBytesMax } from '../../../src-main/storage/disk/deferring-disk.ts'
 import type { Disk } from '../../../src-main/storage/disk/disk.ts'
 import { OverlayDisk } from '../../../src-main/storage/disk/overlay-disk.ts'
 import { diskContract } from '../../support/contracts/disk.ts'
@@ -12,7 +12,7 @@ async function deferring() {
   const base = new LyingDisk()
   for (const dir of ['group-a', 'group-b']) await base.makeDir(dir)
   const disk = new DeferringDisk(base, () => undefined)
-  disk.defer('group-a')
+  disk.defer('group-a', 'group-b')
   return { base, disk }
 }
 

@@ -1,7 +1,6 @@
-import { type Disk, type DiskEntry, DiskFailed } from '../../storage/disk/disk.ts'
-import { ifThere, isTransient, unlessTransient, writeAll } from '../../storage/disk/durable.ts'
-import { OverlayDisk } from '../../storage/disk/overlay-disk.ts'
-import { groupDirs } from './guest-file.ts'
+import { type Disk, type DiskEntry, DiskFailed } from './disk.ts'
+import { ifThere, isTransient, unlessTransient, writeAll } from './durable.ts'
+import { OverlayDisk } from './overlay-disk.ts'
 
 /** Beyond this, memory counts as full too. */
 export const deferredBytesMax = 64 * 1024 * 1024
@@ -9,7 +8,7 @@ export const deferredBytesMax = 64 * 1024 * 1024
 type Change = (disk: Disk) => Promise<void>
 
 /**
- * A guest's disk. Between `defer` and `stopDeferring`, the first change of the group's directory that finds no space waits in memory,
+ * Between `defer` and `stopDeferring`, the first change in one directory that finds no space waits in memory,
  * and so do all after it. They are stored in their order, so the disk is always as a crash at some earlier moment would have left it.
  */
 export class DeferringDisk implements Disk {
@@ -21,6 +20,7 @@ export class DeferringDisk implements Disk {
   #overlay: OverlayDisk | null = null
   /** Null: no change is deferred any more. */
   #dir: string | null = null
+  #lockedDir = ''
   #turn: Promise<unknown> = Promise.resolve()
 
   /** `refused`: a write has failed for lack of space. */
@@ -29,7 +29,9 @@ export class DeferringDisk implements Disk {
     this.#refused = refused
   }
 
-  defer(dir: string): void {
+  /** Both are at the root. Writes to `lockedDir` are refused meanwhile. */
+  defer(dir: string, lockedDir: string): void {
+    this.#lockedDir = lockedDir
     this.#dir = dir
   }
 
@@ -99,8 +101,7 @@ export class DeferringDisk implements Disk {
   }
 
   async #writeNow(name: string, at: number, bytes: Uint8Array): Promise<number> {
-    // A move to another log seals the edits anew, and must start from what is stored.
-    if (this.#dir !== null && groupDirs.some((dir) => name.startsWith(`${dir}/`))) throw full(name)
+    if (this.#dir !== null && name.startsWith(`${this.#lockedDir}/`)) throw full(name)
     try {
       const count = await this.#base.write(name, at, bytes)
       if (count < bytes.length) this.#refused(name)
