@@ -131,6 +131,7 @@ export const slow = [
   'features/import/apply/catching-up.test.ts',
   'features/import/apply/large-notes.test.ts',
   'features/import/apply/reimport-property.test.ts',
+  'features/import/apply/twin-links.test.ts',
   'features/import/apply/twins.test.ts',
   'features/import/changed-canvases.test.ts',
   'features/import/changed-conversion.test.ts',

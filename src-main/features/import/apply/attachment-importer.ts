@@ -73,6 +73,10 @@ export class AttachmentImporter {
     return { text, data: { kind, namesake: present?.note } }
   }
 
+  records(): Iterable<FileRecord> {
+    return this.#attachments.records()
+  }
+
   isTaken(content: Content, address: Address): boolean {
     return this.#statusOf(content, address) === 'taken'
   }

@@ -42,7 +42,7 @@ export class FileMatcher {
   readonly #known: KnownFiles
   readonly #texts: NoteTexts
   readonly #rewritten: RewrittenFiles
-  readonly #numbered: NumberedFiles
+  readonly numbered: NumberedFiles
   readonly #members = new Map<KnownNote, Member>()
   readonly #membersByPath = new Map<string, KnownNote[]>()
   readonly #sizes = new Map<Vault, number>()
@@ -56,7 +56,7 @@ export class FileMatcher {
     this.#known = known
     this.#texts = texts
     this.#rewritten = new RewrittenFiles(known.all, source, listing)
-    this.#numbered = new NumberedFiles(known.all, texts, source, listing)
+    this.numbered = new NumberedFiles(known.all, texts, source, listing)
     if (listing === null) return
     const vaults = new Vaults(source, listing)
     for (const note of known.all) {
@@ -80,6 +80,16 @@ export class FileMatcher {
     return this.#vaults
   }
 
+  /** Twins with one text may differ in their pictures, so such a file goes to `matchRest` without `identify`. */
+  dependsOnAttachments(file: KnownFile): boolean {
+    return this.mayHaveMoves && file.text.includes('](') && this.numbered.hasTwinsFor(file)
+  }
+
+  /** For each file that skips `identify`. */
+  countUnidentified(): void {
+    this.#rewritten.count()
+  }
+
   /** The note that a manifest or a key names, or else one at the file's path for which the file holds nothing new. */
   async identify(file: KnownFile): Promise<SameNote | null> {
     if (file.keyedId === undefined) this.#rewritten.count()
@@ -99,13 +109,13 @@ export class FileMatcher {
   /** Whether the rest of the listing may change which note the file is. */
   dependsOnRest(file: FileName): boolean {
     if (this.mayHaveMoves || this.#rewritten.hasNoteAt(file)) return true
-    if (this.#numbered.hasNotesFor(file)) return true
+    if (this.numbered.hasNotesFor(file)) return true
     return this.#members.size > 0 && this.#known.hasNameOf(file.path)
   }
 
   /** Among the notes at the file's path only, because it is not known which files are gone. */
   async matchAtPath(file: HeldFile & Pick<KnownFile, 'entry'>): Promise<Matched> {
-    if (file.entry === null && this.#numbered.hasTwinsFor(file)) return 'unsure'
+    if (file.entry === null && this.numbered.hasTwinsFor(file)) return 'unsure'
     const at = this.#known.at(file)
     const notes = [...new Set([...at, ...this.#known.mirrored(file)])]
       .filter(({ origin }) => origin !== null)
@@ -153,7 +163,7 @@ export class FileMatcher {
     const unmatched = held.filter((file) => !notes.has(file))
     const found = new Set([...this.#found, ...notes.values()])
     for (const [file, note] of this.#rewritten.match(unmatched, found)) notes.set(file, note)
-    const unsure = await this.#numbered.correct(held, notes, (note) => !this.#found.has(note))
+    const unsure = await this.numbered.correct(held, notes, (note) => !this.#found.has(note))
     const matches = new Map<F, Matched>([...unsure].map((file) => [file, 'unsure']))
     for (const [file, note] of notes) {
       this.#found.add(note)
@@ -179,7 +189,7 @@ export class FileMatcher {
   #movedTo(file: HeldFile, note: KnownNote): string | null {
     const member = this.#members.get(note)
     if (member === undefined || note.origin === null) return null
-    if (this.#numbered.isRenumbered(file, note)) return null
+    if (this.numbered.isRenumbered(file, note)) return null
     const isInPlace = member.paths.includes(file.path.normalize()) || this.#known.at(file).has(note)
     return isInPlace ? null : toOriginPath(member.vault, file.path)
   }

@@ -4,7 +4,7 @@ import type { Converted } from '../../../core/note-files/reading/note-metadata.t
 import type { Content } from '../../../storage/contents/contents.ts'
 import type { Address } from './attachment-importer.ts'
 import type { HeldFile } from './file-matcher.ts'
-import type { Claim } from './keyed-notes.ts'
+import type { Claim, Identity } from './keyed-notes.ts'
 import type { KnownFile } from './known-files.ts'
 import { toOriginPath, type Vault } from './vaults.ts'
 
@@ -15,6 +15,8 @@ export interface HeldNote extends HeldFile, Omit<KnownFile, 'text'> {
   readonly converted: Converted | undefined
   /** Only of a note with a key. */
   readonly claim?: Claim
+  /** In place of `claim`, if the note waits only for the targets of its links. */
+  readonly identity?: Identity
 }
 
 export function isKeyed(held: HeldNote): held is HeldNote & { readonly claim: Claim } {
@@ -36,7 +38,7 @@ export class HeldItems {
 
   /** False if there is no room for it. */
   hold(
-    { text, ...file }: KnownFile & Pick<HeldNote, 'claim'>,
+    { text, ...file }: KnownFile & Pick<HeldNote, 'claim' | 'identity'>,
     converted: Converted | undefined,
     reread: (() => Promise<string>) | undefined,
   ): boolean {

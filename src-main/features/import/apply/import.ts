@@ -261,6 +261,7 @@ const unwrittenFiles: ImporterPorts['files'] = {
   asDataNote: async () => null,
   isTaken: () => false,
   movedFrom: () => [],
+  records: () => [],
   drop: () => undefined,
   settle: async () => undefined,
 }

@@ -13,8 +13,7 @@ interface Ports extends NoteTexts {
 }
 
 export type Identity =
-  /** `keepsPlace`: at most the counter in its name has changed. */
-  | { readonly kind: 'known'; readonly id: NoteId; readonly keepsPlace: boolean }
+  | { readonly kind: 'known'; readonly id: NoteId; readonly isKeyGuessed: boolean }
   | { readonly kind: 'new'; readonly id: NoteId; readonly isUnsure: boolean }
   /** In both apps. */
   | { readonly kind: 'deleted' }
@@ -136,10 +135,9 @@ export class KeyedNotes {
     return this.#known.get(id) !== undefined && !this.#taken.has(id)
   }
 
-  #take({ path, isKeyGuessed }: Claim, { id, origin }: Pick<KnownNote, 'id' | 'origin'>): Identity {
+  #take({ isKeyGuessed }: Claim, { id }: Pick<KnownNote, 'id'>): Identity {
     this.#taken.add(id)
-    const keepsPlace = isKeyGuessed && withoutCounter(path) === withoutCounter(origin?.path ?? '')
-    return { kind: 'known', id, keepsPlace }
+    return { kind: 'known', id, isKeyGuessed }
   }
 
   #create(ids: KeyedIds, isUnsure: boolean): Identity {

@@ -28,9 +28,11 @@ import { type DecodingPorts, decodeFile } from '../reader/decoded-file.ts'
 import type { AttachmentItem, NoteItem, ReadItem, TextItem } from '../reader/read-items.ts'
 import { turns } from '../turns.ts'
 import type { Address, AttachmentImporter } from './attachment-importer.ts'
+import { ChangedPaths } from './changed-paths.ts'
 import { CopyImporter, type CopyPorts, isCopied } from './copies/copy-importer.ts'
 import { FileMatcher, type Matched } from './file-matcher.ts'
-import { addressesIn, type HeldAttachment, HeldItems, isInVaults, isKeyed } from './held-items.ts'
+import { addressesIn, type HeldAttachment, HeldItems, isInVaults } from './held-items.ts'
+import { planHeld } from './held-plan.ts'
 import { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
 import { type Identity, KeyedNotes } from './keyed-notes.ts'
@@ -39,8 +41,9 @@ import { NoteWriter } from './note-writer.ts'
 import { compare } from './same-note.ts'
 import type { ImportControl } from './staged-imports.ts'
 import { Tasks } from './tasks.ts'
+import { TwinPlaces } from './twin-places.ts'
 import { unsureTwin } from './twins.ts'
-import type { Listing } from './vaults.ts'
+import { type Listing, Vaults } from './vaults.ts'
 
 export interface ImporterPorts extends CopyPorts, DecodingPorts {
   /** The existing notes, without the trash. */
@@ -59,11 +62,12 @@ export class NoteImporter {
   readonly #ports: ImporterPorts
   /** Name of the folder or zip; "" if it has none. */
   readonly #source: string
-  readonly #isWhole: boolean
+  readonly #listing: Listing | null
   readonly #control: ImportControl
   readonly #seen = new Set<string>()
   readonly #keyed: KeyedNotes
   readonly #matcher: FileMatcher
+  readonly #places: TwinPlaces
   readonly #writer: NoteWriter
   readonly #copies: CopyImporter
   readonly #held = new HeldItems()
@@ -74,10 +78,11 @@ export class NoteImporter {
     const known = new KnownFiles(ports.known)
     this.#ports = ports
     this.#source = source
-    this.#isWhole = listing !== null
+    this.#listing = listing
     this.#control = ports.control ?? { done: 0, isCancelled: false }
     this.#keyed = new KeyedNotes(known, ports)
     this.#matcher = new FileMatcher(known, ports, source, listing)
+    this.#places = new TwinPlaces(known, ports.notebook ?? null, new ChangedPaths(ports.offload))
     this.#writer = new NoteWriter(ports, known, listing?.top ?? '')
     this.#copies = new CopyImporter(ports, known, this.#writer)
   }
@@ -129,14 +134,19 @@ export class NoteImporter {
   async #importHeld(tasks: Tasks, report: Report): Promise<void> {
     for (const taking of this.#copies.takeHeld(report)) await tasks.add(taking)
     const { attachments } = this.#held
-    const notes = this.#held.notes.splice(0)
     const rejected = report.refused.map(({ path }) => path)
-    const identities = await this.#keyed.identifyRest(notes.filter(isKeyed))
-    const keyless = notes.filter((held) => !isKeyed(held))
-    const matches = await this.#matcher.matchRest(keyless, rejected)
+    const ports = {
+      keyed: this.#keyed,
+      matcher: this.#matcher,
+      places: this.#places,
+      vaults: new Vaults(this.#source, this.#listing ?? { top: '' }),
+      records: this.#ports.files.records(),
+      offload: this.#ports.offload,
+    }
+    const notes = await planHeld(ports, this.#held, rejected)
     const { vaults, hasFoundAny } = this.#matcher
     // Two folders may have one name.
-    const hasKeyed = [...identities.values()].some(({ kind }) => kind === 'known')
+    const hasKeyed = notes.some(({ identity }) => identity?.kind === 'known')
     const mayReplace = hasFoundAny || hasKeyed || (!this.#hasNotes && this.#source !== '')
     for (const held of attachments.splice(0)) {
       const addresses = addressesIn(held.isFixed ? [] : vaults, held.named)
@@ -144,17 +154,15 @@ export class NoteImporter {
     }
     await this.#ports.files.settle()
     const slice = turns()
-    for (const held of notes) {
+    for (const { held, identity, match, place } of notes) {
       if (this.#ports.batches?.isFull) await this.#storeBatch(tasks)
       if (this.#control.isCancelled) break
-      const { converted, ...file } = held
-      const [place] = addressesIn(vaults, file)
-      const identity = isKeyed(held) && identities.get(held)
+      const { converted, ...file } = await this.#places.paths.relink(held)
       const write = (text: string) =>
         identity
-          ? this.#keyedNote({ ...file, text }, identity, report, converted)
-          : this.#write({ ...file, text }, matches.get(held) ?? null, report, converted, place)
-      await tasks.add(held.text().then(write))
+          ? this.#keyedNote({ ...file, text }, identity, report, converted, place)
+          : this.#write({ ...file, text }, match, report, converted, place)
+      await tasks.add(file.text().then(write))
       await slice()
     }
     await tasks.end()
@@ -223,11 +231,16 @@ export class NoteImporter {
     }
     const converted = { ...rest, title, tags, warnings }
     if (claim === null) return this.#text(file, report, converted)
-    if (claim.kind !== 'claim') return this.#keyedNote(file, claim, report, converted)
-    const identity = this.#keyed.identify(claim, hash)
     this.#hasNotes = true
-    if (identity === null && this.#held.hold({ ...file, claim }, converted, undefined)) return
-    await this.#keyedNote(file, identity ?? this.#keyed.identifyNow(claim), report, converted)
+    let identity = claim.kind === 'claim' ? (this.#keyed.identify(claim, hash) ?? claim) : claim
+    if (identity.kind === 'claim') {
+      if (this.#held.hold({ ...file, claim: identity }, converted, undefined)) return
+      identity = this.#keyed.identifyNow(identity)
+    }
+    const mustWait = this.#places.dependsOnRest(file, text, identity)
+    if (mustWait && this.#held.hold({ ...file, identity }, converted, undefined)) return
+    const place = this.#places.ofKeyed(file, identity, title)
+    await this.#keyedNote(file, identity, report, converted, place)
   }
 
   async #keyedNote(
@@ -235,14 +248,15 @@ export class NoteImporter {
     identity: Identity,
     report: Report,
     converted: Converted | undefined,
+    place: Address,
   ): Promise<void> {
     if (identity.kind === 'deleted') {
       this.#control.done++
       return void report.unchanged.push(displayPath(file.path))
     }
-    if (identity.kind === 'new' && identity.isUnsure) report.warn(file.path, [unsureTwin])
-    const keepsPlace = identity.kind === 'known' && identity.keepsPlace
-    await this.#text({ ...file, keyedId: identity.id, keepsPlace }, report, converted)
+    const keyed = { ...file, keyedId: identity.id, keepsPlace: place.path !== file.path }
+    if (identity.kind === 'known') await this.#text(keyed, report, converted)
+    else await this.#write(keyed, identity.isUnsure ? 'unsure' : null, report, converted, place)
   }
 
   /** The normalized path; null if it was rejected. */
@@ -280,7 +294,7 @@ export class NoteImporter {
     const isFixed = (exported ?? source) !== undefined
     const held = { path, content: stored.value, named, isFixed }
     const mayHaveMoved = !isFixed && this.#matcher.mayHaveMoves
-    if (this.#isWhole && (mayHaveMoved || files.isTaken(stored.value, named)))
+    if (this.#listing !== null && (mayHaveMoved || files.isTaken(stored.value, named)))
       this.#held.attachments.push(held)
     else await this.#name(held, [named], named.source !== '', report)
   }
@@ -310,13 +324,16 @@ export class NoteImporter {
       this.#control.done++
       return this.#copies.take(file, report)
     }
+    const mayWait =
+      file.keyedId === undefined && file.entry === null && file.source === this.#source
+    if (mayWait && matcher.dependsOnAttachments(file) && this.#held.hold(file, converted, reread))
+      return matcher.countUnidentified()
     const same = await matcher.identify(file)
     if (same !== null) {
       this.#control.done++
       return this.#writer.update(file, same, report)
     }
     if (file.keyedId !== undefined) return this.#write(file, null, report, converted)
-    const mayWait = file.entry === null && file.source === this.#source
     if (mayWait && matcher.dependsOnRest(file) && this.#held.hold(file, converted, reread)) return
     const match = await matcher.matchAtPath({ ...file, text: async () => file.text })
     await this.#write(file, match, report, converted)

@@ -47,6 +47,17 @@ export class NumberedFiles {
     return notes.some((note) => areNumbered([path, this.#paths.get(note)]))
   }
 
+  /** The files with a twin among the notes, and the twins of those files. */
+  twinsAmong<F extends FileName>(files: readonly F[]): readonly F[] {
+    const twins = files.filter((file) => this.hasTwinsFor(file))
+    const families = new Set(twins.map(({ path }) => this.#familyOf(path)))
+    return files.filter(({ path }) => families.has(this.#familyOf(path)))
+  }
+
+  pathOf(note: KnownNote): string {
+    return this.#paths.get(note) ?? note.path
+  }
+
   /** Whether the note has twins, and its file another counter. The note then keeps its name, and links keep their meaning. */
   isRenumbered({ path }: FileName, note: KnownNote): boolean {
     const own = this.#paths.get(note)?.toLowerCase()

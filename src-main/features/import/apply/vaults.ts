@@ -1,4 +1,5 @@
 /** How the paths of an import relate to the origins of existing notes. Some zips contain their top folder, and some only its contents. */
+import type { VaultPath } from '../../../../src-shared/markdown/paths.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
 import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
 
@@ -32,7 +33,12 @@ export class Vaults {
 
   /** Notes of one vault get the same object. A note that was written in Quire can have a file only in the mirror. */
   of(origin: Origin | null, currentPath: string): Vault | null {
-    const found = this.#find(origin?.imported.source ?? mirrorSource, origin?.path ?? currentPath)
+    const source = origin?.imported.source ?? mirrorSource
+    return this.at({ source, path: origin?.path ?? currentPath })
+  }
+
+  at({ source, path }: VaultPath): Vault | null {
+    const found = this.#find(source, path)
     if (found === null) return null
     const key = JSON.stringify(found)
     if (!this.#all.has(key)) this.#all.set(key, found)
