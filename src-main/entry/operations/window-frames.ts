@@ -1,6 +1,6 @@
 /** The frames between a page and its device or worker. Their field names are part of the documented protocol. */
 import { z } from 'zod'
-import { type UserError, userError } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, TextError, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { type DeviceEvent, isForWindow } from '../../app/device/device-events.ts'
@@ -34,6 +34,7 @@ export function respond(
 function problemOf(error: unknown, log: Log): UserError {
   if (error instanceof MalformedRequest) return { kind: 'malformed', message: error.message }
   log.error(`serve: a call failed: ${error instanceof Error ? error.stack : String(error)}`)
+  if (error instanceof TextError) return userError('broken', causeOf(error))
   return userError(
     'broken',
     message('device.internal', 'Something went wrong. Your saved notes are safe.'),
