@@ -116,9 +116,11 @@ export interface ListedFile extends Pick<ManifestFile, 'source' | 'base' | 'copy
 export interface Manifest {
   readonly notes: ReadonlyMap<string, ManifestEntry>
   readonly files: ReadonlyMap<string, ListedFile>
+  /** Some entries are invalid, and were skipped. */
+  readonly isDamaged: boolean
 }
 
-export const noManifest: Manifest = { notes: new Map(), files: new Map() }
+export const noManifest: Manifest = { notes: new Map(), files: new Map(), isDamaged: false }
 
 export function manifestOf(
   notes: readonly ManifestEntry[],
@@ -135,7 +137,11 @@ export const newerManifest = message(
   'A newer version of Quire made this export. To import the notes’ dates and tags too, update Quire.',
 )
 
-/** Invalid entries are skipped. */
+export const damagedManifest = message(
+  'import.damaged-manifest',
+  'Some of its entries are damaged. Their files were imported as plain files, so check for doubled notes.',
+)
+
 export function readManifest(bytes: Uint8Array): Outcome<Manifest, JsonFileError> {
   const read = decodeJsonFile(manifestFile, bytes)
   if (!read.ok) return read
@@ -147,7 +153,9 @@ export function readManifest(bytes: Uint8Array): Outcome<Manifest, JsonFileError
   const isUnsentZip = [...entries, ...files].some(hasBase)
   const notes = new Map(entries.map((each) => [each.path, isUnsentZip ? asCopy(each) : each]))
   const unknown = isUnsentZip ? { formerNames: [], formerHashes: [] } : undefined
+  const listed = read.value.notes.length + (read.value.files?.length ?? 0)
   return ok({
+    isDamaged: entries.length + files.length < listed,
     notes,
     files: new Map(
       files.map(({ path, source, name, base, copy = unknown }) => [

@@ -13,6 +13,7 @@ import { isLeftOut, manifestName } from '../../../../src-shared/notes/file-names
 import { checkedName } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import {
+  damagedManifest,
   type Manifest,
   newerManifest,
   noManifest,
@@ -175,6 +176,7 @@ export class NoteImporter {
     const manifest = given === manifestName ? readManifest(bytes) : null
     if (manifest?.ok) {
       this.#manifest = manifest.value
+      if (manifest.value.isDamaged) report.warn(given, [damagedManifest])
       return
     }
     if (manifest?.error.kind === 'newer') return void report.reject(given, newerManifest)

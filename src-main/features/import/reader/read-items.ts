@@ -4,6 +4,7 @@ import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { manifestName } from '../../../../src-shared/notes/file-names.ts'
 import { checkedName } from '../../../../src-shared/notes/file-path.ts'
 import {
+  damagedManifest,
   type ListedFile,
   type Manifest,
   type ManifestEntry,
@@ -13,7 +14,11 @@ import {
 } from '../../../core/note-files/manifest.ts'
 import { kindOfFile } from '../../../core/note-files/markdown-file.ts'
 import { type Converted, metadataIn } from '../../../core/note-files/reading/note-metadata.ts'
-import { type Reason, rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
+import {
+  type Reason,
+  rejectedFile,
+  warning,
+} from '../../../core/note-files/reading/report-lines.ts'
 import { noOffload } from '../../../logic/scheduling/offload.ts'
 import type { ImportItem, SourceFile } from '../importer.ts'
 import { beginStep, StepRefused } from '../steps.ts'
@@ -61,6 +66,7 @@ export async function* readItems(
         continue
       }
       const read = path === manifestName ? readManifest(bytes) : null
+      if (read?.ok && read.value.isDamaged) yield warning(path, damagedManifest)
       if (read?.ok) manifest = read.value
       else if (read?.error.kind === 'newer') yield rejectedFile(path, newerManifest)
       else yield await readFile(item.file, manifest, language)

@@ -60,6 +60,17 @@ test('an edited export that is imported again does not bring back what was remov
   expect(bench.note('Plan').body).toBe('- tent\n')
 })
 
+test('a damaged entry of the manifest is reported, and its file still arrives', async () => {
+  const there = await ImportBench.open()
+  await there.import({ 'Plan.md': '- tent' }, 'Vault')
+  const { text, manifest } = await exported(there)
+  const damaged = manifest.replace('"createdAt"', '"created"')
+  const zipped = await importExport(await ImportBench.open(), text, damaged)
+  const loose = await (await ImportBench.open()).import({ 'quire.json': damaged, 'Plan.md': text })
+  const report = { imported: 1, warnings: [{ path: 'quire.json' }] }
+  expect([zipped, loose]).toMatchObject([report, report])
+})
+
 test('a manifest has version 2 only if it holds a base text', () => {
   const at = '2026-01-01T00:00:00.000Z'
   const metadata = { title: null, tags: [], createdAt: at, updatedAt: at, origin: null }
