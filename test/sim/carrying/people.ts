@@ -51,10 +51,11 @@ export class People {
   }
 
   /** What is wrong with the two notes as this device shows them. */
-  faultsOn(device: Device): string[] {
+  faultsOn(device: Device, { trustsTags } = { trustsTags: true }): string[] {
     const draft = device.documents.pending(shoppingId)
     const shopping = draft === null ? loadedNote(device.state, shoppingId) : draftOfDocument(draft)
-    const faults = this.#faults(device.textOf(plansId), device.textOf(shoppingId), shopping?.tags)
+    const tags = trustsTags ? shopping?.tags : []
+    const faults = this.#faults(device.textOf(plansId), device.textOf(shoppingId), tags)
     return faults.map((fault) => `${fault} on ${device.id}`)
   }
 

@@ -31,7 +31,8 @@ export async function checkPhone(world: GuestsWorld, phone: Phone): Promise<void
   if (phone.guest !== guest || guest.current !== member) return
   if (member.self.failure?.kind === 'halted')
     world.accuse('a guest does not halt', member.self.failure.message)
-  for (const fault of writing.faultsOn(member, screens)) world.accuse(`on ${phone.name}`, fault)
+  for (const fault of writing.faultsOn(member, screens, phone.isFirstSync))
+    world.accuse(`on ${phone.name}`, fault)
   const isHostWhole = host !== null && host === (await world.memberOf(world.host))
   // A full disk may have kept the phone from storing what it was told, so only a greeting in this run counts.
   const isFollowing = guest.isFollowing && phone.cable?.isUp

@@ -199,6 +199,21 @@ test.each([
   },
 )
 
+test('a line that the host has continued in both logs stands in both versions, and a conflict is listed', async () => {
+  const home = await Home.withNote('- jam\n- milk\n- tea\n')
+  const backup = backUp(home)
+  await home.replace(await home.computer(), 'tea', 'tea bags')
+  await home.sync()
+  await home.replace(home.guest.current, '- jam\n', '')
+  await home.sync()
+  await home.replace(await goBack(home, backup), 'tea', 'tea cups')
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({
+    body: '- milk\n- tea cups\n- tea bags\n',
+    conflicts: [{ kind: 'text' }],
+  })
+})
+
 test('without a common version both texts are kept, and a conflict is listed', async () => {
   const home = await Home.withNote('Take 0 mg\n')
   await home.leave()

@@ -16,7 +16,9 @@ export type Backup = ReturnType<typeof backUp>
 /** Copies the host's folder as it is, also while Quire runs. */
 export function backUp(world: GuestsWorld) {
   world.log('the folder of the host is copied')
-  const words = new Map(world.writing.words.map((word) => [word, { ...word }]))
+  const words = new Map(
+    world.writing.words.map((word) => [word, { ...word, line: { ...word.line } }]),
+  )
   return { disk: world.host.disk.copy(), guests: world.guestTable.all(), words }
 }
 
@@ -45,6 +47,7 @@ function forgiveLost(world: GuestsWorld, backup: Backup): void {
   for (const word of world.writing.words) {
     const then = backup.words.get(word)
     if (word.writer === world.host) {
+      if (then && word.line.revisions > then.line.revisions) word.line.isForked = true
       const isOnPhone = world.served.some(({ guest }) => {
         const note = guest?.current.machine.state.notes.get(word.noteId)
         return (

@@ -44,6 +44,8 @@ export class Phone {
   isEvicted = false
   /** Its host was put back, and its badges may still rest on what the host had said before. */
   isUnaware = false
+  /** It has never caught up with its host, so the app still shows its setup screen. */
+  isFirstSync = true
   crashes = 0
   moves = 0
   #badges = new Badges()
@@ -162,6 +164,9 @@ export class Phone {
         files: nothing,
         standing,
         replaced,
+        caughtUp: () => {
+          this.isFirstSync = false
+        },
       },
     }
   }

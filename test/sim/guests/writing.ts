@@ -21,10 +21,19 @@ export interface Seat {
 /** `maybe`: it was never acknowledged, or its only copy was lost. */
 type Certainty = 'maybe' | 'saved' | 'handed-over'
 
+/** Only its writer revises a line. But a host that was put back may do so in two logs, and the merge then keeps both versions. */
+interface Line {
+  revisions: number
+  /** Its last revision was made in a log that the host has lost. */
+  isForked: boolean
+  versionsMax: number
+}
+
 export interface Word {
   readonly text: string
   readonly noteId: string
   readonly writer: Phone | Machine
+  line: Line
   written: Certainty
   /** Null: its writer has not taken it back. */
   deleted: Certainty | null
@@ -116,11 +125,13 @@ export class Writing {
   }
 
   /** What is wrong with a device's screens at any time. */
-  faultsOn(member: Member, screens: ReadonlyMap<string, string>): string[] {
-    const faults = this.people.faultsOn(screenOf(member))
+  faultsOn(member: Member, screens: ReadonlyMap<string, string>, isFirstSync = false): string[] {
+    // A join creates a note with its last tags, and then replays its versions. A first sync passes through that.
+    const faults = this.people.faultsOn(screenOf(member), { trustsTags: !isFirstSync })
     for (const word of this.words) {
       // A rescued text has no common base with another.
-      if (timesIn(screens.get(word.noteId) ?? '', word) > 1) faults.push(`doubled: ${word.text}`)
+      if (timesIn(screens.get(word.noteId) ?? '', word) > word.line.versionsMax)
+        faults.push(`doubled: ${word.text}`)
     }
     const diary = screens.get(diaryId) ?? 'Log\n'
     const rest = diary.replaceAll(
@@ -139,6 +150,7 @@ export class Writing {
       if (notes === 0) return written !== 'maybe' && deleted === null ? `lost: ${text}` : []
       if (this.purged.has(noteId)) return []
       if (notes > 1) return `in two notes: ${text}`
+      if (word.line.versionsMax > 1) return [] // an edit wins over a deletion
       return deleted === null || deleted === 'maybe' ? [] : `came back: ${text}`
     })
   }
@@ -162,8 +174,13 @@ export class Writing {
     const at = text?.indexOf(word.text) ?? -1
     if (at < 0) return
     const end = at + word.text.length
+    const { line } = word
+    line.revisions++
+    if (line.isForked) line.versionsMax++
+    line.isForked = false
     if (kind === 'continue') {
       const next = this.#word(seat, word.noteId)
+      next.line = line
       return this.#write(seat, next, end, ` ${next.text}`)
     }
     word.deleted = 'maybe'
@@ -204,7 +221,17 @@ export class Writing {
   #word({ writer }: Seat, noteId: string, file?: NamedFile): Word {
     const text = `w${++this.#count}x`
     const isForbidden = writer.isRevoked === true
-    const word: Word = { text, noteId, writer, written: 'maybe', deleted: null, file, isForbidden }
+    const line = { revisions: 0, isForked: false, versionsMax: 1 }
+    const word: Word = {
+      text,
+      noteId,
+      writer,
+      line,
+      written: 'maybe',
+      deleted: null,
+      file,
+      isForbidden,
+    }
     this.words.push(word)
     this.#world.log(`${writer.name} writes ${text} in ${noteId.slice(-4)}`)
     return word
