@@ -71,7 +71,7 @@ export class Move {
     const { member, stored } = this
     let hasMerged = false
     if (shared === null) await moveUnsent(before, member, brought)
-    else hasMerged = await this.#lostLog.bringBack(shared)
+    else hasMerged = await this.#lostLog.bringBack(shared, brought)
     for (const { noteId } of before.documents.handover()) await member.texts.load(noteId)
     assert(!member.proposer.isStopped, 'the next membership has saved the edits')
     return hasMerged ? { ...stored, mergedAt: member.clock.wall() } : stored

@@ -303,6 +303,60 @@ test('what was typed on the phone, and the host had lost when it deleted the not
   expect(await onHost(home)).toBeUndefined()
 })
 
+test('such text is rescued also if the backup is older than the phone’s copy of the log', async () => {
+  const { home, backup } = await withLaterEdits()
+  await goBack(home, backup)
+  await home.sync()
+  const computer = await goBack(home, backup)
+  await edit(home, computer, purging)
+  await home.sync()
+  const bodies = Array.from(computer.machine.state.notes.values(), ({ body }) => body)
+  expect(bodies.sort()).toEqual(['From the laptop', plan.replace('10', '5')])
+})
+
+test('edits that the host took into another group are not repeated, although its history does not show them [V12]', async () => {
+  const home = await Home.withNote(plan)
+  await home.join(home.host, await home.addComputer())
+  await home.run(5_000)
+  await home.sync()
+  await home.leave()
+  home.wires.isolate(home.host.host)
+  await home.waitFor(async () => !(await home.isLed()))
+  // The second of two equal changes is empty. A join replays neither that nor the commands of tags.
+  for (const [tag, member] of Object.entries({
+    host: await home.computer(),
+    phone: home.guest.current,
+  })) {
+    await home.replace(member, 'Ann\n', 'Ann\n\nBuy rice\n')
+    await edit(home, member, [{ kind: 'tags', add: [tag], remove: [] }])
+  }
+  home.phone.connect()
+  await home.waitFor(() => home.phone.badge(id) === 'on-host')
+  await home.run(3_000)
+  await home.leave()
+  await home.replace(home.guest.current, '10 mg', '5 mg')
+  await home.recover()
+  home.wires.heal()
+  await home.run(3_000)
+  await home.replace(await home.computer(), '\nBuy rice\n', '')
+  await edit(home, await home.computer(), [{ kind: 'tags', add: [], remove: ['host', 'phone'] }])
+  await home.join(await home.addComputer(), home.host)
+  // As after another phone's merge.
+  await home.guestTable.put({ ...home.guestTable.get(home.phone.id), turn: { kind: 'overtaken' } })
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({ body: plan.replace('10', '5'), tags: [] })
+})
+
+test('a line that the host has continued in the lost log and deleted in the other stays', async () => {
+  const home = await Home.withNote('- milk\n- tea\n')
+  const backup = backUp(home)
+  await home.replace(await home.computer(), 'tea', 'tea bags')
+  await home.sync()
+  await home.replace(await goBack(home, backup), '- tea\n', '')
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({ body: '- milk\n- tea bags\n' })
+})
+
 test('an old table of phones beside a whole log changes no note, and the phone reports no merge', async () => {
   const home = await Home.withNote(plan)
   await home.leave()

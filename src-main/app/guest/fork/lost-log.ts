@@ -1,7 +1,9 @@
 /** Moves what only a guest has, from a log that its host has lost into the host's present one [V21]. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { migrateFiles, nameIn, type Relink } from '../../../core/attachments/migrate-files.ts'
+import type { Brought } from '../../../features/guests/guest-table.ts'
 import { moveFiles, moveParcels } from '../../../features/guests/moving.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
@@ -42,13 +44,13 @@ export class LostLog {
   }
 
   /** Resolves when all is durable in the new membership. False: the host had lost nothing that was committed. */
-  async bringBack(shared: number): Promise<boolean> {
+  async bringBack(shared: number, brought: Brought): Promise<boolean> {
     const files = await this.#lostFiles(shared)
     const relink = await this.#nameAgain(files)
     await moveFiles(this.#from, this.#to)
     let hasFound = files.length > 0
     for (const id of this.#doubtful(shared)) {
-      if (await this.#bringNote(id, shared, relink)) hasFound = true
+      if (await this.#bringNote(id, shared, brought, relink)) hasFound = true
     }
     if (await this.#trashAgain(shared)) hasFound = true
     this.#to.attachments.rescueAll()
@@ -71,7 +73,20 @@ export class LostLog {
     return ids
   }
 
-  async #bringNote(noteId: NoteId, shared: number, relink: Relink): Promise<boolean> {
+  /** The host's history cannot tell: a join replays neither changes of metadata nor those that merged into nothing. */
+  #isBrought({ noteId, client, seq }: NoteCommand, shared: number, brought: Brought): boolean {
+    const { hostId, selfId, machine } = this.#from
+    // A host that does not know this copy of the log may have counted the seqs of another.
+    if (hostId === this.#to.hostId || shared === 0) return false
+    return client === selfId ? seq <= (brought[noteId] ?? 0) : machine.index <= shared
+  }
+
+  async #bringNote(
+    noteId: NoteId,
+    shared: number,
+    brought: Brought,
+    relink: Relink,
+  ): Promise<boolean> {
     const from = this.#from
     const to = this.#to
     const mine = await readSide(from, noteId)
@@ -85,7 +100,8 @@ export class LostLog {
     }
     const document = from.documents.pending(noteId) ?? openDocument(opening)
     const purged = to.machine.state.purged.get(noteId) ?? null
-    const sides = { mine, theirs, purged, shared, isSameGroup: this.#isSameGroup }
+    const isBrought = (command: NoteCommand) => this.#isBrought(command, shared, brought)
+    const sides = { mine, theirs, purged, shared, isSameGroup: this.#isSameGroup, isBrought }
     const { list, hasLost } = lostParcels(document, sides, relink)
     await moveParcels(document, from.attachments.dataFiles.of(noteId), to, list)
     return hasLost

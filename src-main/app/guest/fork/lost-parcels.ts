@@ -23,7 +23,7 @@ export function lostParcels(
   const { client } = document
   const stamps = new Stamps(sides.theirs)
   const committed = sides.mine === null ? none : lostCommitted(sides.mine, sides, stamps, client)
-  const all = appended(committed, lackingPending(document, stamps))
+  const all = appended(committed, lackingPending(document, sides, stamps))
   const { start, parcels } = appended(all, relinking(document, all, relink))
   const fitted = parcels.map((parcel) => ({
     ...parcel,
@@ -47,18 +47,18 @@ function staysDeleted({ note, history }: NoteSide, sides: Sides, client: DeviceI
   const { purged, shared, isSameGroup } = sides
   // A join leaves the tombstones behind.
   if (purged === null) return !isSameGroup && note.index <= shared
-  if (shared === 0) return true
   return [...history.known.values()].every(
     ({ version }) => version.deviceId !== client || version.index <= shared,
   )
 }
 
 /** The host may have lost its own parcels too, so those of all authors count. */
-function lackingPending({ pending }: Document, stamps: Stamps): ParcelList {
+function lackingPending({ pending }: Document, sides: Sides, stamps: Stamps): ParcelList {
   const carried = pending.commands.length === 0 ? none : (sealedQueue(pending).carried ?? none)
   const lacking = new Set(
     carried.parcels.filter(
-      ({ command }) => command.kind !== 'note.resolve' && !stamps.take(command),
+      ({ command }) =>
+        command.kind !== 'note.resolve' && !stamps.take(command) && !sides.isBrought(command),
     ),
   )
   return filtered(carried, (parcel) => lacking.has(parcel))

@@ -24,6 +24,8 @@ export interface Sides {
   /** The host has had the lost log up to this index at least. */
   readonly shared: number
   readonly isSameGroup: boolean
+  /** Whether the host took this pending command along when it changed its group. */
+  isBrought(command: NoteCommand): boolean
 }
 
 export function sideOf(note: Note, frames: readonly HistoryFrame[]): NoteSide {
