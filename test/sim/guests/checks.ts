@@ -9,6 +9,8 @@ import { screensOf, timesIn } from './writing.ts'
 
 /** Above the longest pause before a retry, which is the 30 s after a snapshot that could not be stored. */
 export const quietMsMax = 45_000
+/** After a fork the phones merge in turns, so each further one needs time of its own. */
+export const mergeTurnMsMax = 15_000
 
 /** What members answer each other, and a host must not answer a guest. */
 export const unlistedRequests = [

@@ -6,6 +6,7 @@ import {
   checkPhone,
   checkRefusal,
   hasBadges,
+  mergeTurnMsMax,
   quietMsMax,
   unsettled,
 } from './checks.ts'
@@ -239,7 +240,8 @@ async function handOver(world: GuestsWorld, endsLevel: boolean): Promise<void> {
     return world.served.every((phone) => waits(phone) || hasBadges(phone, ['on-host', 'synced']))
   }
   world.count('quietContacts')
-  if (!(await world.until(isDone, quietMsMax)))
+  const laterTurns = endsLevel ? world.served.slice(1).length : 0
+  if (!(await world.until(isDone, quietMsMax + laterTurns * mergeTurnMsMax)))
     world.accuse('quiet contact sends everything', 'stalled')
 }
 
