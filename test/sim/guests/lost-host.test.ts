@@ -245,6 +245,22 @@ test('a history that the host lacks is asked for a limited number of times, and 
   expect(reads).toBe(historyRoundsMax)
 })
 
+test('a pending creation that the host has applied is not repeated, although the host lacks the history [V12]', async () => {
+  const home = await Home.withNote(plan)
+  const computer = await home.computer()
+  await create(home, home.guest.current, { body: '- milk\n- tea\n' }, otherId)
+  while (computer.documents.pending(otherId) === null) await home.run(1)
+  await home.leave()
+  await home.waitFor(() => computer.machine.state.notes.has(otherId))
+  await home.replace(computer, '- milk\n', '', otherId)
+  await growLog(home, snapshotEntries)
+  computer.history.readChunk = async () => null
+  await home.guestTable.put({ ...home.guestTable.get(home.phone.id), turn: { kind: 'overtaken' } })
+  await home.sync()
+  expect(home.phone.moves).toBe(1)
+  expect(await onHost(home, otherId)).toMatchObject({ body: '- tea\n', conflicts: [] })
+})
+
 test('a canvas is merged by its cards, and a picture returns although the host has used its name again', async () => {
   const card = (name: string) =>
     `{"id":"${name}","type":"text","text":"${name}","x":0,"y":0,"width":9,"height":9}`

@@ -49,6 +49,8 @@ export class Stamps {
 
   constructor(side: NoteSide | null) {
     const versions = Array.from(side?.history.known.values() ?? [], ({ version }) => version.at)
+    // Without its history, a note knows only its recent changes and the time of its creation.
+    if (side !== null && !side.history.known.has(1)) versions.push(side.note.createdAt)
     const others = side?.steps.flatMap(({ command }) =>
       raisesRev(command) ? [] : withoutSender(command),
     )
