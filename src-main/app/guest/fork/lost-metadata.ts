@@ -2,7 +2,7 @@
 import { mergeRuleOf } from '../../../../src-shared/notes/fields.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
-import { metadataCommands } from '../../../features/pairing/migration/migrate-history.ts'
+import { metadataCommands } from '../../../core/notes/repeated-commands.ts'
 import { authorField, broughtField } from '../../../storage/history-files/authors.ts'
 import { type NoteSide, type Sides, Stamps } from './note-side.ts'
 

@@ -1,7 +1,7 @@
 /** A note in each of two logs that have forked. */
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import { withoutSender } from '../../../features/pairing/migration/migrate-history.ts'
+import { withoutSender } from '../../../core/notes/repeated-commands.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
 import type { HistoryFrame, StepFrame } from '../../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory } from '../../../storage/history-files/note-history.ts'

@@ -3,13 +3,13 @@ import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
+import { metadataCommands, withoutSender } from '../../../core/notes/repeated-commands.ts'
 import type { NoteDraft } from '../../../logic/edits/draft.ts'
 import { isFromFile } from '../../../logic/edits/file-creation.ts'
 import { authorIn } from '../../../logic/edits/parcels/authors.ts'
-import { resolvedBy } from '../../../logic/edits/resolving.ts'
 import { restorationFields } from '../../../logic/edits/restorations/records.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
-import { type Author, authorField } from '../../../storage/history-files/authors.ts'
+import type { Author } from '../../../storage/history-files/authors.ts'
 import { historyWith } from '../../../storage/history-files/note-history.ts'
 import type { KnownToGroup } from './known-to-group.ts'
 import type { LastState } from './last-state.ts'
@@ -95,36 +95,6 @@ export async function migrateDiverged(
   if (pending === null) return 'nothing'
   if (pending.commands.length > 0) await to.documents.enqueue(pending)
   return local.isComplete ? 'all' : 'text'
-}
-
-/** The part of a command that needs no revision of the text. */
-export function metadataCommands(
-  command: NoteCommand,
-  isOpenThere: (receipt: number) => boolean,
-): NoteCommand[] {
-  switch (command.kind) {
-    case 'note.title':
-    case 'note.tags':
-    case 'note.trash':
-    case 'note.restore':
-      return [command]
-    case 'note.set':
-      return command.field === authorField ? [] : [command]
-    default: {
-      const receipt = resolvedBy(command)
-      if (receipt === null || !isOpenThere(receipt)) return []
-      const { noteId, client, seq, at } = command
-      const as = command.kind === 'note.resolve' ? command.as : 'done'
-      return [{ kind: 'note.resolve', noteId, client, seq, at, receipt, as }]
-    }
-  }
-}
-
-/** Equal for a pending command that was sent under two ids of a device. */
-export function withoutSender(command: NoteCommand): string {
-  const { kind, at } = command
-  if (kind === 'note.set') return `${kind} ${at} ${command.field} ${command.value}`
-  return `${kind} ${at}`
 }
 
 async function readLocal(from: LastState, draft: MigratedNote): Promise<LocalNote> {
