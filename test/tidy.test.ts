@@ -198,9 +198,14 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...base, 'src-shared/markdown', 'src-shared/notes'],
     packages: ['re2js'],
   },
+  'src-shared/tasks': {
+    modules: [...base, 'src-shared/markdown', 'src-shared/time/local-time.ts'],
+    packages: [],
+  },
   'src-shared/merging': {
     modules: [
       ...base,
+      'src-shared/tasks',
       'src-shared/canvas',
       'src-shared/notes/replicated/sha256.ts',
       'src-shared/drawings',
@@ -304,6 +309,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/markdown',
       'src-shared/notes',
       'src-shared/properties',
+      'src-shared/tasks',
       'src-shared/views',
     ],
     packages: ['jsep', '@jsep-plugin/regex', 're2js', 'yaml'],

@@ -6,7 +6,9 @@ import { type Parse, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { headingsOf, type Task, tasksOf } from '../../../src-shared/markdown/structure.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
-import { dueIn, postponement } from './task-due.ts'
+import { dueIn } from '../../../src-shared/tasks/due.ts'
+import { postponed } from '../../../src-shared/tasks/schedule.ts'
+import { editBetween } from '../../../src-shared/tasks/writing.ts'
 
 export type TextTask = Omit<ListedTask, 'noteId' | 'noteTitle' | 'dataKind'>
 
@@ -36,10 +38,10 @@ export function tickEdits(text: string, key: string, isDone: boolean): readonly 
 /** The edit that moves the task's reminder. Null: the text has no such task any more, or it is done, or has no time. */
 export function postponeEdits(text: string, key: string, until: string): readonly Edit[] | null {
   const task = keyedTasks(text, parseOnce()).find((each) => each.key === key)
-  const edit = task === undefined || task.isDone ? null : postponement(task.text, until)
-  if (task === undefined || edit === null) return null
+  const line = task === undefined || task.isDone ? null : postponed(task.text, until)
+  if (task === undefined || line === null) return null
   const start = text.indexOf(task.text, task.stateSpan.to + 1)
-  return [{ ...edit, from: start + edit.from, to: start + edit.to }]
+  return [editBetween(task.text, line, start)]
 }
 
 /**

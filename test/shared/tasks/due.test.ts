@@ -24,6 +24,16 @@ test.each([
   [`📅 ${day} ⏰ 09:30`, '09:30'],
   [`⏰ ${day} 09:30 📅 ${day}`, '09:30'],
   [`due: ${day} 09:30-10:30`, '09:30'],
+  [`📅 ${day} 2:00-3:00 pm`, '14:00'],
+  [`📅 ${day} 2–3pm`, '14:00'],
+  [`📅 ${day} 2:15 to 3 p.m.`, '14:15'],
+  [`📅 ${day} 11:00-1:00 pm`, '11:00'],
+  [`📅 ${day} 10:00-12:00 pm`, '10:00'],
+  [`📅 ${day} 12:00-1:00 pm`, '12:00'],
+  [`📅 ${day} 11:00-1:00 am`, '23:00'],
+  [`📅 ${day} 9am-5pm`, '09:00'],
+  [`📅 ${day} 9:30\u202fPM`, '21:30'],
+  [`📅 ${day} 9\u00a0p.\u00a0m.`, '21:00'],
 ])('a task with "%s" is due and reminds at %s', (written, dueTime) => {
   expect(openTasksOf(`- [ ] Call ${written} Mira`)).toMatchObject([
     { text: 'Call Mira', due: day, dueTime, remindAt: `${day}T${dueTime}` },
@@ -54,6 +64,12 @@ test.each([
   [`due: ${day} 3 amigos`, day, 'Call 3 amigos'],
   [`due: ${day}T09:30Z`, day, 'Call T09:30Z'],
   [`due: ${day}T09:30:00-05:00`, day, 'Call T09:30:00-05:00'],
+  [`due: ${day} 09:30 UTC`, day, 'Call 09:30 UTC'],
+  [`due: ${day} 9:30 PM EST`, day, 'Call 9:30 PM EST'],
+  [`due: ${day} 9pm (CET)`, day, 'Call 9pm (CET)'],
+  [`due: ${day} 09:30-10:30 GMT+2`, day, 'Call 09:30-10:30 GMT+2'],
+  [`due: ${day} 09:30 +02:00`, day, 'Call 09:30 +02:00'],
+  [`due: ${day} 2-3 times`, day, 'Call 2-3 times'],
   [`due: ${day} - 10:30`, day, 'Call - 10:30'],
   [`⏰ ${day}`, day, 'Call'],
   [`(due ${day})`, day, 'Call'],
@@ -114,9 +130,12 @@ test('postponing changes one line, which keeps its words and reminds at the new 
       const others = (all: string) => all.split('\n\n').toSpliced(nth, 1)
       expect(others(after)).toEqual(others(text))
       const [was, is] = [text, after].map((each) => openTasksOf(each)[nth])
-      expect(is.remindAt).toBe(at)
+      // A repeating task is never brought forward.
+      const stays = was.text.includes('🔁') && at <= (was.remindAt ?? '')
+      expect(is.remindAt).toBe(stays ? was.remindAt : at)
       // An alarm's range becomes part of the words, behind the new alarm.
-      if (/⏰[^⏰]*-10:30/.test(lines[nth % lines.length])) expect(is.text).toContain('09:30-10:30')
+      if (!was.text.includes('🔁') && /⏰[^⏰]*-10:30/.test(lines[nth % lines.length]))
+        expect(is.text).toContain('09:30-10:30')
       else expect(is.text).toBe(was.text)
     }),
     { seed: Number(process.env.SEED ?? 1), numRuns: Number(process.env.RUNS ?? 100) },
