@@ -36,6 +36,8 @@ export type ServeFlags = {
     : boolean
 }
 
+const positiveInteger = /^[1-9]\d*$/
+
 /** Checks the options and fills in the defaults. `from`: base directory for relative paths. */
 export function serveOptionsOf(
   values: ServeFlags,
@@ -57,6 +59,8 @@ export function serveOptionsOf(
   const passphraseFile = values['passphrase-file']
   if (values.restore === undefined && (values.partial || passphraseFile !== undefined))
     return fail('--partial and --passphrase-file need --restore.')
+  if (env.QUIRE_IMPORT_BATCH_MIB && !positiveInteger.test(env.QUIRE_IMPORT_BATCH_MIB))
+    return fail('QUIRE_IMPORT_BATCH_MIB needs a whole number of 1 or more.')
   return ok({
     dataDir:
       dataDir === undefined ? platformDataDir(process.platform, env) : resolve(from, dataDir),
@@ -102,7 +106,7 @@ export function deviceOptionsOf(options: ServeOptions, assets: string): DeviceOp
 
 /** A machine with little memory can ask for smaller batches. */
 function importOptionsOf(batchMiB = ''): NonNullable<DeviceOptions['importing']> {
-  return /^[1-9]\d*$/.test(batchMiB) ? { batchBytes: Number(batchMiB) * 1024 * 1024 } : {}
+  return positiveInteger.test(batchMiB) ? { batchBytes: Number(batchMiB) * 1024 * 1024 } : {}
 }
 
 export const passphraseVariable = 'QUIRE_BACKUP_PASSPHRASE'

@@ -73,3 +73,9 @@ test('each platform has its own folder for an application’s data', () => {
   expect(platformDataDir('darwin', {})).toContain('Application Support')
   expect(platformDataDir('win32', { APPDATA: '/a' })).toBe(join('/a', 'Quire'))
 })
+
+test.each(['0', '1.5', '16M'])('the batch size %j is refused by name', (size) => {
+  const parse = (QUIRE_IMPORT_BATCH_MIB) => serveOptionsOf({}, '/', { QUIRE_IMPORT_BATCH_MIB })
+  expect(parse(size)).toEqual({ ok: false, error: expect.stringContaining('BATCH_MIB') })
+  expect(parse('1').ok).toBe(true)
+})
