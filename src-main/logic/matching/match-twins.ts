@@ -46,13 +46,20 @@ export async function matchTwins<F extends TwinFile, N extends TwinNote>(
   return matches
 }
 
+/** As in a link to `Bill (2).docx` or `Bill%20%282%29_files/`. It tells only the twin's position. */
+const counterInLink = /(?:%20)?(?:\(|%28)\d{1,6}(?:\)|%29)(?=[._/]\w)/g
+
+function wordsOf(text: string): WordCounts {
+  return comparedWords(text.replace(counterInLink, ''))
+}
+
 function importedText({ versions }: TwinNote): string {
   return versions[0] ?? ''
 }
 
 function keepsAllWords(note: TwinNote, text: string): boolean {
-  const words = comparedWords(importedText(note))
-  return words.size > 0 && surplus(words, comparedWords(text)) === 0
+  const words = wordsOf(importedText(note))
+  return words.size > 0 && surplus(words, wordsOf(text)) === 0
 }
 
 async function equalTexts<F extends TwinFile, N extends TwinNote>(
@@ -110,15 +117,15 @@ async function soleOwners<T>(
 ): Promise<ReadonlyMap<string, T | null>> {
   const owners = new Map<string, T | null>()
   for (const owner of all)
-    for (const word of comparedWords(await textOf(owner)).keys())
+    for (const word of wordsOf(await textOf(owner)).keys())
       owners.set(word, owners.has(word) ? null : owner)
   return owners
 }
 
 /** Words were only added or only deleted. Numbers may have changed. */
 function replacesNoWord(before: string, after: string): boolean {
-  const one = comparedWords(before)
-  const other = comparedWords(after)
+  const one = wordsOf(before)
+  const other = wordsOf(after)
   const isWithin = (part: WordCounts, whole: WordCounts) =>
     [...part.keys()].every((word) => isNumber(word) || whole.has(word))
   return isWithin(one, other) || isWithin(other, one)

@@ -80,10 +80,11 @@ export async function hashesOn(device: Device, note: string | null = null): Prom
 
 /** A Word document whose paragraphs are numbered from 0. */
 export function wordDocument(paragraphs: number): Uint8Array {
-  const body = Array.from(
-    { length: paragraphs },
-    (_, at) => `<w:p><w:r><w:t>Paragraph ${at} of the minutes</w:t></w:r></w:p>`,
-  )
+  return docxOf(Array.from({ length: paragraphs }, (_, at) => `Paragraph ${at} of the minutes`))
+}
+
+export function docxOf(paragraphs: readonly string[]): Uint8Array {
+  const body = paragraphs.map((text) => `<w:p><w:r><w:t>${text}</w:t></w:r></w:p>`)
   return zipOf({
     '[Content_Types].xml':
       '<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"/>',

@@ -1,11 +1,14 @@
 /** For each importer, an export of notes that all have the title "Bill" and one time. */
-import { enexNote, enexOf, type Files, joplinItem, md5, zipOf } from './exports.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { docxOf, enexNote, enexOf, type Files, joplinItem, md5, zipOf } from './exports.ts'
 
 export interface Twin {
   /** Only an app with ids exports it. */
   readonly id: string
   readonly lines: readonly string[]
   readonly isTrashed?: boolean
+  /** Only Quire exports it. It tells a change that was taken back from an old export. */
+  readonly rev?: number
 }
 
 interface Exporter {
@@ -56,6 +59,24 @@ function simplenote(hasIds: boolean): Exporter['files'] {
     creationDate: hasIds ? undefined : created,
   })
   return (twins) => ({ 'notes.json': JSON.stringify({ activeNotes: twins.map(noteOf) }) })
+}
+
+/** Another group's export. */
+function quire(twins: readonly Twin[], hasOrigins: boolean): Files {
+  // [I11] An export that has the vault's text again takes nothing back, so later revisions differ from it.
+  const textOf = (twin: Twin) =>
+    (hasOrigins && (twin.rev ?? 1) > 1 ? 'Checked\n\n' : '') + markdown(twin)
+  const files = numbered(' (N)', (name, twin) => ({ [`${name}.md`]: textOf(twin) }))(twins)
+  const details = { title: 'Bill', tags: [], createdAt: created, updatedAt: created }
+  const notes = Object.entries(files).map(([path, text], at) => ({
+    path,
+    id: md5(`${twins[at]!.id} ${hasOrigins}`),
+    rev: twins[at]!.rev ?? 1,
+    text: textHash(text),
+    origin: hasOrigins ? { source: `Vault ${twins[at]!.id}`, path: 'Bill.md' } : null,
+    ...details,
+  }))
+  return { ...files, 'quire.json': JSON.stringify({ quire: 1, notes }) }
 }
 
 export const exporters: Readonly<Record<string, Exporter>> = {
@@ -129,6 +150,12 @@ export const exporters: Readonly<Record<string, Exporter>> = {
     format: 'apple-notes',
     files: numbered(' N', (name, twin) => ({ [`${name}.md`]: `++Bill++  \n\n${markdown(twin)}` })),
   },
+  Quire: { format: 'quire', hasIds: true, files: (twins) => quire(twins, false) },
+  'Quire, with notes from several vaults': {
+    format: 'quire',
+    hasIds: true,
+    files: (twins) => quire(twins, true),
+  },
   HTML: {
     format: 'html',
     files: numbered(' (N)', (name, twin) => ({ [`${name}.html`]: html(twin) })),
@@ -138,6 +165,11 @@ export const exporters: Readonly<Record<string, Exporter>> = {
     files: numbered('-N', (name, twin) => ({ [`${name}.md`]: markdown(twin) })),
   },
 }
+
+/** Word documents become notes only when each is imported by itself. */
+export const wordFiles = numbered(' (N)', (name, { lines }) => ({
+  [`${name}.docx`]: docxOf(lines),
+}))
 
 export function exportOf(app: string, twins: readonly Twin[]): { name: string; bytes: Buffer } {
   const { files, isLoose } = exporters[app]!

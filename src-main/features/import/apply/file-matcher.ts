@@ -10,7 +10,7 @@ import {
   matchFiles,
   type NoteToMatch,
 } from '../../../logic/matching/match-files.ts'
-import type { FileName, KnownFile, KnownFiles } from './known-files.ts'
+import { type FileName, type KnownFile, type KnownFiles, sharesOrigin } from './known-files.ts'
 import { NumberedFiles } from './numbered-files.ts'
 import { RewrittenFiles } from './rewritten-files.ts'
 import { compare, type SameNote } from './same-note.ts'
@@ -115,11 +115,17 @@ export class FileMatcher {
 
   /** Among the notes at the file's path only, because it is not known which files are gone. */
   async matchAtPath(file: HeldFile & Pick<KnownFile, 'entry'>): Promise<Matched> {
-    if (file.entry === null && this.numbered.hasTwinsFor(file)) return 'unsure'
+    const { entry } = file
     const at = this.#known.at(file)
-    const notes = [...new Set([...at, ...this.#known.mirrored(file)])]
-      .filter(({ origin }) => origin !== null)
-      .map((note) => this.#candidate(note, 'none', [file.path], at.has(note) ? file.path : null))
+    const imported = [...new Set([...at, ...this.#known.mirrored(file)])].filter((note) =>
+      entry === null ? note.origin !== null : sharesOrigin(note, entry),
+    )
+    if (entry !== null && imported.length === 0) return null
+    const sure = imported.find(({ origin }) => origin?.imported.text === entry?.imported)
+    if (sure === undefined && this.numbered.hasTwinsFor(file)) return 'unsure'
+    const notes = (sure ? [sure] : imported).map((note) =>
+      this.#candidate(note, 'none', [file.path], at.has(note) ? file.path : null),
+    )
     if (notes.length === 0) return null
     const [match] = (await matchFiles([toMatch(file)], notes)).values()
     if (match !== undefined) this.#found.add(match.note)

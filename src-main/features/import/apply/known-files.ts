@@ -86,6 +86,19 @@ export class KnownFiles {
   }
 }
 
+/** [I20] An export numbers equal names anew. So its note can be one with another id only if both came from the same file. */
+export function sharesOrigin(
+  { origin: own }: KnownNote,
+  { origin, imported }: ManifestEntry,
+): boolean {
+  if (own === null || origin === null) return false
+  if (own.imported.text === imported) return true
+  const sources = [own.imported.source, origin.source]
+  const isUnnamed = sources.includes('') || sources.includes(mirrorSource)
+  if (isUnnamed && composed(own.path) === composed(origin.path)) return true
+  return named(own.imported.source, own.path) === named(origin.source, origin.path)
+}
+
 function named(source: string, path: string): string {
   return composed(source === '' ? path : `${source}/${path}`)
 }

@@ -7,7 +7,7 @@ import { sureWordsMin } from '../../../../src-main/logic/matching/match-twins.ts
 import { ImportBench } from '../../../app/support/import-bench.ts'
 import { type Files, zipOf } from '../exports.ts'
 import { read } from '../items.ts'
-import { exporters, exportOf, gas, rent, type Twin, water } from '../twin-exports.ts'
+import { exporters, exportOf, gas, rent, type Twin, water, wordFiles } from '../twin-exports.ts'
 
 function importTwins(bench: ImportBench, app: string, twins: readonly Twin[], source = 'Notes') {
   const { name, bytes } = exportOf(app, twins)
@@ -53,6 +53,48 @@ const anyBill = fc.record({
 const anyExport = (minLength: number) =>
   fc.uniqueArray(anyBill, { selector: ({ topic }) => topic, minLength, maxLength: 5 })
 
+async function checkHistories(hasIds: boolean, importAll) {
+  const history = fc.tuple(anyExport(2), anyExport(1), anyExport(1))
+  const property = fc.asyncProperty(
+    history,
+    fc.constantFrom('Notes', ''),
+    async (exports, source) => {
+      const bench = await ImportBench.open()
+      const topicsIn = (text: string) => topics.filter((topic) => text.includes(topic))
+      const editsIn = (text: string) => text.match(/Mine \d/g) ?? []
+      for (const [round, bills] of exports.entries()) {
+        const twins = bills.map(({ topic, amount, isPaid }) => ({
+          ...billOf(topic, amount, isPaid),
+          rev: 10 * round + 1,
+        }))
+        const before = bench.notes()
+        const { warnings, refused, again } = await importAll(bench, twins, source)
+        expect(refused).toEqual([])
+        const after = new Map(bench.notes().map(({ id, body }) => [id, body]))
+        for (const { id, body } of before) {
+          expect(topicsIn(after.get(id)!)).toEqual(topicsIn(body))
+          expect(editsIn(after.get(id)!)).toEqual(editsIn(body))
+        }
+        const known = before.flatMap(({ body }) => topicsIn(body))
+        const added = bills.filter(({ topic }) => !known.includes(topics[topic]!))
+        const doubled = after.size - before.length - added.length
+        expect(doubled).toBeLessThanOrEqual(hasIds ? 0 : warnings.length)
+        for (const [at, { lines }] of twins.entries()) {
+          const [id, body] = [...after].find(([, text]) =>
+            lines.every((line) => text.includes(line)),
+          )!
+          if (bills[at]!.isEditedInQuire) await bench.write(id, `${body}\nMine ${round}\n`)
+        }
+        expect(await again()).toMatchObject({ imported: 0 })
+      }
+    },
+  )
+  await fc.assert(property, {
+    seed: Number(process.env.SEED ?? 79),
+    numRuns: Number(process.env.RUNS ?? 8),
+  })
+}
+
 describe.each(Object.entries(exporters))('%s', (app, { format, hasIds }) => {
   test.each(['Notes', ''])(
     'an export named %j that lacks the first twin changes nothing',
@@ -80,38 +122,26 @@ describe.each(Object.entries(exporters))('%s', (app, { format, hasIds }) => {
   })
 
   test('however twins are deleted, added, changed and reordered, none gets another’s text or loses an edit', async () => {
-    const history = fc.tuple(anyExport(2), anyExport(1), anyExport(1))
-    const property = fc.asyncProperty(history, async (exports) => {
-      const bench = await ImportBench.open()
-      const topicsIn = (text: string) => topics.filter((topic) => text.includes(topic))
-      const editsIn = (text: string) => text.match(/Mine \d/g) ?? []
-      for (const [round, bills] of exports.entries()) {
-        const twins = bills.map(({ topic, amount, isPaid }) => billOf(topic, amount, isPaid))
-        const before = bench.notes()
-        const { warnings = [], refused } = await importTwins(bench, app, twins)
-        expect(refused).toEqual([])
-        const after = new Map(bench.notes().map(({ id, body }) => [id, body]))
-        for (const { id, body } of before) {
-          expect(topicsIn(after.get(id)!)).toEqual(topicsIn(body))
-          expect(editsIn(after.get(id)!)).toEqual(editsIn(body))
-        }
-        const known = before.flatMap(({ body }) => topicsIn(body))
-        const added = bills.filter(({ topic }) => !known.includes(topics[topic]!))
-        const doubled = after.size - before.length - added.length
-        expect(doubled).toBeLessThanOrEqual(hasIds ? 0 : warnings.length)
-        for (const [at, { lines }] of twins.entries()) {
-          const [id, body] = [...after].find(([, text]) =>
-            lines.every((line) => text.includes(line)),
-          )!
-          if (bills[at]!.isEditedInQuire) await bench.write(id, `${body}\nMine ${round}\n`)
-        }
-        expect(await importTwins(bench, app, twins.toReversed())).toMatchObject({ imported: 0 })
+    await checkHistories(hasIds === true, async (bench, twins, source) => {
+      const { warnings = [], refused } = await importTwins(bench, app, twins, source)
+      return { warnings, refused, again: () => importTwins(bench, app, twins.toReversed(), source) }
+    })
+  })
+})
+
+test('Word documents that are numbered anew get no other’s text and lose no edit', async () => {
+  await checkHistories(false, async (bench, twins, source) => {
+    const importAll = async () => {
+      const reports = []
+      for (const [name, bytes] of Object.entries(wordFiles(twins)))
+        reports.push(await bench.importZip(Readable.from([Buffer.from(bytes)]), source, name))
+      return {
+        warnings: reports.flatMap(({ warnings = [] }) => warnings),
+        refused: reports.flatMap(({ refused }) => refused),
+        imported: reports.reduce((sum, { imported }) => sum + imported, 0),
       }
-    })
-    await fc.assert(property, {
-      seed: Number(process.env.SEED ?? 79),
-      numRuns: Number(process.env.RUNS ?? 8),
-    })
+    }
+    return { ...(await importAll()), again: importAll }
   })
 })
 
@@ -144,6 +174,14 @@ test.each([
   const bench = await benchWith('Evernote', [gas, dueOn('Monday')])
   await importTwins(bench, 'Evernote', [dueOn('Friday')])
   expect(bench.notes()).toHaveLength(count)
+})
+
+test('the counter in the link to a Word original is no word of its note', async () => {
+  const bench = await ImportBench.open()
+  for (const second of [billOf(1, 40, true), billOf(2, 40, true)])
+    for (const [name, bytes] of Object.entries(wordFiles([billOf(0, 40), second])))
+      await bench.importZip(Readable.from([Buffer.from(bytes)]), 'Notes', name)
+  expect(bodies(bench).map((body) => body.split(' ')[0])).toEqual(['Gas', 'Rent', 'Water'])
 })
 
 test('a note without twins is updated however much it has changed', async () => {
