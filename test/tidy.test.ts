@@ -241,7 +241,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: ['src-shared/markdown', 'src-shared/ipc', 'src-shared/views'],
     packages: ['yaml'],
   },
-  'src-shared/time': { modules: [], packages: ['dayjs'] },
+  'src-shared/time': { modules: [], packages: [] },
   'src-shared/daily/substitute-values.ts': {
     modules: ['src-shared/markdown', 'src-shared/html', 'src-shared/views/editing'],
     packages: ['@lezer/common', 'yaml'],

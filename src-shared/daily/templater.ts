@@ -1,7 +1,8 @@
 /** The common commands of Obsidian's Templater. They are looked up in a table: nothing is ever run. */
-import { formatMoment } from '../time/format-moment.ts'
+import { formatMoment, inLocalZone } from '../time/format-moment.ts'
 import { dayMs, type LocalTime } from '../time/local-time.ts'
-import { parseMoment } from '../time/parse-moment.ts'
+import { parseMoment, parseUsualDate } from '../time/parse-moment.ts'
+import { startOfWeek, sundayWeeks, type WeekRule } from '../time/weeks.ts'
 import type { Value } from './substitute-values.ts'
 
 export interface TemplateValues extends LocalTime {
@@ -10,6 +11,9 @@ export interface TemplateValues extends LocalTime {
   /** Of a note that exists already. */
   readonly created?: LocalTime
   readonly modified?: LocalTime
+  readonly weeks?: WeekRule
+  /** Of the daily note for a wall-clock time. */
+  readonly titleOfDay?: (ms: number) => string
 }
 
 type CommandResult =
@@ -71,24 +75,34 @@ const minuteFormat = 'YYYY-MM-DD HH:mm'
 const calls = new Map<string, Call>([
   [
     'tp.date.now',
-    ([format = dayFormat, offset = 0, reference, referenceFormat = dayFormat], values) => {
-      const year = Number(values.date.slice(0, 4))
-      const start =
-        reference === undefined
-          ? msOf(values)
-          : parseMoment(String(reference), String(referenceFormat), year)
-      return dated(start === null ? null : shifted(start, offset), format)
+    ([format = dayFormat, offset = 0, ...reference], values) => {
+      const start = referenceTime(reference, values)
+      return dated(start === null ? null : shifted(start, offset), format, values)
     },
   ],
-  ['tp.date.tomorrow', ([format = dayFormat], values) => dated(msOf(values) + dayMs, format)],
-  ['tp.date.yesterday', ([format = dayFormat], values) => dated(msOf(values) - dayMs, format)],
+  [
+    'tp.date.weekday',
+    ([format = dayFormat, days, ...reference], values) => {
+      const start = referenceTime(reference, values)
+      if (start === null || typeof days !== 'number') return null
+      return dated(startOfWeek(start, values.weeks ?? sundayWeeks) + days * dayMs, format, values)
+    },
+  ],
+  [
+    'tp.date.tomorrow',
+    ([format = dayFormat], values) => dated(msOf(values) + dayMs, format, values),
+  ],
+  [
+    'tp.date.yesterday',
+    ([format = dayFormat], values) => dated(msOf(values) - dayMs, format, values),
+  ],
   [
     'tp.file.creation_date',
-    ([format = minuteFormat], values) => dated(msOf(values.created ?? values), format),
+    ([format = minuteFormat], values) => dated(msOf(values.created ?? values), format, values),
   ],
   [
     'tp.file.last_modified_date',
-    ([format = minuteFormat], values) => dated(msOf(values.modified ?? values), format),
+    ([format = minuteFormat], values) => dated(msOf(values.modified ?? values), format, values),
   ],
   [
     'tp.file.folder',
@@ -132,7 +146,13 @@ function unescaped(sign: string): string {
   return sign === 't' ? '\t' : sign
 }
 
-function msOf({ date, time }: LocalTime): number {
+function referenceTime([text, format]: readonly Argument[], values: TemplateValues): number | null {
+  if (text === undefined) return msOf(values)
+  if (!format) return parseUsualDate(String(text))
+  return parseMoment(String(text), String(format), msOf(values), values.weeks)
+}
+
+export function msOf({ date, time }: LocalTime): number {
   return Date.parse(`${date}T${time}Z`)
 }
 
@@ -142,7 +162,7 @@ const duration = new RegExp(
 )
 
 /** An offset is a number of days or an ISO duration. A month after January 31 is the last of February. */
-function shifted(ms: number, offset: Argument): number | null {
+export function shifted(ms: number, offset: Argument): number | null {
   if (typeof offset === 'number') return ms + offset * dayMs
   if (offset === '') return ms
   const [whole, sign, ...amounts] = duration.exec(String(offset)) ?? []
@@ -156,11 +176,13 @@ function shifted(ms: number, offset: Argument): number | null {
   return at.getTime() + (weeks * 7 + days) * dayMs + ((hours * 60 + minutes) * 60 + seconds) * 1_000
 }
 
-function dated(ms: number | null, format: Argument): CommandResult | null {
+function dated(
+  ms: number | null,
+  format: Argument,
+  { weeks }: TemplateValues,
+): CommandResult | null {
   const year = new Date(ms ?? Number.NaN).getUTCFullYear()
   if (ms === null || !(year >= 1 && year <= 9_999)) return null
-  // Without its `Z`, the time is read in the zone of this process.
-  const epoch = (): number => Date.parse(new Date(ms).toISOString().slice(0, -1))
-  const text = formatMoment({ ms, epoch }, String(format))
+  const text = formatMoment(inLocalZone(ms), String(format), weeks)
   return { kind: 'value', value: { text, isWords: false } }
 }

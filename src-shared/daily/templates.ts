@@ -3,8 +3,8 @@ import type { DataKind } from '../base/data-kind.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import { folded } from '../notes/scope.ts'
-import { formatLocalTime } from '../time/format-time.ts'
 import { isDate } from '../time/local-time.ts'
+import { replacePlaceholders } from './placeholders.ts'
 import { slot, substituteValues, type Value } from './substitute-values.ts'
 import { commandsIn, type TemplateValues } from './templater.ts'
 
@@ -53,20 +53,12 @@ export interface Filled {
 /** Stands for the cursor while a text is changed. It is no character that people type. */
 export const cursorMark = '\ufdd3'
 
-const placeholders = /\{\{[ \t]{0,8}(date|time|title)(?::([^{}\r\n]{1,100}?))?[ \t]{0,8}\}\}/gi
-
 /** Replaces `{{date}}`, `{{time}}`, `{{title}}`, formats such as `{{date:D MMMM}}`, and Templater's commands. Other braces stay. */
 export function fillTemplate(template: string, values: TemplateValues): Filled {
   const used: Value[] = []
   const slotOf = ({ text, isWords }: Value): string =>
     slot(used.push({ text: text.replace(/[\r\n]+/g, ' '), isWords }) - 1)
-  const withSlots = (text: string): string =>
-    text.replace(placeholders, (_whole, name: string, format?: string) => {
-      const isWords = name.toLowerCase() === 'title'
-      const usual = name.toLowerCase() === 'date' ? 'YYYY-MM-DD' : 'HH:mm'
-      const text = isWords ? values.title : formatLocalTime(values, format?.trim() || usual)
-      return slotOf({ text, isWords })
-    })
+  const withSlots = (text: string): string => replacePlaceholders(text, values, slotOf)
   const commands = commandsIn(template, values)
   const orders = commands.map(({ result }) => (result?.kind === 'cursor' ? result.order : Infinity))
   const firstCursor = orders.indexOf(orders.reduce((a, b) => Math.min(a, b), Infinity))

@@ -1,99 +1,103 @@
-/** Formats a date with all tokens of Moment, also the single letters. Names are English. */
-import { formatLocalTime } from './format-time.ts'
-import { dayMs } from './local-time.ts'
+/** Formats a date with the tokens of Moment. Names are English. */
+import { monthNames, partsOfFormat, shorthands, weekdayNames } from './moment-tokens.ts'
+import { dayOfYear, isoWeeks, placeInWeek, sundayWeeks, type WeekRule, weekOf } from './weeks.ts'
 
-interface ZonedTime {
+export interface ZonedTime {
   /** The wall-clock time, as if it were UTC. */
   readonly ms: number
   /** The instant that it means. */
   epoch(): number
 }
 
-/** What the tokens of a whole date stand for. */
-const shorthands: Readonly<Record<string, string>> = {
-  LTS: 'h:mm:ss A',
-  LT: 'h:mm A',
-  L: 'MM/DD/YYYY',
-  LL: 'MMMM D, YYYY',
-  LLL: 'MMMM D, YYYY h:mm A',
-  LLLL: 'dddd, MMMM D, YYYY h:mm A',
-  l: 'M/D/YYYY',
-  ll: 'MMM D, YYYY',
-  lll: 'MMM D, YYYY h:mm A',
-  llll: 'ddd, MMM D, YYYY h:mm A',
+export function inLocalZone(ms: number): ZonedTime {
+  // Without its `Z`, the time is read in the zone of this process.
+  return { ms, epoch: () => Date.parse(new Date(ms).toISOString().slice(0, -1)) }
 }
 
-const tokens =
-  /\[([^[\]]*)\]|LTS?|L{1,4}|l{1,4}|YYYY|yyyy|GGGG|gggg|YY?|Mo|M{1,4}|Do|D{1,4}|d{1,4}|[Ww]o|HH?|hh?|kk?|mm?|ss?|WW?|ww?|S{1,3}|ZZ?|[AaQEeXx]/g
-
-export function formatMoment(date: ZonedTime, format: string): string {
+/** `weeks` counts for `gggg`, `ww` and `e`. */
+export function formatMoment(
+  date: ZonedTime,
+  format: string,
+  weeks: WeekRule = sundayWeeks,
+): string {
   const known = new Map<string, string>()
-  return format.replace(tokens, (token, literal?: string) => {
-    const text = literal ?? known.get(token) ?? formatToken(date, token)
-    known.set(token, text)
-    return text
+  const texts = partsOfFormat(format).map(({ text, isToken }) => {
+    if (!isToken) return text
+    if (!known.has(text)) known.set(text, formatToken(date, text, weeks))
+    return known.get(text)
   })
+  return texts.join('')
 }
 
-function formatToken(date: ZonedTime, token: string): string {
-  const shorthand = shorthands[token]
-  if (shorthand !== undefined) return formatMoment(date, shorthand)
-  const at = new Date(date.ms)
-  const padded = (number: number, length = token.length) => String(number).padStart(length, '0')
-  // Weeks start on Sunday, and the first is that of January 1. So a week belongs to the year of its Saturday.
-  const saturday = new Date(date.ms + (6 - at.getUTCDay()) * dayMs)
-  switch (token) {
+export function formatToken(date: ZonedTime, token: string, weeks: WeekRule): string {
+  if (token.endsWith('o')) return ordinal(Number(formatToken(date, token.slice(0, -1), weeks)))
+  const { ms } = date
+  const { length } = token
+  const at = new Date(ms)
+  const padded = (number: number, digits = length) => String(number).padStart(digits, '0')
+  const year = (number: number) => padded(length === 2 ? number % 100 : number)
+  const name = (whole = '') => (length === 4 ? whole : whole.slice(0, length))
+  switch (token.charAt(0)) {
     case 'Y':
-    case 'yyyy':
+      return (length === 6 ? '+' : '') + year(at.getUTCFullYear())
+    case 'y':
       return String(at.getUTCFullYear())
-    case 'Mo':
-    case 'Wo':
-    case 'wo':
-      return ordinal(Number(formatToken(date, token.slice(0, 1))))
-    case 'DDD':
-    case 'DDDD':
-      return padded(dayOfYear(at), token === 'DDD' ? 1 : 3)
+    case 'N':
+      return length === 4 ? 'Anno Domini' : 'AD'
+    case 'Q':
+      return String(Math.floor(at.getUTCMonth() / 3) + 1)
+    case 'M':
+      return length > 2 ? name(monthNames[at.getUTCMonth()]) : padded(at.getUTCMonth() + 1)
+    case 'D':
+      return length > 2 ? padded(dayOfYear(ms), length === 3 ? 1 : 3) : padded(at.getUTCDate())
     case 'd':
+      return length > 1 ? name(weekdayNames[at.getUTCDay()]) : String(at.getUTCDay())
     case 'e':
-      return String(at.getUTCDay())
-    case 'dd':
-      return formatToken(date, 'ddd').slice(0, 2)
+      return String(placeInWeek(at.getUTCDay(), weeks))
     case 'E':
       return String(at.getUTCDay() || 7)
     case 'w':
-    case 'ww':
-      return padded(Math.ceil(dayOfYear(saturday) / 7))
-    case 'gggg':
-      return padded(saturday.getUTCFullYear())
+      return padded(weekOf(ms, weeks).week)
+    case 'W':
+      return padded(weekOf(ms, isoWeeks).week)
+    case 'g':
+      return year(weekOf(ms, weeks).year)
+    case 'G':
+      return year(weekOf(ms, isoWeeks).year)
+    case 'H':
+      return padded(at.getUTCHours())
+    case 'h':
+      return padded(at.getUTCHours() % 12 || 12)
     case 'k':
-    case 'kk':
       return padded(at.getUTCHours() || 24)
+    case 'A':
+      return at.getUTCHours() < 12 ? 'AM' : 'PM'
+    case 'a':
+      return at.getUTCHours() < 12 ? 'am' : 'pm'
+    case 'm':
+      return padded(at.getUTCMinutes())
+    case 's':
+      return padded(at.getUTCSeconds())
     case 'S':
-    case 'SS':
-    case 'SSS':
-      return padded(at.getUTCMilliseconds(), 3).slice(0, token.length)
+      return padded(at.getUTCMilliseconds(), 3).padEnd(length, '0').slice(0, length)
     case 'X':
       return String(Math.floor(date.epoch() / 1_000))
     case 'x':
       return String(date.epoch())
-    case 'Z':
-    case 'ZZ': {
-      const offset = date.ms - date.epoch()
+    case 'Z': {
+      const offset = ms - date.epoch()
       const time = new Date(Math.abs(offset)).toISOString().slice(11, 16)
       return (offset < 0 ? '-' : '+') + (token === 'Z' ? time : time.replace(':', ''))
     }
-    default: {
-      const text = at.toISOString()
-      return formatLocalTime({ date: text.slice(0, 10), time: text.slice(11, 19) }, token)
-    }
+    // Moment knows no name for the local zone.
+    case 'z':
+      return ''
+    default:
+      return formatMoment(date, shorthands[token] ?? '', weeks)
   }
 }
 
-function dayOfYear(at: Date): number {
-  return (at.getTime() - new Date(at).setUTCMonth(0, 1)) / dayMs + 1
-}
-
 function ordinal(number: number): string {
-  const isTeen = number > 10 && number < 14
+  const isTeen = number % 100 > 10 && number % 100 < 14
   return number + ((isTeen ? undefined : ['th', 'st', 'nd', 'rd'][number % 10]) ?? 'th')
 }

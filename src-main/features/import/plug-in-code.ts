@@ -7,6 +7,8 @@ import type { ImportItem } from './importer.ts'
 const scriptFence = /^[-+*>\d.) \t]*(?:`{3,}|~{3,})[ \t]*dataviewjs\s*$/gim
 /** Any note would do, but a weekly note's template may read its title as a date. */
 const anyNote = { title: '2000-01-01', date: '2000-01-01', time: '00:00' }
+/** No one title fits every format, so it is read without. */
+const titleFormat = /(?<=tp\.file\.title)\s*,\s*(["'])[^"'\n]*\1/g
 
 export class PlugInCode {
   #scripts = 0
@@ -20,7 +22,7 @@ export class PlugInCode {
     const text = buffer.toString()
     const scripts = text.match(scriptFence)?.length ?? 0
     // Other template languages use the same marks, and notes quote them.
-    const commands = commandsIn(text, anyNote).filter(
+    const commands = commandsIn(text.replace(titleFormat, ''), anyNote).filter(
       ({ code, result }) => result === null && /^\*|\btp\./.test(code),
     ).length
     this.#scripts += scripts

@@ -44,6 +44,32 @@ test.each([
   expect(fill(template)).toEqual({ text, cursor: null, skipped: 0 })
 })
 
+test.each([
+  ['"2026-Q2", "YYYY-[Q]Q"', '2026-04-01 00:00'],
+  ['"2026-123", "YYYY-DDDD"', '2026-05-03 00:00'],
+  ['"2026-05-01 2:05 pm", "YYYY-MM-DD h:mm a"', '2026-05-01 14:05'],
+  ['"2026-05-01 12:05 AM", "YYYY-MM-DD LT"', '2026-05-01 00:05'],
+  ['"2026-05-01 2:05 pm"', '2026-05-01 14:05'],
+  ['"2026-05-01T14:05:09"', '2026-05-01 14:05'],
+  ['"2026-05-01T23:05:09.120Z"', '2026-05-02 01:05'],
+  ['"20260501T1405-0400"', '2026-05-01 20:05'],
+  ['"2026-123"', '2026-05-03 00:00'],
+  ['"2026-W53-5"', '2027-01-01 00:00'],
+  ['"2026-05-01 Friday"', '2026-05-01 00:00'],
+  ['"1.5.99 905", "D.M.YY Hmm"', '1999-05-01 09:05'],
+  ['"9:30", "H:mm"', '2027-01-31 09:30'],
+])('the reference %s is %s', (reference, expected) => {
+  vi.stubEnv('TZ', 'Europe/Berlin')
+  expect(fill(`<% tp.date.now("YYYY-MM-DD HH:mm", 0, ${reference}) %>`).text).toBe(expected)
+})
+
+test('weeks follow the given rule', () => {
+  const template =
+    '<% tp.date.weekday("MM-DD", 0) %> <% tp.date.now("ww") %> {{date:ww}} {{monday:D}}'
+  expect(fill(template).text).toBe('01-31 06 06 1')
+  expect(fill(template, { weeks: { firstDay: 1, januaryDay: 4 } }).text).toBe('01-25 04 04 25')
+})
+
 test('an existing note gives its own dates', () => {
   const created = { date: '2020-05-06', time: '07:08' }
   const modified = { date: '2021-01-02', time: '03:04' }
@@ -67,6 +93,11 @@ const unknown = [
   '<% tp.date.now("YYYY", 99999999999) %>',
   '<% tp.date.now("YYYY", 0, "Untitled", "YYYY-MM-DD") %>',
   '<% tp.date.now("YYYY", 0, "2023-02-30", "YYYY-MM-DD") %>',
+  '<% tp.date.now("YYYY", 0, "2026 AD", "YYYY N") %>',
+  '<% tp.date.now("YYYY", 0, "1 Mai 2026", "D MMMM YYYY") %>',
+  '<% tp.date.now("YYYY", 0, "2027-W53", "GGGG-[W]WW") %>',
+  '<% tp.date.now("YYYY", 0, "2026-366", "YYYY-DDDD") %>',
+  '<% tp.date.now("YYYY", 0, "2026-05-01 14:05 EST") %>',
   '<% tp.file.constructor() %>',
   // biome-ignore lint/suspicious/noTemplateCurlyInString: a template's own code
   '<% `${process.exit()}` %>',

@@ -12,6 +12,15 @@ test.each([
   ['{{date:dddd, MMMM Do YYYY}}', 'Saturday, January 2nd 2027'],
   ['{{date:ddd D MMM YY}} {{time:h:mm:ss a}}', 'Sat 2 Jan 27 2:05:09 pm'],
   ['{{date:GGGG-[W]WW [Q]Q}}', '2026-W53 Q1'],
+  ['{{date:gggg-[W]ww}} {{date:ggggww}} {{date:gg年w周}}', '2027-W01 202701 27年1周'],
+  ['{{date:DDDD dd E}} {{date:LL}}', '002 Sa 6 January 2, 2027'],
+  [
+    '{{date:D de MMMM}}, {{date:GGGG week WW}}, {{date:GGGG-wWW}}',
+    '2 de January, 2026 week 53, 2026-w53',
+  ],
+  ['{{date:YYYY-MM-DDTHH:mm Log, to do}}', '2027-01-02T14:05 Log, to do'],
+  ['{{yesterday}} {{tomorrow:D}} {{monday:MM-DD}} {{sunday:MM-DD}}', '2027-01-01 3 12-28 12-27'],
+  ['{{date+1M:MM-DD}} {{date-1w}} {{time+10m}}', '02-02 2026-12-26 14:15'],
   ['{{weather}} {date} {{date', '{{weather}} {date} {{date'],
 ])('%s is filled in', (template, filled) => {
   expect(fillTemplate(template, values).text).toBe(filled)
