@@ -202,6 +202,10 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...base, 'src-shared/markdown', 'src-shared/time/local-time.ts'],
     packages: [],
   },
+  'src-shared/tasks/recurrence.ts': {
+    modules: ['src-shared/time/local-time.ts'],
+    packages: ['rrule'],
+  },
   'src-shared/merging': {
     modules: [
       ...base,
@@ -226,6 +230,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/links': {
     modules: [
       ...base,
+      'src-shared/tasks/line.ts',
       'src-shared/files',
       'src-shared/ipc',
       'src-shared/markdown',

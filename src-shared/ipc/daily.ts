@@ -30,7 +30,35 @@ const task = object(() => ({
   remindAt: stringOrNull,
   /** The end of the task's line in the note's text; for a canvas, in `asMarkdown` of it. */
   offset: int,
+  status: z.enum(['open', 'inProgress']),
+  /** Plain words, without any date, rule or priority. */
+  words: string,
+  /** The source of `words`. */
+  markdown: string,
+  /** How it repeats, such as "every week". */
+  rule: stringOrNull,
+  /** False: checking the task would end it. Null: it has no rule. */
+  ruleUnderstood: z.boolean().nullable(),
+  priority: z.enum(['highest', 'high', 'medium', 'low', 'lowest']).nullable(),
+  scheduled: stringOrNull,
+  start: stringOrNull,
 }))
+
+/** The lines that end with the task of this key, before and after a change. */
+export interface TaskUndo {
+  readonly key: string
+  readonly before: string
+  readonly after: string
+}
+
+export interface ChangedTask {
+  /** The task's key from now on. */
+  readonly key: string
+  /** That of its next occurrence, after a check. */
+  readonly nextKey: string | null
+  /** For `tasks/undo`. */
+  readonly undo: TaskUndo
+}
 
 export const tasksLimitMax = 100_000
 
@@ -42,6 +70,8 @@ export const tasksRequest = z.strictObject({
   by: z.enum(['note', 'due']),
   limit: int.min(1).max(tasksLimitMax),
   dataNotes: z.boolean().nullish(),
+  /** Also the tasks with `[/]`. */
+  inProgress: z.boolean().nullish(),
   withoutArchived: z.boolean().optional(),
   /** Only the tasks that are due on these days, or between them. */
   days: z.strictObject({ first: calendarDay, last: calendarDay }).optional(),

@@ -9,6 +9,7 @@ import { type Parse, parseOnce } from '../markdown/parse.ts'
 import { tasksOf } from '../markdown/structure.ts'
 import { distinctTags, tagsOf } from '../markdown/tags.ts'
 import { propertyTagsOf } from '../notes/tags-property.ts'
+import { isOpen, statusOf } from '../tasks/line.ts'
 import type { Anchor } from './anchors.ts'
 import type { LinkName } from './name-table.ts'
 
@@ -69,7 +70,7 @@ export function textInfoOf(
     tags: distinctTags(tagsOf(text, parse)),
     propertyTags: propertyTagsOf(text),
     propertyNames: matter === null ? [] : namesIn(matter),
-    hasOpenTasks: tasksOf(text, parse).some(({ isDone }) => !isDone),
+    hasOpenTasks: tasksOf(text, parse).some(({ state }) => isOpen(statusOf(state))),
     hasBase: baseFencesIn(text).length > 0,
   })
 }

@@ -183,6 +183,11 @@ export function fieldsIn(line: string): TaskFields {
   }
 }
 
+/** A quick look, which spares most lines `fieldsIn`. */
+export function mayRepeat(line: string): boolean {
+  return patterns.rule.test(line)
+}
+
 /** The day by which an occurrence is known, and from which the next is counted. Postponing never changes it in a repeating task. */
 export function referenceOf({ due, scheduled, start, alarm }: TaskFields): string | null {
   return (due ?? scheduled ?? start ?? alarm)?.date ?? null

@@ -128,3 +128,45 @@ test('tasks are listed by note or by date, and ticked in a text that has changed
   expect((await tick(pay)).status).toBe(409)
   expect((await read(laptop, id)).body).toBe(`Flat\n${bob}${ann}`)
 })
+
+test('a task repeats, and one in progress is listed, only on request', async () => {
+  const pills = 'Pills 🔁 every day 📅 2027-03-01'
+  const others = '- [/] Prove $x^2$ ⏫ 🔁 every so often\n- [-] Dust\n'
+  const id = await create({ body: `Health\n- [ ] ${pills}\n${others}` })
+  const list = async (query = '') =>
+    (await laptop.call('GET', `/v1/tasks${query}`)).body.tasks.filter(({ noteId }) => noteId === id)
+  const patch = async (key: string, body: object) =>
+    (await laptop.call('PATCH', `/v1/notes/${id}/tasks/${key}`, body)).body
+  expect(await list()).toMatchObject([
+    { text: 'Pills 🔁 every day', words: 'Pills', ruleUnderstood: true },
+  ])
+  const [{ key }, begun] = await list('?inProgress=true')
+  expect(begun).toMatchObject({
+    status: 'inProgress',
+    markdown: 'Prove $x^2$',
+    priority: 'high',
+    ruleUnderstood: false,
+  })
+
+  await patch(begun.key, { done: true })
+  expect(Object.keys(await patch(key, { done: true }))).toEqual(['id', 'rev', 'index'])
+  expect((await read(laptop, id)).body).toBe(`Health\n- [x] ${pills}\n${others}`)
+  await patch(key, { done: false })
+
+  const request = { done: true, repeat: true, today: '2027-03-03' }
+  const first = await patch(key, request)
+  expect(await patch(key, request)).toMatchObject({
+    rev: first.rev,
+    key: first.key,
+    nextKey: first.nextKey,
+  })
+  expect((await read(laptop, id)).body).toBe(
+    `Health\n- [ ] Pills 🔁 every day 📅 2027-03-02\n- [x] ${pills} ✅ 2027-03-03\n${others}`,
+  )
+  expect(await list()).toMatchObject([{ key: first.nextKey }])
+  expect(await patch(first.key, { done: false, repeat: true })).toMatchObject({
+    key,
+    nextKey: null,
+  })
+  expect((await read(laptop, id)).body).toBe(`Health\n- [ ] ${pills}\n${others}`)
+})

@@ -18,6 +18,7 @@ import { phoneOperations } from './tables/phones.ts'
 import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
 import { statusOperations } from './tables/status.ts'
+import { taskOperations } from './tables/tasks.ts'
 import { viewOperations } from './tables/views.ts'
 
 export const operations = [
@@ -31,6 +32,7 @@ export const operations = [
   ...historySearchOperations,
   ...pastOperations,
   ...dailyOperations,
+  ...taskOperations,
   ...viewOperations,
   ...fileOperations,
   ...importOperations,

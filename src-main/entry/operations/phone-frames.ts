@@ -20,6 +20,7 @@ import { openNoteOperations } from './tables/open-notes.ts'
 import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
 import { statusOperations } from './tables/status.ts'
+import { taskOperations } from './tables/tasks.ts'
 import { viewOperations } from './tables/views.ts'
 import { callFrame, eventFrame, type Frame, respond } from './window-frames.ts'
 
@@ -37,6 +38,7 @@ const deviceCalls = new Map(
     ...linkOperations,
     ...historyOperations,
     ...dailyOperations,
+    ...taskOperations,
     ...viewOperations,
     ...fileOperations,
     ...statusOperations,

@@ -46,18 +46,25 @@ export function startReminders({
     const { noteId: id, key, offset } = task
     if (choice === 'open') return windows.showNote(id, offset)
     const written = await (choice === 'done'
-      ? calls['tasks/tick']({ id, key, done: true }, caller)
+      ? calls['tasks/tick']({ id, key, done: true, repeat: true }, caller)
       : calls['tasks/postpone']({ id, key, until: minutesAfter(new Date(), laterMinutes) }, caller))
     if (!written.ok) await reportUnchanged(written.error)
   }
   const reportUnchanged = (error: unknown) =>
     showQuestion(notice(t('Couldn’t change the task'), errorText(error)), windows.front)
-  const request = { by: 'due', limit: tasksLimitMax, withoutArchived: true, remindsOnly: true }
+  const request = {
+    by: 'due',
+    limit: tasksLimitMax,
+    withoutArchived: true,
+    remindsOnly: true,
+    inProgress: true,
+    dataNotes: true,
+  }
   const schedule = new ReminderSchedule({
     clock: { after: systemClock.after, wall: wallInPresentZone },
     stored: reminderFile(profile),
     isOn,
-    list: async () => (await calls['tasks/list']({ ...request, dataNotes: true }, caller)).tasks,
+    list: async () => (await calls['tasks/list'](request, caller)).tasks,
     show: (latest) =>
       notifications.show(latest(), (choice) => void act(latest(), choice).catch(reportUnchanged)),
     showSummary: (tasks) =>

@@ -53,7 +53,7 @@ export class TaskList {
     )
     const tasks = groups.flatMap(({ note, tasks: noteTasks }) =>
       noteTasks.map(
-        (task): ListedTask => ({
+        (task): Omit<ListedTask, 'ruleUnderstood'> => ({
           noteId: note.id,
           noteTitle: note.title,
           ...(note.dataKind && { dataKind: note.dataKind }),
@@ -67,14 +67,30 @@ export class TaskList {
           compareCodeUnits(a.due ?? last, b.due ?? last) ||
           compareCodeUnits(a.dueTime ?? last, b.dueTime ?? last),
       )
-    return { tasks: tasks.slice(0, limit), total: tasks.length }
+    const page = tasks.slice(0, limit)
+    const rules = page.some(({ rule }) => rule !== null)
+      ? await import('../../../src-shared/tasks/recurrence.ts')
+      : null
+    const listed: ListedTask[] = []
+    for (const task of page) {
+      const { rule, due, scheduled, start } = task
+      if (rule !== null) await ports.pause()
+      const ruleUnderstood =
+        rules && rule ? rules.isRuleUnderstood(rule, due ?? scheduled ?? start) : null
+      listed.push({ ...task, ruleUnderstood })
+    }
+    return { tasks: listed, total: tasks.length }
   }
 }
 
 /** Sorts after all dates and times. */
 const last = 'z'
 
-function isWanted({ due, remindAt }: TextTask, { days, remindsOnly }: TasksRequest): boolean {
+function isWanted(
+  { due, remindAt, status }: TextTask,
+  { days, remindsOnly, inProgress }: TasksRequest,
+): boolean {
+  if (status === 'inProgress' && !inProgress) return false
   if (remindsOnly && remindAt === null) return false
   return days === undefined || (due !== null && due >= days.first && due <= days.last)
 }

@@ -1,15 +1,16 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import type { ChangedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
 import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'
-import { postponeEdits, tickEdits } from '../../core/derived/note-tasks.ts'
+import { tickEdits } from '../../core/derived/note-tasks.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { notesWithOpenTasks } from '../../core/link-index/link-queries.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { markdownOfDocument, withMarkdownEdits } from '../../core/notes/writes/replacements.ts'
-import { notNow } from '../../core/requests/errors.ts'
+import { type ApiError, notNow } from '../../core/requests/errors.ts'
+import type { TaskChange } from './task-changes.ts'
 import { TaskList } from './task-list.ts'
 
 /** What tasks need of the current membership. */
@@ -39,8 +40,22 @@ export function tickEdit(key: string, done: boolean): Edit {
   return taskEdit((text) => tickEdits(text, key, done))
 }
 
-export function postponeEdit(key: string, until: string): Edit {
-  return taskEdit((text) => postponeEdits(text, key, until))
+/** Hands `write` the edit that `plan` makes of the note's latest text, and adds the task's new keys to the result. */
+export async function changeTask<Written>(
+  plan: (text: string) => TaskChange | null,
+  write: (edit: Edit) => Promise<Outcome<Written, ApiError>>,
+): Promise<Outcome<Written & { readonly task: ChangedTask | null }, ApiError>> {
+  let task: ChangedTask | null = null
+  const written = await write(
+    taskEdit((text) => {
+      const change = plan(text)
+      if (change === null) return null
+      const { edits, ...keys } = change
+      task = keys
+      return edits
+    }),
+  )
+  return written.ok ? ok({ ...written.value, task }) : written
 }
 
 /** Fails if the task was reworded or removed since it was listed. */

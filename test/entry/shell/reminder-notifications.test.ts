@@ -24,7 +24,7 @@ vi.mock('electron', async () => {
   return { Notification }
 })
 
-const task = { text: 'Call Mira', noteTitle: 'R&D', remindAt: '2021-05-01T09:30' } as ListedTask
+const task = { words: 'Call Mira', noteTitle: 'R&D', remindAt: '2021-05-01T09:30' } as ListedTask
 
 function remind(platform: string) {
   const chosen: string[] = []

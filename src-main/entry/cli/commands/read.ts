@@ -132,26 +132,32 @@ export const show: Command<{ raw?: boolean; dataNotes?: boolean }> = {
   },
 }
 
-export const tasks: Command<{ by?: string; limit?: string; dataNotes?: boolean }> = {
+export const tasks: Command<{
+  by?: string
+  limit?: string
+  inProgress?: boolean
+  dataNotes?: boolean
+}> = {
   usage: 'tasks',
   summary: 'list the open tasks in all notes',
   examples: ['tasks --by due'],
   options: {
     '--by <order>': '"note" (newest note first, the default) or "due" (earliest date first)',
+    '--in-progress': 'also list the tasks that are marked [/]',
     '--limit <count>': 'list at most this many',
     ...dataNotesFlag,
   },
-  async run(context, _args, { by = 'note', limit: limitText, dataNotes }) {
+  async run(context, _args, { by = 'note', limit: limitText, inProgress, dataNotes }) {
     if (by !== 'note' && by !== 'due') throw usageError('--by needs "note" or "due".')
     const limit = Math.min(parseLimit(limitText, tasksMax), tasksMax)
     const page = await readOr(context, { tasks: [], total: 0 }, (api) =>
-      api.call('GET /v1/tasks', { by, limit, dataNotes }),
+      api.call('GET /v1/tasks', { by, limit, inProgress, dataNotes }),
     )
-    const rows = page.tasks.map(({ noteId, noteTitle, text, due, dueTime }) =>
+    const rows = page.tasks.map(({ noteId, noteTitle, text, due, dueTime, status }) =>
       context.out.isTerminal
         ? [
             displayId(context, noteId),
-            `[ ] ${text}${due ? ` (due ${dueTime ? `${due} ${dueTime}` : due})` : ''}`,
+            `[${status === 'inProgress' ? '/' : ' '}] ${text}${due ? ` (due ${dueTime ? `${due} ${dueTime}` : due})` : ''}`,
             quoted(noteTitle),
           ]
         : [noteId, due ?? '', noteTitle, text],

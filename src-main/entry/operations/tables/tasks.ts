@@ -1,0 +1,139 @@
+/** Lists and changes the tasks of all notes. */
+
+import { z } from 'zod'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { ok } from '../../../../src-shared/base/outcome.ts'
+import {
+  calendarDay,
+  taskPage,
+  tasksLimitMax,
+  tasksRequest,
+} from '../../../../src-shared/ipc/daily.ts'
+import {
+  boolean,
+  int,
+  named,
+  string,
+  stringOrNull,
+} from '../../../../src-shared/ipc/public-schema.ts'
+import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
+import { postponed, rescheduled } from '../../../../src-shared/tasks/schedule.ts'
+import { isLocalMinute, isTimeOfDay, localTimeOf } from '../../../../src-shared/time/local-time.ts'
+import type { NotesDevice } from '../../../app/guest/notes-device.ts'
+import type { Wait } from '../../../core/requests/wait.ts'
+import {
+  checkTask,
+  rewriteTask,
+  type TaskChange,
+  undoTaskChange,
+} from '../../../features/tasks/task-changes.ts'
+import { changeTask, listTasks, tickEdit } from '../../../features/tasks/tasks.ts'
+import { guest } from '../operation.ts'
+import { flag, integer, noteWrite, oneOf, segment } from '../parameters.ts'
+import { oneNote, saved, written } from '../shared-schemas.ts'
+
+const taskKey = string.max(64)
+const oneTask = oneNote.extend({ key: taskKey })
+const tick = oneTask.extend({
+  done: boolean,
+  repeat: boolean.optional(),
+  today: calendarDay.optional(),
+})
+const postponing = oneTask.extend({
+  until: string.refine(isLocalMinute, 'expected a time as YYYY-MM-DDTHH:mm'),
+})
+const isRuleText = (rule: string): boolean => fieldsIn(`Task 🔁 ${rule}`).rule?.text === rule
+const rescheduling = oneTask.extend({
+  day: calendarDay.nullish(),
+  time: string.length(5).refine(isTimeOfDay, 'expected a time as HH:mm').nullish(),
+  rule: string.refine(isRuleText, 'expected a rule such as "every week"').nullish(),
+})
+const undoing = oneNote.extend({
+  undo: z.strictObject({ key: taskKey, before: string, after: string }),
+})
+
+const taskWrite = named('TaskWrite', () => ({
+  id: string,
+  rev: int,
+  state: saved,
+  index: int.optional(),
+  key: string,
+  nextKey: stringOrNull,
+}))
+
+async function change(
+  device: NotesDevice,
+  id: NoteId,
+  wait: Wait,
+  plan: (text: string) => TaskChange | null,
+) {
+  const member = await device.member()
+  return changeTask(plan, (edit) => member.writes().change(id, edit, wait))
+}
+
+export const taskOperations = [
+  guest
+    .call('tasks/list', tasksRequest, async (request, device) =>
+      listTasks(await device.member(), request),
+    )
+    .route('GET /v1/tasks', 'List the open tasks outside templates and the trash', {
+      params: {
+        by: oneOf('note', 'due'),
+        limit: integer(1, tasksLimitMax, 1_000),
+        dataNotes: flag,
+        inProgress: flag,
+      },
+      output: taskPage,
+    }),
+  guest
+    .write(
+      'tasks/tick',
+      tick,
+      async ({ id, key, done, repeat, today }, device, { wait }): ReturnType<typeof change> => {
+        const member = await device.member()
+        if (!repeat) {
+          const ticked = await member.writes().change(id, tickEdit(key, done), wait)
+          return ticked.ok ? ok({ ...ticked.value, task: null }) : ticked
+        }
+        const { nextDay } = await import('../../../../src-shared/tasks/recurrence.ts')
+        const calendar = {
+          today: today ?? localTimeOf(new Date(member.clock.wall())).date,
+          nextDay,
+        }
+        return change(device, id, wait, (text) => checkTask(text, key, done, calendar))
+      },
+      ({ task }) => task,
+    )
+    .route('PATCH /v1/notes/{id}/tasks/{key}', 'Check or uncheck a task', {
+      params: { ...noteWrite, key: segment },
+      ...written,
+      output: z.union([taskWrite, ...written.output.options]),
+      present: ({ task, ...write }) =>
+        task === null
+          ? write
+          : { ...write, ...task, state: write.state === 'saved' ? write.state : undefined },
+    }),
+  guest.write(
+    'tasks/postpone',
+    postponing,
+    ({ id, key, until }, device, { wait }) =>
+      change(device, id, wait, (text) => rewriteTask(text, key, (line) => postponed(line, until))),
+    ({ task }) => task,
+  ),
+  guest.write(
+    'tasks/reschedule',
+    rescheduling,
+    ({ id, key, ...parts }, device, { wait }) =>
+      change(device, id, wait, (text) =>
+        rewriteTask(text, key, (line) => rescheduled(line, parts)),
+      ),
+    ({ task }) => task,
+  ),
+  guest.write(
+    'tasks/undo',
+    undoing,
+    ({ id, undo }, device, { wait }) =>
+      change(device, id, wait, (text) => undoTaskChange(text, undo)),
+    ({ task }) => task,
+  ),
+] as const
