@@ -1,4 +1,7 @@
-/** GitHub's tables. @lezer/markdown 1.8 refuses a line of dashes that has white space, or a CR, behind its last pipe. */
+/**
+ * GitHub's tables. @lezer/markdown 1.8 refuses a line of dashes that has white space, or a CR, behind its last pipe,
+ * and reads a table above `---` or `===` as a heading.
+ */
 import {
   type BlockParser,
   type LeafBlock,
@@ -11,6 +14,8 @@ import {
 export const tableLengthMax = 60_000
 /** The same, below the header. */
 export const tableRowsMax = 1_000
+
+const underline = /^(?:-+|=+)\s*$/
 
 const original = Table.parseBlock?.[0] as BlockParser
 
@@ -49,7 +54,11 @@ export const tables: MarkdownConfig = {
         return parser
       },
       endLeaf: (context, line, leaf) => {
-        if (!line.text.includes('|')) return false
+        if (!line.text.includes('|'))
+          return (
+            underline.test(line.text.slice(line.pos)) &&
+            leaf.parsers.map(rowsOf).some(Array.isArray)
+          )
         const peekLine = () => context.peekLine().trimEnd()
         return original.endLeaf?.(withField(context, { peekLine }), line, leaf) === true
       },

@@ -100,3 +100,18 @@ test.each([
   expect(String(tree)).toBe(String(editorParser.parse(after)))
   expect(String(tree)).not.toBe(String(old))
 })
+
+test.each([
+  ['---', ['---']],
+  ['-----  \r', [expect.stringContaining('-----')]],
+  ['===', []],
+  ['--', []],
+])('a table directly above %j stays a table', (line, rules) => {
+  for (const table of ['| a | b |\n|---|---|', '| a | b |\n|---|---|\n| 1 | 2 |']) {
+    const text = `${table}\n${line}\nMore`
+    expect(sources(text, 'Table')).toEqual([table])
+    expect(sources(text, 'HorizontalRule')).toEqual(rules)
+    expect(sources(text.replace(/^(?=.)/gm, '> '), 'Table')).toHaveLength(1)
+  }
+  expect(String(parseMarkdown(`a | b\n${line}\n`))).toContain('SetextHeading')
+})
