@@ -18,6 +18,7 @@ import type {
   DesktopPreferences,
   OutsideFile,
   PickRequest,
+  Printed,
   Unconfirmed,
 } from '../../src-shared/ipc/desktop.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
@@ -63,6 +64,8 @@ export interface WindowBridge extends Bridge {
   saveHtml(title: string, html: string): Promise<Exported>
   /** Saves what the window would print. Null in a browser, whose print dialog does that. */
   readonly savePdf: ((title: string) => Promise<Exported>) | null
+  /** Null in a browser, where the page prints itself. */
+  readonly print: ((title: string) => Promise<Printed>) | null
   /** Shows a folder dialog. Null in a browser, which cannot name a folder of the device. */
   readonly chooseFolder: (() => Promise<string | null>) | null
   /** Shows the system's dialog, and resolves to null if it is canceled. Null in a browser; see `FilePicker`. */
@@ -132,6 +135,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     readFile: (hash) => desktop.readFile(hash),
     saveHtml: async (title, html) => exported(await desktop.saveHtml(title, html)),
     savePdf: async (title) => exported(await desktop.savePdf(title)),
+    print: (title) => desktop.print(title),
     chooseFolder: () => desktop.chooseFolder(),
     pickFiles: (request) => pickOnDesktop(desktop, request),
     opensFile: ({ path }) => mayBeOpened(path),
@@ -215,6 +219,7 @@ function browserBridge(): WindowBridge {
     saveHtml: async (title, html) =>
       saveBlob(new Blob([html], { type: 'text/html' }), portableFileName(`${title}.html`)),
     savePdf: null,
+    print: null,
     chooseFolder: null,
     pickFiles: null,
     opensFile: ({ type }) =>

@@ -52,6 +52,7 @@ export function phoneBridge(nextWorker: () => EngineWorker, shareFile: ShareFile
     readFile,
     saveHtml: (title, html) => shareFile(html, portableFileName(`${title}.html`)),
     savePdf: null,
+    print: null,
     chooseFolder: null,
     pickFiles: null,
     // A tab of its own would get the bytes from this page, which the phone suspends meanwhile.

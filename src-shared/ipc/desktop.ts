@@ -122,6 +122,8 @@ export interface DesktopBridge extends Bridge {
   saveHtml(title: string, html: string): Promise<Outcome<string | null, CallError>>
   /** The same with a PDF of what the window would print. */
   savePdf(title: string): Promise<Outcome<string | null, CallError>>
+  /** Prints the window. `title` names the PDF that is opened if no dialog can be. */
+  print(title: string): Promise<Printed>
   /** Shows a folder dialog. Returns the path, or null if canceled. */
   chooseFolder(): Promise<string | null>
   /** Shows the system's dialog, which needs no click or key in the page. Null if canceled. */
@@ -151,3 +153,6 @@ export interface DesktopBridge extends Bridge {
   /** Listens for commands from the native menu. Returns a function that unsubscribes. */
   onCommand?(listener: (command: CommandId) => void): () => void
 }
+
+/** What the user got: the system's print dialog, or a PDF in its viewer. */
+export type Printed = Outcome<'dialog' | 'viewer', CallError>

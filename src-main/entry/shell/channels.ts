@@ -20,6 +20,7 @@ export const channels = {
   readFile: 'desktop/read-file',
   saveHtml: 'desktop/save-html',
   savePdf: 'desktop/save-pdf',
+  print: 'desktop/print',
   chooseFolder: 'desktop/choose-folder',
   pickFiles: 'desktop/pick-files',
   readPicked: 'desktop/read-picked',

@@ -12,7 +12,7 @@ import { askForFolder, type DialogOwner } from './file-dialogs.ts'
 import { pickFiles, readPicked } from './files-in.ts'
 import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
 import { type DeviceHandlers, windowName } from './ipc.ts'
-import { readFile, saveHtml, savePdf } from './note-out.ts'
+import { print, readFile, saveHtml, savePdf } from './note-out.ts'
 import { forgetPages } from './pages.ts'
 
 /** The handlers validate their arguments. */
@@ -35,6 +35,7 @@ export function deviceHandlers(device: Device, settings: SettingsFile): DeviceHa
     [channels.readFile]: (_event, hash) => readFile(device.files, hash),
     [channels.saveHtml]: (event, title, html) => saveHtml(ownerOf(event), title, html),
     [channels.savePdf]: (event, title) => savePdf(ownerOf(event), title),
+    [channels.print]: (event, title) => print(event.sender, title),
     [channels.chooseFolder]: (event) => askForFolder(ownerOf(event)),
     [channels.pickFiles]: (event, request) => pickFiles(ownerOf(event), request),
     [channels.readPicked]: (event, request) => readPicked(event.sender, request),

@@ -43,10 +43,7 @@ export async function saveAs(
 /** Temporary folders of the copies opened in this run; removed on quit. */
 const openedFolders: string[] = []
 
-/**
- * Opens a copy in the system's default program. The copy is read-only, because changes to it would not reach the note.
- * Executables and web pages can only be saved, never opened.
- */
+/** Executables and web pages can only be saved, never opened. */
 export async function openFile(
   files: FileApi,
   request: unknown,
@@ -60,12 +57,19 @@ export async function openFile(
     })
   }
   const opened = await files.content(hash)
-  if (opened === null) return notHere()
+  return opened === null ? notHere() : openCopy(plain, bytesOf(opened))
+}
+
+/** Opens a copy in the system's default program. The copy is read-only, because changes to it would not reach the note. */
+export async function openCopy(
+  name: string,
+  bytes: AsyncIterable<Uint8Array>,
+): Promise<Outcome<null, CallError>> {
   if (openedFolders.length === 0) app.once('quit', () => openedFolders.forEach(removeLeft))
   const folder = await mkdtemp(join(app.getPath('temp'), 'quire-'))
   openedFolders.push(folder)
-  const path = join(folder, plain)
-  const written = await writeWhole(path, bytesOf(opened))
+  const path = join(folder, portableFileName(name))
+  const written = await writeWhole(path, bytes)
   if (!written.ok) return written
   await chmod(path, 0o400)
   const opening = shell.openPath(path)

@@ -20,6 +20,7 @@ const deviceChannels = [
   channels.readFile,
   channels.saveHtml,
   channels.savePdf,
+  channels.print,
   channels.chooseFolder,
   channels.pickFiles,
   channels.readPicked,

@@ -1,11 +1,12 @@
-/** Saves one note as PDF or HTML. The window renders it; this process asks where, and writes. */
+/** Prints one note, or saves it as PDF or HTML. The window renders it; this process asks where, and writes. */
 import { buffer } from 'node:stream/consumers'
-import { app } from 'electron'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { app, type WebContents } from 'electron'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { isHash } from '../../../src-shared/files/file.ts'
+import type { Printed } from '../../../src-shared/ipc/desktop.ts'
 import type { FileApi } from '../../features/files/file-api.ts'
 import type { DialogOwner } from './file-dialogs.ts'
-import { type Saved, saveAs } from './files-out.ts'
+import { openCopy, type Saved, saveAs } from './files-out.ts'
 
 /** Elsewhere paper is A4. */
 const letterCountries = ['US', 'CA', 'MX', 'PH', 'CL', 'CO']
@@ -35,17 +36,43 @@ export async function saveHtml(owner: DialogOwner, title: unknown, html: unknown
   return save(owner, title, 'html', async () => Buffer.from(html))
 }
 
-/** The window's print style sheet shows the note alone. */
 export function savePdf(owner: DialogOwner, title: unknown): Promise<Saved> {
-  const pageSize = letterCountries.includes(app.getLocaleCountryCode()) ? 'Letter' : 'A4'
-  const options = {
-    pageSize,
-    // It would fill the sheet with the window's own color. The note keeps its backgrounds through `print-color-adjust`.
-    printBackground: false,
+  return save(owner, title, 'pdf', () => pdfOf(owner.contents))
+}
+
+/** Opens the system's print dialog. Where that fails, as on Linux without a printer, opens a PDF in the system's viewer. */
+export async function print(contents: WebContents, title: unknown): Promise<Printed> {
+  if (typeof title !== 'string')
+    return fail({ kind: 'malformed', message: 'title: expected a string' })
+  // Without options, and in the page's own `print()`, Electron 41 on Linux opens no dialog and reports nothing.
+  const isHandled = await new Promise<boolean>((resolve) =>
+    contents.print(paperOptions(), (isPrinted, reason) =>
+      resolve(isPrinted || /cancel/i.test(reason)),
+    ),
+  )
+  if (isHandled || contents.isDestroyed()) return ok('dialog')
+  async function* bytes(): AsyncIterable<Uint8Array> {
+    yield await pdfOf(contents)
+  }
+  const opened = await openCopy(`${title}.pdf`, bytes())
+  return opened.ok ? ok('viewer') : opened
+}
+
+/** The window's print style sheet shows the note alone. */
+function pdfOf(contents: WebContents): Promise<Uint8Array> {
+  return contents.printToPDF({
+    ...paperOptions(),
     generateTaggedPDF: true,
     generateDocumentOutline: true,
-  } as const
-  return save(owner, title, 'pdf', () => owner.contents.printToPDF(options))
+  })
+}
+
+function paperOptions(): { pageSize: 'Letter' | 'A4'; printBackground: boolean } {
+  return {
+    pageSize: letterCountries.includes(app.getLocaleCountryCode()) ? 'Letter' : 'A4',
+    // It would fill the sheet with the window's own color. The note keeps its backgrounds through `print-color-adjust`.
+    printBackground: false,
+  }
 }
 
 /** The page may show a file but not fetch it, and needs its bytes to put a picture into an HTML file. */

@@ -54,6 +54,7 @@ const desktop: DesktopBridge = {
   readFile: (hash) => ipcRenderer.invoke(channels.readFile, hash),
   saveHtml: (title, html) => ipcRenderer.invoke(channels.saveHtml, title, html),
   savePdf: (title) => ipcRenderer.invoke(channels.savePdf, title),
+  print: (title) => ipcRenderer.invoke(channels.print, title),
   chooseFolder: () => ipcRenderer.invoke(channels.chooseFolder),
   pickFiles: (request) => ipcRenderer.invoke(channels.pickFiles, request),
   readPicked: (part) => ipcRenderer.invoke(channels.readPicked, part),

@@ -20,7 +20,10 @@ import './page-views.css'
 export type PaperFormat = 'print' | 'pdf' | 'html'
 
 interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printBase' | 'paintDrawing'> {
-  readonly bridge: Pick<WindowBridge, 'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'savePdf'>
+  readonly bridge: Pick<
+    WindowBridge,
+    'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'savePdf' | 'print'
+  >
   readonly notices: Notices
 }
 
@@ -99,6 +102,9 @@ async function runJob(
     return report(await bridge.savePdf(title).finally(() => paper.remove()))
   }
   const hint = format === 'pdf' ? t('Choose “Save as PDF” as the destination.') : ''
-  if (hint + lacks !== '') notices.notify((hint + lacks).trim())
-  await printSheet(paper)
+  await printSheet(
+    paper,
+    { title, print: bridge.print, notify: notices.notify },
+    (hint + lacks).trim(),
+  )
 }

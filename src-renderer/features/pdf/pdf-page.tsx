@@ -1,6 +1,7 @@
 import { Copy, Printer } from 'lucide-react'
 import { useEffect, useEffectEvent, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { stemOf } from '../../../src-shared/notes/file-path.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import { copyText } from '../../bridge/clipboard.ts'
 import { useCommands } from '../../commands/commands.ts'
@@ -42,6 +43,7 @@ export function PdfPage({
     view.current?.reader?.goTo(positionOf(page))
     if (isArriving && page.find) view.current?.highlight(page.find)
   }, [page])
+  const bridge = useBridge()
   const { keysOf } = useCommands()
   const printing = useRef<AbortController | null>(null)
   // biome-ignore lint/correctness/useExhaustiveDependencies: other content ends the job too.
@@ -51,9 +53,9 @@ export function PdfPage({
     if (!pdf || !reader) return ports.notify(t('This PDF can’t be printed until its pages show.'))
     printing.current?.abort()
     printing.current = new AbortController()
-    void printPdf(pdf, reader.get().page, ports, printing.current)
+    const target = { title: stemOf(file.path), print: bridge.print }
+    void printPdf(pdf, reader.get().page, ports, printing.current, target)
   }
-  const bridge = useBridge()
   const copyLink = async (): Promise<string> => {
     const page = view.current?.reader?.get().page ?? 1
     const { link } = await bridge.call('files/page-link', { path: file.path, page })

@@ -3,7 +3,7 @@ import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { element } from '../../markdown/element.ts'
 import type { Notices } from '../../ui/announce.ts'
-import { mountSheet, printSheet } from '../../ui/print-sheet.ts'
+import { mountSheet, type PrintJob, printSheet } from '../../ui/print-sheet.ts'
 import { printedPagesMax, printRange } from './print-range.ts'
 import { pictureOf } from './printed-page.ts'
 import './print-pdf.css'
@@ -14,6 +14,7 @@ export async function printPdf(
   current: number,
   notices: Pick<Notices, 'notify' | 'clear'>,
   job: AbortController,
+  target: Omit<PrintJob, 'notify'>,
 ): Promise<void> {
   const total = pdf.numPages
   const { first, last } = printRange(current, total)
@@ -29,14 +30,13 @@ export async function printPdf(
       return notices.notify(t('Couldn’t print page {page, number} of this PDF.', { page: number }))
     sheets.append(picture)
   }
-  if (total <= printedPagesMax) notices.clear()
-  else {
-    notices.notify(
-      t(
-        'Printing pages {first, number} to {last, number} of {total, number}. Quire prints up to {max, number} pages at a time, from the page that you are on.',
-        { first, last, total, max: printedPagesMax },
-      ),
-    )
-  }
-  await printSheet(await mountSheet(sheets))
+  notices.clear()
+  const remark =
+    total <= printedPagesMax
+      ? ''
+      : t(
+          'Printing pages {first, number} to {last, number} of {total, number}. Quire prints up to {max, number} pages at a time, from the page that you are on.',
+          { first, last, total, max: printedPagesMax },
+        )
+  await printSheet(await mountSheet(sheets), { ...target, notify: notices.notify }, remark)
 }

@@ -6,7 +6,7 @@ import { afterAll, expect, test, vi } from 'vitest'
 import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { askForFolder } from '../../../src-main/entry/shell/file-dialogs.ts'
 import { saveFile } from '../../../src-main/entry/shell/files-out.ts'
-import { saveHtml, savePdf } from '../../../src-main/entry/shell/note-out.ts'
+import { print, saveHtml, savePdf } from '../../../src-main/entry/shell/note-out.ts'
 import { app, BrowserWindow, dialog, system } from './support/mock-electron.ts'
 
 vi.mock('electron', () => import('./support/mock-electron.ts'))
@@ -54,4 +54,15 @@ test('a PDF that cannot be made is reported, and no other file is touched', asyn
   expect((await savePdf(owner, 'Trip')).error.message).toContain('Printing failed')
   expect(readdirSync(documents)).toEqual(before)
   expect(readFileSync(join(documents, 'Trip.pdf'), 'utf8')).toBe('mine')
+})
+
+test.each([
+  [true, ''],
+  [false, 'Print job canceled'],
+])('a print dialog that answers %j, %j is given the paper, and makes no PDF', async (...answer) => {
+  sender.print = vi.fn((_options, done) => done(...answer))
+  sender.printToPDF = vi.fn()
+  expect(await print(sender, 'Plan')).toEqual({ ok: true, value: 'dialog' })
+  expect(sender.print.mock.calls[0][0]).toHaveProperty('pageSize')
+  expect(sender.printToPDF).not.toHaveBeenCalled()
 })

@@ -67,3 +67,23 @@ test('in dark mode, two PDFs that are asked for at once each hold their note on 
     expect(colors.some(([red, , blue]) => red - blue > 40)).toBe(true)
   }
 })
+
+test('without a printer, Print hands a PDF of the note to the viewer, and says so', async ({
+  machine,
+}) => {
+  test.info().skip(!isOnPath('pdftoppm'), 'pdftoppm is not installed')
+  machine.env.CUPS_SERVER = join(machine.home, 'no-cups.sock')
+  const shell = Shell.start(machine)
+  const page = await shell.opened()
+  await type(page, 'Papers\nBring the passport')
+  await listed(page, 'Papers')
+  await shell.choose('app', 'note.print')
+  await page.getByText('Opening a PDF in your viewer').first().waitFor()
+  await shell.app.until('the viewer', () => machine.opened().length > 0)
+  const [path] = machine.opened()
+  expect(path).toMatch(/Papers\.pdf$/)
+  expect(String(execFileSync('pdftotext', [path, '-'])).trim()).toMatch(
+    /^(Papers\s+)+Bring the passport$/,
+  )
+  await expect(page.locator('.paper')).toHaveCount(0)
+})
