@@ -32,6 +32,7 @@ import { editorPhrases } from './phrases.ts'
 import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
 import { shortenedLines } from './shortened-lines.ts'
+import { withRecurrence } from './task-checking.ts'
 
 // On Android, CodeMirror would take input through an EditContext. The DOM then gets no composition events, on which the session, the
 // live preview and several guards depend.
@@ -104,7 +105,7 @@ const editorKeys = [
   { key: 'Mod-y', run: redoWithGroups, preventDefault: true },
   { key: 'Alt-ArrowUp', run: asOneUndoStep(moveUp) },
   { key: 'Alt-ArrowDown', run: asOneUndoStep(moveDown) },
-  { key: 'Mod-Enter', run: asOneUndoStep(toggleTask) },
+  { key: 'Mod-Enter', run: withRecurrence(asOneUndoStep(toggleTask)) },
   ...[...defaultKeymap, ...searchKeymap]
     .filter(({ key }) => !claimed.has(key ?? ''))
     .map((binding) => {

@@ -10,6 +10,7 @@ import { lineMarks } from './line-marks.ts'
 import { nest, onParsedText, unnest } from './list-keys.ts'
 import { tableAt } from './tables/find-table.ts'
 import { rowIndexAt, rowOf } from './tables/table-model.ts'
+import { selectedBoxes, toggledBoxes } from './task-checking.ts'
 
 /**
  * Wraps the selected text in the mark, line by line, or removes the marks if the whole selection is inside marked text. With an
@@ -223,21 +224,12 @@ const addBoxes: StateCommand = ({ state, dispatch }) => {
 /** Ticks the tasks of the selected lines, or unticks them when all are ticked. Lines without any task become tasks. */
 export const toggleTask: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false
-  const boxes = new Map<number, string>()
-  for (const { from, to } of state.selection.ranges) {
-    for (let line = state.doc.lineAt(from); ; line = state.doc.line(line.number + 1)) {
-      const task =
-        /^(\s*(?:>\s*)*(?:[-*+]|\d+[.)])\s+\[)([^[\]\p{Surrogate}\u{10000}-\u{10ffff}])\](?=\s|$)/u.exec(
-          line.text,
-        )
-      if (task !== null) boxes.set(line.from + (task[1] ?? '').length, task[2] ?? ' ')
-      if (line.to >= to) break
-    }
-  }
-  if (boxes.size === 0) return addBoxes({ state, dispatch })
-  const insert = [...boxes.values()].includes(' ') ? 'x' : ' '
-  const changes = [...boxes].map(([at]) => ({ from: at, to: at + 1, insert }))
-  dispatch(state.update({ changes, userEvent: 'input' }))
+  const boxes = selectedBoxes(state)
+  if (boxes.length === 0) return addBoxes({ state, dispatch })
+  const changes = toggledBoxes(state, boxes)
+  dispatch(
+    state.update({ changes, selection: state.selection.map(changes, 1), userEvent: 'input' }),
+  )
   return true
 }
 

@@ -201,7 +201,8 @@ export function without(line: string, fields: readonly (Span | null)[]): string 
       const isSpaced = /\s/.test(line.charAt(from - 1)) && !/\S/.test(line.charAt(to))
       return { from: isSpaced ? from - 1 : from, to, insert: '' }
     })
-  return applyEdits(line, removals)
+  const rest = applyEdits(line, removals)
+  return /^\s/.test(line) ? rest : rest.trimStart()
 }
 
 /** The Markdown of what follows the box, with its tags, without any field, and with single spaces. */

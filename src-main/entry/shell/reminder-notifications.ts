@@ -41,7 +41,7 @@ export class ReminderNotifications {
       isAsking = true
       const question: Question<ReminderChoice | 'close'> = {
         type: 'info',
-        message: task.words,
+        message: titleOf(task),
         detail: `${body}\n\n${t('“Later” reminds you again in an hour.')}`,
         choices: [...choices, [t('Close'), 'close']],
         usual: 'open',
@@ -53,7 +53,7 @@ export class ReminderNotifications {
     }
     const actions = choices.map(([text]) => ({ type: 'button' as const, text }))
     const hint = this.#ports.platform === 'linux' ? `\n${t('Click for Open, Done or Later.')}` : ''
-    const notification = this.#notify({ title: task.words, body: body + hint, actions }, ask, ask)
+    const notification = this.#notify({ title: titleOf(task), body: body + hint, actions }, ask, ask)
     // Older versions of Electron give the index only as the second argument.
     notification?.on('action', ({ actionIndex }, index) => {
       const choice = choices[actionIndex ?? index]?.[1]
@@ -69,7 +69,7 @@ export class ReminderNotifications {
     const title = t('{count, plural, one {# reminder} other {# reminders}}', {
       count: tasks.length,
     })
-    const named = tasks.slice(0, namedTasksMax).map(({ words }) => words)
+    const named = tasks.slice(0, namedTasksMax).map(titleOf)
     const body = [...named, t('{count, number} more', { count: tasks.length - named.length })].join(
       '\n',
     )
@@ -127,4 +127,9 @@ function timeText({ remindAt }: ListedTask): string {
 /** Linux's notification daemons read the body as markup. */
 function withoutMarkup(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+}
+
+/** What follows a `🔁` and is no rule may be part of the task's words. */
+function titleOf({ text, words, ruleUnderstood }: ListedTask): string {
+  return ruleUnderstood === false ? text : words
 }

@@ -1,4 +1,5 @@
 import { type Extension, Prec } from '@codemirror/state'
+import { redrawOnRecurrence } from '../task-checking.ts'
 import { blockBuilder } from './block-builder.ts'
 import { blockEntry } from './block-entry.ts'
 import { calloutFolds } from './callouts.ts'
@@ -21,6 +22,7 @@ export function livePreview(): Extension {
     modes(),
     revealing,
     constructs.map((each) => construct.of(each)),
+    redrawOnRecurrence,
     calloutFolds,
     blockBuilder,
     inlineBuilder,

@@ -1,15 +1,25 @@
 import { forceParsing, syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { fieldsIn, mayRepeat, referenceOf } from '../../../src-shared/tasks/fields.ts'
+import { isOpen, statusOf, type TaskStatus } from '../../../src-shared/tasks/line.ts'
 import { renderInlines } from '../../markdown/content.ts'
 import { sourceOf } from '../../markdown/rendering.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
-import type { Construct } from './construct.ts'
+import { awaitsRecurrence, loadRecurrence, recurrence, toggledBoxes } from '../task-checking.ts'
+import type { Construct, InlineDraw } from './construct.ts'
 import { isLocked } from './mode.ts'
-import { element, PropsWidget } from './widgets.ts'
+import { element, PropsWidget, TextWidget } from './widgets.ts'
 
 /** The box's name for a screen reader is the start of the task. UTF-16 units. */
 const labelLengthMax = 80
+
+const statusLabels: Readonly<Record<TaskStatus, string>> = {
+  open: t('Not completed'),
+  inProgress: t('In progress'),
+  done: t('Completed'),
+  cancelled: t('Cancelled'),
+}
 
 export const tasks: Construct = {
   nodes: ['Task'],
@@ -20,22 +30,38 @@ export const tasks: Construct = {
     const line = draw.state.doc.lineAt(box.from)
     const bullet = task.parent?.parent?.name === 'BulletList' ? task.parent.firstChild : null
     const from = bullet !== null && bullet.from >= line.from ? bullet.from : box.from
-    if (state !== ' ')
-      draw.mark(box.to + 1, task.to, /x|-/i.test(state) ? 'md-done md-struck' : 'md-done')
+    if (awaitsRecurrence(line)) void loadRecurrence()
+    if (isOpen(statusOf(state))) markUnknownRule(draw, box.to, line.to)
+    else draw.mark(box.to + 1, task.to, /x|-/i.test(state) ? 'md-done md-struck' : 'md-done')
     if (draw.isRevealed(from, box.to)) return draw.mark(box.from, box.to, 'md-box-source')
     const label = draw.text(box.to, Math.min(line.to, box.to + labelLengthMax)).trim() || t('Task')
     draw.replace(from, box.to, new Checkbox({ state, label, isMarker: from < box.from }))
   },
   html: (rendering, node) => {
-    const isDone = sourceOf(rendering, node.getChild('TaskMarker')).charAt(1) !== ' '
+    const status = statusOf(sourceOf(rendering, node.getChild('TaskMarker')).slice(1, -1))
+    const isDone = !isOpen(status)
     const content = element('span', '', renderInlines(rendering, node))
     const box = element('input')
     box.type = 'checkbox'
     box.disabled = true
     box.defaultChecked = isDone
-    box.setAttribute('aria-label', isDone ? t('Completed') : t('Not completed'))
+    box.setAttribute('aria-label', statusLabels[status])
     return element('p', isDone ? 'rendered-task is-done' : 'rendered-task', box, content)
   },
+}
+
+/** The notice waits until the cursor has left the rule, which may be half typed. */
+function markUnknownRule(draw: InlineDraw, start: number, end: number): void {
+  const text = draw.text(start, end)
+  if (!mayRepeat(text)) return
+  const fields = fieldsIn(text)
+  const { rule } = fields
+  if (rule === null || recurrence.get()?.isRuleUnderstood(rule.text, referenceOf(fields)) !== false)
+    return
+  draw.mark(start + rule.value.from, start + rule.value.to, 'md-rule-unknown')
+  if (draw.isRevealed(start + rule.from, Math.min(end, start + rule.to + 1))) return
+  const notice = { text: t('Won’t repeat: rule not understood'), className: 'md-rule-notice' }
+  draw.widget(end, new TextWidget(notice))
 }
 
 /** `isMarker`: it stands where the bullet would. */
@@ -46,11 +72,10 @@ class Checkbox extends PropsWidget<{ state: string; label: string; isMarker: boo
     const target = element('span', 'md-task-box', input)
     const box = element('span', '', target)
     target.addEventListener('mousedown', (event) => event.preventDefault())
-    target.addEventListener('click', (event) => {
-      const at = view.posAtDOM(box)
-      const hadFocus = document.activeElement === input
-      if (!toggle(view, at)) event.preventDefault()
-      if (hadFocus && document.activeElement !== input) focusBoxAt(view, at)
+    target.addEventListener('click', () => {
+      void onClick(view, box, input)
+      // The browser has flipped the box, which may by now stand for the next occurrence.
+      input.checked = input.defaultChecked
     })
     this.updateDOM(box)
     return box
@@ -60,12 +85,28 @@ class Checkbox extends PropsWidget<{ state: string; label: string; isMarker: boo
     const target = box.firstChild as HTMLElement
     const input = target.firstChild as HTMLInputElement
     box.className = this.props.isMarker ? 'md-marker' : ''
-    input.checked = this.props.state !== ' '
+    const status = statusOf(this.props.state)
+    input.defaultChecked = !isOpen(status)
+    input.checked = input.defaultChecked
+    input.title = status === 'inProgress' || status === 'cancelled' ? statusLabels[status] : ''
     input.setAttribute('aria-label', this.props.label)
     if (/[ x]/i.test(this.props.state)) delete target.dataset.state
     else target.dataset.state = this.props.state
     return true
   }
+}
+
+async function onClick(view: EditorView, box: HTMLElement, input: HTMLElement): Promise<void> {
+  const { doc } = view.state
+  let at = view.posAtDOM(box)
+  if (awaitsRecurrence(doc.lineAt(at)) && !(await loadRecurrence())) return
+  if (view.state.doc !== doc) {
+    if (!box.isConnected) return
+    at = view.posAtDOM(box)
+  }
+  const hadFocus = document.activeElement === input
+  const movedTo = toggle(view, at)
+  if (hadFocus) focusBoxAt(view, movedTo)
 }
 
 /** The editor may build the line anew, which drops the keyboard focus. */
@@ -74,16 +115,14 @@ function focusBoxAt(view: EditorView, at: number): void {
   boxes.find((box) => view.posAtDOM(box) === at)?.focus({ preventScroll: true })
 }
 
-/** `at` is the start of the box or of its bullet. Works in the reading view too. */
-function toggle(view: EditorView, at: number): boolean {
+/** `at` is the start of the box or of its bullet; returns where that is afterwards. Works in the reading view too. */
+function toggle(view: EditorView, at: number): number {
   const node = syntaxTree(view.state).resolveInner(at, 1)
   const box = node.name === 'ListMark' ? node.nextSibling?.firstChild : node
-  if (box?.name !== 'TaskMarker' || isLocked(view.state)) return false
-  const from = box.from + 1
-  const to = box.to - 1
-  const insert = view.state.sliceDoc(from, to) === ' ' ? 'x' : ' '
-  view.dispatch(asUndoGroup(view.state, { from, to, insert }, false))
+  if (box?.name !== 'TaskMarker' || isLocked(view.state)) return at
+  const changes = toggledBoxes(view.state, [{ from: box.from + 1, to: box.to - 1 }])
+  view.dispatch(asUndoGroup(view.state, changes, false))
   // On a busy machine the parser would finish later, and the line that is drawn then would lose the focus.
   forceParsing(view)
-  return true
+  return changes.mapPos(at, 1)
 }

@@ -20,6 +20,7 @@ import { toggleReading, toggleSource } from '../../editor/preview/mode-switch.ts
 import { addProperty } from '../../editor/properties/properties.ts'
 import { tableCommand } from '../../editor/tables/table-commands.ts'
 import { sortRows } from '../../editor/tables/table-edits.ts'
+import { withRecurrence } from '../../editor/task-checking.ts'
 import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import { isTouch } from '../../ui/touch.ts'
@@ -81,7 +82,7 @@ export function commands({ workspace, notices }: Services): CommandTable {
     'format.bold': inEditor(toggleMark('**')),
     'format.italic': inEditor(toggleMark('*')),
     'format.link': inEditor(makeLink),
-    'format.task': inEditor(asOneUndoStep(toggleTask)),
+    'format.task': inEditor(withRecurrence(asOneUndoStep(toggleTask))),
     'note.property': inEditor(addProperty((text) => notices.notify(text))),
     'format.strikethrough': inEditor(toggleMark('~~')),
     'format.highlight': inEditor(toggleMark('==')),

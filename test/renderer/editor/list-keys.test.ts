@@ -14,6 +14,7 @@ import {
 } from '../../../src-renderer/editor/list-keys.ts'
 import { markdownKeys, toggleMark, toggleTask } from '../../../src-renderer/editor/markdown-keys.ts'
 import { moveDown, moveUp } from '../../../src-renderer/editor/move-lines.ts'
+import { loadRecurrence } from '../../../src-renderer/editor/task-checking.ts'
 import { templateInsertion } from '../../../src-renderer/features/daily/template-insertion.ts'
 
 /** `|` is the cursor, or both ends of the selection. */
@@ -320,8 +321,17 @@ test.each([
   ['|a\n\n# b\n- c|', '- [ ] |a\n\n# b\n- [ ] c|'],
   ['```\n|\n```', '```\n|\n```'],
   ['- [ ] milk|', '- [x] milk|'],
+  ['|- [/] milk\n- [-] tea\n|- [ ] jam', '|- [x] milk\n- [-] tea\n|- [ ] jam'],
 ])('Toggle checkbox in %j gives %j', (before, result) => {
   expect(after(toggleTask, before)).toBe(result)
+})
+
+test('Toggle checkbox repeats each of the selected tasks', async () => {
+  await loadRecurrence()
+  const result = after(toggleTask, '|- [ ] a 🔁 every day\n- [ ] b 🔁 every week|')
+  expect(result.replace(/ 🔁 every \w+| [\d-]{10}|\|/gu, '')).toBe(
+    '- [ ] a\n- [x] a ✅\n- [ ] b\n- [x] b ✅',
+  )
 })
 
 test('Toggle checkbox on lines without a task adds only boxes and their bullets', () => {

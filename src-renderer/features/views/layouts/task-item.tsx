@@ -1,7 +1,10 @@
 /** The tasks of a Dataview query in a list. A tick changes the task's own note. */
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { ChangedTask } from '../../../../src-shared/ipc/daily.ts'
 import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
+import { isOpen, statusOf } from '../../../../src-shared/tasks/line.ts'
+import { localTimeOf } from '../../../../src-shared/time/local-time.ts'
 import { type ErrorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { undoAction, useNotices } from '../../../ui/announce.ts'
 import { classes } from '../../../ui/button.tsx'
@@ -10,14 +13,17 @@ import { CellValue, noteIn } from '../cells/cell-value.tsx'
 import type { View } from '../use-view.ts'
 
 interface Tick {
-  readonly done: boolean
+  /** What the box holds after it. */
+  readonly state: string
+  /** Null: it has failed, or is under way. */
+  readonly change: ChangedTask | null
   /** A refresh that began after its write has arrived. */
   readonly isSettled: boolean
 }
 
 export interface TaskTicks {
   /** What the row's box holds. */
-  statusOf(row: ViewRow): string
+  stateOf(row: ViewRow): string
   toggle(row: ViewRow): void
 }
 
@@ -29,19 +35,31 @@ export function useTaskTicks({ refresh, isHeld }: View): TaskTicks {
   if (!isHeld && [...ticks.values()].some(({ isSettled }) => isSettled))
     setTicks(new Map([...ticks].filter(([, { isSettled }]) => !isSettled)))
 
-  const statusOf = (row: ViewRow): string => {
-    const tick = ticks.get(rowKey(row))
-    return tick === undefined ? (row.task?.status ?? ' ') : tick.done ? 'x' : ' '
-  }
+  const stateOf = (row: ViewRow): string => ticks.get(rowKey(row))?.state ?? row.task?.status ?? ' '
   const toggle = async (row: ViewRow): Promise<void> => {
     const id = noteIn(row)
     const key = row.task?.key
     if (id === null || key === undefined) return
-    const write = async (done: boolean): Promise<ErrorMessage> => {
-      const tick = { done, isSettled: false }
+    const before = stateOf(row)
+    const done = isOpen(statusOf(before))
+    const after = done ? 'x' : ' '
+    // A repeating task gets another key, which a held row lacks. So a second tick undoes the first.
+    let change = ticks.get(rowKey(row))?.change ?? null
+    const write = async (state: string, otherwise: string): Promise<ErrorMessage> => {
+      const tick = { state, change: null, isSettled: false }
       setTicks((old) => new Map(old).set(rowKey(row), tick))
-      const error = await errorMessageOf(bridge.call('tasks/tick', { id, key, done }))
-      const settled = { done: error === null ? done : !done, isSettled: true }
+      const today = localTimeOf(new Date()).date
+      const call =
+        change === null
+          ? bridge.call('tasks/tick', { id, key, done, repeat: true, today })
+          : bridge.call('tasks/undo', { id, undo: change.undo })
+      const error = await errorMessageOf(
+        call.then((result) => {
+          change = result.ok ? result.value : null
+          return result
+        }),
+      )
+      const settled = { state: error === null ? state : otherwise, change, isSettled: true }
       void refresh().then(() =>
         setTicks((old) =>
           old.get(rowKey(row)) === tick ? new Map(old).set(rowKey(row), settled) : old,
@@ -49,17 +67,16 @@ export function useTaskTicks({ refresh, isHeld }: View): TaskTicks {
       )
       return error
     }
-    const done = statusOf(row) === ' '
-    if (!notices.report(await write(done), [id])) return
-    const undo = undoAction(() => write(!done))
+    if (!notices.report(await write(after, before), [id])) return
+    const undo = undoAction(() => write(before, after))
     notices.notify(done ? t('Checked a task.') : t('Unchecked a task.'), undo, [id])
   }
-  return { statusOf, toggle: (row) => void toggle(row) }
+  return { stateOf, toggle: (row) => void toggle(row) }
 }
 
 export function TaskItem({ row, ticks }: { readonly row: ViewRow; readonly ticks: TaskTicks }) {
   const [text = null, note = null] = row.cells
-  const status = ticks.statusOf(row)
+  const status = ticks.stateOf(row)
   const isOther = !/[ x]/i.test(status)
   return (
     <>
@@ -67,7 +84,7 @@ export function TaskItem({ row, ticks }: { readonly row: ViewRow; readonly ticks
       <span
         role="checkbox"
         className="list-task-box"
-        aria-checked={status !== ' '}
+        aria-checked={!isOpen(statusOf(status))}
         aria-label={cellText(text) || t('Task')}
         onClick={(event) => {
           event.stopPropagation()

@@ -1,0 +1,57 @@
+import { expect } from '@playwright/test'
+import { test } from './support/editor-page.ts'
+import { runCommand } from './support/open-note.ts'
+
+const open = '- [/] Pills 🔁 every day 📅 2027-03-01'
+const checked = '- [ ] Pills 🔁 every day 📅 2027-03-02\n- [x] Pills 🔁 every day 📅 2027-03-01 ✅'
+const undated = (text: string) => text.replace(/✅ [\d-]{10}/, '✅')
+
+test('a task repeats from the editor, a query and the reading view, and one Undo takes it back', async ({
+  editor,
+  page,
+}) => {
+  const rest =
+    '\n- [ ] Mow 🔁 every other week\n- [-] Dust\n\n```dataview\nTASK WHERE !completed\n```\n\nEnd'
+  const expectText = (task: string) =>
+    expect.poll(async () => undated(await editor.saved())).toBe(`Health\n\n${task}${rest}`)
+  await editor.open(`Health\n\n${open}${rest}`)
+  await expect(page.locator('.md-rule-notice')).toHaveCount(1)
+  await expect(editor.line('Mow').first()).toContainText('Won’t repeat')
+  const boxes = editor.line('Pills').locator('.md-checkbox')
+  await expect(boxes).not.toBeChecked()
+  await page.screenshot({ path: '/tmp/repeat-ref/a.png' })
+  await boxes.click()
+  await expectText(checked)
+  await expect(boxes.first()).not.toBeChecked()
+  await expect(boxes.last()).toBeChecked()
+  await editor.content.press('ControlOrMeta+z')
+  await expectText(open)
+
+  const query = page.getByRole('group', { name: 'Dataview query' })
+  await query.getByRole('checkbox', { name: /Pills.*03-01/ }).click()
+  await expectText(checked)
+  await page.getByRole('button', { name: 'Undo', exact: true }).click()
+  await expectText(open)
+
+  await runCommand(page, 'Toggle reading view')
+  await boxes.click()
+  await expectText(checked)
+  await page.setViewportSize({ width: 360, height: 640 })
+  await page.screenshot({ path: '/tmp/repeat-ref/b.png' })
+})
+
+test('keys that follow a check wait until the rules have loaded', async ({ editor, page }) => {
+  let release = () => {}
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  await editor.open(open)
+  await page.route(/recurrence/, (route) => released.then(() => route.continue()))
+  await page.reload({ waitUntil: 'commit' })
+  await editor.enter('End')
+  await editor.press('ControlOrMeta+Enter', 'Enter')
+  await page.keyboard.type('Tea')
+  expect(await editor.saved()).toBe(open)
+  release()
+  await expect.poll(async () => undated(await editor.saved())).toBe(`${checked}\n- [ ] Tea`)
+})
