@@ -25,11 +25,12 @@ function parse(rule: string): Options | null {
 }
 
 /** Leaves out hours, and what the library would read otherwise than it is meant, such as `the 3rd and 1st Friday`. */
-function isSupported({ freq, interval = 1, byhour, bymonthday, byweekday }: Options): boolean {
+function isSupported(options: Options): boolean {
+  const { freq, interval = 1, byhour, bymonthday, byweekday, byweekno } = options
   if (freq === undefined || freq > RRule.DAILY || byhour || interval > intervalMax) return false
   const weekdays = [byweekday ?? []].flat()
   const counted = weekdays.filter((day) => typeof day === 'object' && day.n)
-  if (freq === RRule.WEEKLY) return counted.length === 0 && !bymonthday
+  if (freq === RRule.WEEKLY) return counted.length === 0 && !bymonthday && !byweekno
   return counted.length === 0 || (counted.length === weekdays.length && !bymonthday)
 }
 

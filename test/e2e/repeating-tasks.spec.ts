@@ -19,7 +19,6 @@ test('a task repeats from the editor, a query and the reading view, and one Undo
   await expect(editor.line('Mow').first()).toContainText('Won’t repeat')
   const boxes = editor.line('Pills').locator('.md-checkbox')
   await expect(boxes).not.toBeChecked()
-  await page.screenshot({ path: '/tmp/repeat-ref/a.png' })
   await boxes.click()
   await expectText(checked)
   await expect(boxes.first()).not.toBeChecked()
@@ -36,8 +35,6 @@ test('a task repeats from the editor, a query and the reading view, and one Undo
   await runCommand(page, 'Toggle reading view')
   await boxes.click()
   await expectText(checked)
-  await page.setViewportSize({ width: 360, height: 640 })
-  await page.screenshot({ path: '/tmp/repeat-ref/b.png' })
 })
 
 test('keys that follow a check wait until the rules have loaded', async ({ editor, page }) => {

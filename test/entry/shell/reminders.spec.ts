@@ -69,6 +69,7 @@ test('without a window, missed reminders notify, and are done, postponed and ope
   const lines = ['Call Mira', 'Pay the rent', 'Water the quince'].map(
     (words) => `- [ ] ${words} due: ${missed}`,
   )
+  lines[0] = `- [/] Call Mira 🔁 every week due: ${missed}`
   const body = `${lines.join('\n')}\n\nThe end`
   const { id } = await api.call('POST /v1/notes', {}, { title: 'Home <b> & garden', body })
   const text = async () => (await api.call('GET /v1/notes/{id}', { id })).body
@@ -78,7 +79,7 @@ test('without a window, missed reminders notify, and are done, postponed and ope
 
   await dunst('action', '0')
   expect(await shell.answer('Done')).toBe('Call Mira')
-  await expect.poll(text).toContain('- [x] Call Mira')
+  await expect.poll(text).toMatch(/^- \[ \] Call Mira.*\n- \[x\] Call Mira.*✅/)
   await displayed(2)
 
   await dunst('action', '0')
