@@ -60,22 +60,25 @@ export function Panes({ sidebar, list, main, children }: PanesProps) {
     </section>
   )
   return (
-    <main ref={frame} className={classes('panes', mode)}>
-      <h1 className="visually-hidden">Quire</h1>
-      {pane('sidebar', t('Sidebar'), sidebar)}
-      {mode === 'wide' && visible.includes('sidebar')
-        ? splitter('sidebar', t('Sidebar width'), sidebarWidth)
-        : null}
-      {pane('list', t('List of notes'), list)}
-      {mode !== 'narrow' && visible.includes('list')
-        ? splitter('list', t('List width'), listWidth)
-        : null}
-      {pane('main', t('Main content'), main)}
-      {isOver ? (
-        // biome-ignore lint/a11y/noStaticElementInteractions: a click beside the sidebar closes it; Escape does so by keyboard.
-        <div className="over-scrim" role="presentation" onMouseDown={() => layout.closeOver()} />
-      ) : null}
-      {children}
+    <main className="around-panes">
+      {/* If the panes' nearest common parent is a landmark, Orca leaves the editor whenever the list's selection changes. */}
+      <div ref={frame} id="panes" className={classes('panes', mode)}>
+        <h1 className="visually-hidden">Quire</h1>
+        {pane('sidebar', t('Sidebar'), sidebar)}
+        {mode === 'wide' && visible.includes('sidebar')
+          ? splitter('sidebar', t('Sidebar width'), sidebarWidth)
+          : null}
+        {pane('list', t('List of notes'), list)}
+        {mode !== 'narrow' && visible.includes('list')
+          ? splitter('list', t('List width'), listWidth)
+          : null}
+        {pane('main', t('Main content'), main)}
+        {isOver ? (
+          // biome-ignore lint/a11y/noStaticElementInteractions: a click beside the sidebar closes it; Escape does so by keyboard.
+          <div className="over-scrim" role="presentation" onMouseDown={() => layout.closeOver()} />
+        ) : null}
+        {children}
+      </div>
     </main>
   )
 }

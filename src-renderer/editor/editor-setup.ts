@@ -11,6 +11,7 @@ import {
   placeholder,
 } from '@codemirror/view'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { element } from '../markdown/element.ts'
 import {
   asOneUndoStep,
   redoWithGroups,
@@ -67,7 +68,8 @@ export function editorExtensions(nonce: string): Extension {
     foundMarks,
     othersLayer(),
     highlightSelectionMatches({ minSelectionLength: 3, wholeWords: true }),
-    placeholder(t('Start writing.')),
+    // A string would become `aria-placeholder`, which a screen reader also reads in a note that has text.
+    placeholder(() => element('span', '', t('Start writing.'))),
     EditorView.contentAttributes.of({
       'aria-label': t('Note'),
       'aria-description': t('Press Escape and then Tab to leave the editor.'),

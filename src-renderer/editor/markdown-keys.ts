@@ -1,8 +1,9 @@
 import { indentLess, indentMore } from '@codemirror/commands'
 import { syntaxTree } from '@codemirror/language'
 import { EditorSelection, type EditorState, type StateCommand } from '@codemirror/state'
-import type { KeyBinding } from '@codemirror/view'
+import { EditorView, type KeyBinding } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Span } from '../../src-shared/markdown/span.ts'
 import { closestNode } from '../../src-shared/markdown/syntax-nodes.ts'
 import { enter, lineWithin } from './enter-key.ts'
@@ -10,7 +11,7 @@ import { lineMarks } from './line-marks.ts'
 import { nest, onParsedText, unnest } from './list-keys.ts'
 import { tableAt } from './tables/find-table.ts'
 import { rowIndexAt, rowOf } from './tables/table-model.ts'
-import { selectedBoxes, toggledBoxes } from './task-checking.ts'
+import { hasOpenBox, selectedBoxes, toggledBoxes } from './task-checking.ts'
 
 /**
  * Wraps the selected text in the mark, line by line, or removes the marks if the whole selection is inside marked text. With an
@@ -227,9 +228,11 @@ export const toggleTask: StateCommand = ({ state, dispatch }) => {
   const boxes = selectedBoxes(state)
   if (boxes.length === 0) return addBoxes({ state, dispatch })
   const changes = toggledBoxes(state, boxes)
-  dispatch(
-    state.update({ changes, selection: state.selection.map(changes, 1), userEvent: 'input' }),
+  const selection = state.selection.map(changes, 1)
+  const effects = EditorView.announce.of(
+    hasOpenBox(state, boxes) ? t('Completed') : t('Not completed'),
   )
+  dispatch(state.update({ changes, selection, effects, userEvent: 'input' }))
   return true
 }
 

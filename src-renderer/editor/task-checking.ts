@@ -33,7 +33,7 @@ export function awaitsRecurrence(line: Line): boolean {
 /** Checks the open ones of the tasks, or unchecks all if none is open. */
 export function toggledBoxes(state: EditorState, boxes: readonly Span[]): ChangeSet {
   const text = state.doc.toString()
-  const isDone = boxes.some(({ from, to }) => isOpen(statusOf(text.slice(from, to))))
+  const isDone = hasOpenBox(state, boxes)
   const calendar: Calendar = {
     today: localTimeOf(new Date()).date,
     nextDay: (...question) => {
@@ -43,6 +43,10 @@ export function toggledBoxes(state: EditorState, boxes: readonly Span[]): Change
     },
   }
   return state.changes(boxes.flatMap((box) => checkEdits(text, box, isDone, calendar)))
+}
+
+export function hasOpenBox(state: EditorState, boxes: readonly Span[]): boolean {
+  return boxes.some(({ from, to }) => isOpen(statusOf(state.sliceDoc(from, to))))
 }
 
 /** A selection that ends at the start of a line does not include that line. */

@@ -86,9 +86,14 @@ export function recordUndoGroup(
 /** Wraps a command so that its changes form one undo group. */
 export function asOneUndoStep(command: StateCommand): StateCommand {
   return ({ state, dispatch }) => {
-    const regroup = ({ changes, newSelection: selection, newDoc }: Transaction): void => {
+    const regroup = ({ changes, effects, newSelection: selection, newDoc }: Transaction): void => {
       const group = changes.empty ? {} : grouped(state.doc, newDoc)
-      dispatch(state.update({ changes, selection, scrollIntoView: true, ...group }))
+      dispatch(
+        state.update(
+          { changes, selection, scrollIntoView: true, ...group },
+          { effects, sequential: true },
+        ),
+      )
     }
     return command({ state, dispatch: regroup })
   }

@@ -76,3 +76,8 @@ function isVisible(element: Element | null): boolean {
   // The content of a closed `details` has boxes, but takes no focus.
   return element.closest('details:not([open]) > :not(summary)') === null
 }
+
+/** A ref for what replaces the control that the user pressed, so that a screen reader reads it. A field keeps the focus. */
+export function focusWhenShown(element: HTMLElement | null): void {
+  if (!document.activeElement?.matches('input')) element?.focus({ preventScroll: true })
+}

@@ -89,7 +89,10 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
         aria-expanded="true"
         aria-controls={`${id}-list`}
         aria-autocomplete="list"
-        aria-activedescendant={at < 0 ? undefined : `${id}-${at}`}
+        // Not at first: a screen reader must meet the field, to name the dialog and to let letters through.
+        aria-activedescendant={
+          at < 0 || (typed === '' && active === null) ? undefined : `${id}-${at}`
+        }
         placeholder={placeholder}
         value={typed}
         spellCheck={false}

@@ -5,6 +5,7 @@ import type { Status } from '../../../src-shared/ipc/status.ts'
 import { isJoining, listedMembers, useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
+import { focusWhenShown } from '../../ui/keep-focus.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
@@ -44,7 +45,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
         </Button>
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
-      <section className="devices" tabIndex={0} aria-label={t('Devices')}>
+      <section className="devices" tabIndex={0} aria-label={t('Devices')} ref={focusWhenShown}>
         <div className="devices-content">
           {isRemoved ? (
             <RemovedPart sentence={fieldText(status, 'sentence')} />

@@ -4,6 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
 import { Button } from '../../ui/button.tsx'
+import { focusWhenShown } from '../../ui/keep-focus.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { useSeconds } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
@@ -66,7 +67,7 @@ export function PairingCode({ pairing, children }: PairingCodeProps) {
 
 export function CodeDigits({ code }: { readonly code: string }) {
   return (
-    <p className="pairing-code-digits">
+    <p className="pairing-code-digits" tabIndex={-1} ref={focusWhenShown}>
       <span aria-hidden="true">{grouped(code)}</span>
       <span className="visually-hidden">
         {t('Code: {digits}', { digits: [...code].join(' ') })}

@@ -41,27 +41,29 @@ export function SavedButton({ note: summary }: { readonly note: NoteSummary }) {
           <Badge note={note} now={now} full />
         </span>
       </button>
-      <div
-        ref={card}
-        id={id}
-        popover="auto"
-        className="saved-card"
-        onBeforeToggle={({ currentTarget }) => placeBelowButton(currentTarget)}
-        onToggle={(event) => {
-          setOpen(event.newState === 'open')
-          if (event.newState === 'open') return
-          request.set(null)
-          if (document.activeElement === document.body && !isTouch()) editor.get()?.focus()
-        }}
-      >
-        <Badge note={note} now={now} />
-        <p>{notSaved?.reason ?? rules.sentence(note.durability, nameOf)}</p>
-        <Waiting note={note} now={now} />
-        <p className="saved-when">
-          {richText('Last edited: {time}', {
-            time: <time dateTime={note.updatedAt}>{exactTime(note.updatedAt)}</time>,
-          })}
-        </p>
+      <div aria-live="polite">
+        <div
+          ref={card}
+          id={id}
+          popover="auto"
+          className="saved-card"
+          onBeforeToggle={({ currentTarget }) => placeBelowButton(currentTarget)}
+          onToggle={(event) => {
+            setOpen(event.newState === 'open')
+            if (event.newState === 'open') return
+            request.set(null)
+            if (document.activeElement === document.body && !isTouch()) editor.get()?.focus()
+          }}
+        >
+          <Badge note={note} now={now} />
+          <p>{notSaved?.reason ?? rules.sentence(note.durability, nameOf)}</p>
+          <Waiting note={note} now={now} />
+          <p className="saved-when">
+            {richText('Last edited: {time}', {
+              time: <time dateTime={note.updatedAt}>{exactTime(note.updatedAt)}</time>,
+            })}
+          </p>
+        </div>
       </div>
     </div>
   )
