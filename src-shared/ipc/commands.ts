@@ -205,6 +205,7 @@ export const commands = [
   entry('view', 'sort.relevance', msg('Sort by relevance')),
   entry('view', 'sort.reverse', msg('Reverse the sort order')),
   entry('view', 'view.compact', msg('Toggle compact rows')),
+  entry('view', 'sidebar.collapse', msg('Collapse all notebooks and tags')),
   entry('view', 'look.appearance', msg('Appearance…')),
   entry('view', 'settings.language', msg('Language…')),
   entry('view', 'settings.shortcuts', msg('Keyboard shortcuts…')),

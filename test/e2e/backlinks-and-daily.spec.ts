@@ -62,6 +62,10 @@ test.afterAll(() => devices.end())
 test('an alias opens its note, whose backlinks show their sentences, and a mention is linked by one click', async ({
   page,
 }) => {
+  await page
+    .getByRole('navigation')
+    .getByRole('button', { name: /^fruit/ })
+    .press('ArrowRight')
   await expect(
     page.getByRole('navigation').getByRole('button', { name: /^(fruit|tree)/ }),
   ).toHaveCount(2)

@@ -103,6 +103,7 @@ test('entries are hidden and brought back, and notebooks and tags are pinned thr
   await choose('Graph', 'Hide from the sidebar')
   await choose('Trash', 'Hide from the sidebar')
   await choose(/^soon/, 'Pin this tag')
+  await row(page, /^Work/).press('ArrowRight')
   await choose(/^Clients/, 'Pin this notebook')
   await choose(/^Work/, 'Rename this notebook…')
   await page.getByRole('dialog').getByRole('textbox').fill('Job')

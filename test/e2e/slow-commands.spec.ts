@@ -142,6 +142,7 @@ const notMoving: readonly RegExp[] = [
   /^note\.(?:link|pin|restore|export|pdf|html|print|attach|window)$/,
   /^files\.(?:import-files|import-folder|export)$/,
   /^list\.export$/,
+  /^sidebar\.collapse$/,
 ]
 
 /** The notes and the fields that have a letter of the marker, each with its text. */

@@ -210,7 +210,7 @@ test('the list sorts by title and by creation, and a search is saved, renamed an
   await expect(titles).toHaveCount(3)
 })
 
-test('notebooks and tags collapse by mouse and keys, and a notebook is dragged in and out', async ({
+test('notebooks and tags start collapsed, expand by mouse and keys, and a notebook is dragged in and out', async ({
   page,
   device,
 }) => {
@@ -222,16 +222,18 @@ test('notebooks and tags collapse by mouse and keys, and a notebook is dragged i
   await device.add({ body: 'Beans', notebook: 'Home', tags: ['trip'], age: 1 })
   await page.goto(device.open)
   await expect(sidebarRow(page, /^trip/)).toHaveText('trip2')
+  await expect(sidebarRow(page, /^(coast|Q1)/)).toHaveCount(0)
   await sidebarRow(page, /^trip/).click()
   await expect(page.getByRole('option')).toHaveCount(2)
+  await page.keyboard.press('ArrowRight')
   await page.keyboard.press('ArrowRight')
   await expect(sidebarRow(page, /^coast/)).toBeFocused()
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('ArrowLeft')
   await sidebarRow(page, /^Work/).locator('.nav-item-toggle').click()
   await page.reload()
-  await expect(sidebarRow(page, /^Work/)).toHaveAttribute('aria-expanded', 'false')
-  await expect(sidebarRow(page, /^(coast|Q1)/)).toHaveCount(0)
+  await expect(sidebarRow(page, /^Work/)).toHaveAttribute('aria-expanded', 'true')
+  await expect(sidebarRow(page, /^(coast|Q1)/)).toHaveText([/^Q1/])
 
   const notebook = async () => (await device.note(id))?.notebook
   await sidebarRow(page, /^Work/).dragTo(sidebarRow(page, /^Home/))
@@ -244,6 +246,14 @@ test('notebooks and tags collapse by mouse and keys, and a notebook is dragged i
   await expect(page.getByText('Moved “Q1” to the top level.')).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(notebook).toBe('Home/Work/Q1')
+  await expect(sidebarRow(page, /^Q1/)).toHaveAttribute('title', 'Home/Work/Q1')
+  await expect(sidebarRow(page, /^Q1/)).toHaveAttribute('aria-current', 'page')
+
+  await sidebarRow(page, /^Collapse all/).press('Enter')
+  await expect(sidebarRow(page, /^(Work|Q1|Collapse all)/)).toHaveCount(0)
+  await expect(page.locator('.sidebar-nav :focus')).toBeVisible()
+  await sidebarRow(page, /^Home/).press('ArrowRight')
+  await expect(sidebarRow(page, /^Work/)).toHaveAttribute('aria-expanded', 'false')
 })
 
 test('a tab keeps its undo while many notes are read in another', async ({ page, device }) => {

@@ -220,6 +220,7 @@ function viewMenu(): Submenu {
     ],
     ['view.sidebar', 'view.list', 'view.outline', 'go.backlinks', 'view.editor'],
     [
+      menu('sidebar', t('Sidebar'), ['sidebar.collapse']),
       menu(
         'notes',
         tIn('menu', 'Note list'),

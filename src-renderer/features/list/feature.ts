@@ -11,6 +11,7 @@ import { followMovedPins } from './moved-pins.ts'
 import { followRenames } from './rename-feed.ts'
 import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
 import { provideSearchField } from './search-field.tsx'
+import { collapseAll, followBranches, revealChosenRows } from './sidebar-branches.ts'
 import { followPins } from './sidebar-pins.ts'
 import { createThumbnails, provideThumbnails } from './thumbnail.tsx'
 import { compactRows } from './virtual-rows.ts'
@@ -28,6 +29,8 @@ export function listFeature({
   const searches = createSavedSearches(browse, notices)
   organize.onRename(searches.follow)
   organize.onRename(followPins)
+  organize.onRename(followBranches)
+  revealChosenRows(browse)
   followMovedPins(store)
   followRenames({ bridge, status, store, browse, organize })
   const field = createRef<HTMLInputElement>()
@@ -80,6 +83,7 @@ export function listFeature({
       },
       'search.regex': () => browse.search(browse.get().query, !browse.get().isRegex),
       'view.compact': () => compactRows.set(!compactRows.get()),
+      'sidebar.collapse': collapseAll,
       'find.all': () => {
         show('all')()
         focusSoon(() => {

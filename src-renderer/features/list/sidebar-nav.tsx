@@ -3,7 +3,7 @@ import { useRef, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
-import { folded, isSameName } from '../../../src-shared/notes/scope.ts'
+import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { useCommands } from '../../commands/commands.ts'
 import {
   type Filter,
@@ -16,17 +16,17 @@ import { useBrowse } from '../../notes/browse-store.ts'
 import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { type Destination, useOrganize } from '../../notes/organize.ts'
-import { movedPath, type TreeRow, visibleRows } from '../../notes/sidebar-tree.ts'
+import { movedPath, type TreeRow } from '../../notes/sidebar-tree.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
-import { createStoredList } from '../../ui/stored.ts'
 import { isTouch } from '../../ui/touch.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { useTrash } from '../../workspace/trash.ts'
 import { useMenu } from './context-menu.tsx'
 import { useSearches } from './saved-searches.ts'
+import { collapseAll, useBranches } from './sidebar-branches.ts'
 import { hiddenEntries, useHideItems } from './sidebar-entries.tsx'
 import { SidebarPages, useCurrentPageRow } from './sidebar-pages.tsx'
 import { filterOf, pins } from './sidebar-pins.ts'
@@ -72,7 +72,8 @@ export function SidebarNav() {
     chosenInTree !== filter && pinned.some((pin) => sameFilter(filterOf(pin), filter))
   const isCrowded = saved.length + notebooks.length + counts.tags.length > roomyRowsMax
   const activeSearch = searches.active()
-  const branches = useBranches()
+  const notebookBranches = useBranches('notebook', notebooks)
+  const tagBranches = useBranches('tag', tags)
   const { onDrag, into } = useNotebookDrag(notebooks)
   const item = (to: Filter, more: Omit<SidebarRowProps, 'onShow'>, isPin = false) => {
     if (hidden.includes(to.kind)) return null
@@ -205,39 +206,30 @@ export function SidebarNav() {
         id="notebooks"
         label={t('Notebooks')}
         target={into(null)}
+        onCollapseAll={
+          notebookBranches.some(({ branch }) => branch?.isOpen) ? collapseAll : undefined
+        }
         add={{ label: t('Add a notebook'), run: () => run('notebook.new') }}
         emptyText={phase === 'loading' ? null : t('No notebooks yet')}
       >
-        {branches('notebook', notebooks).map(({ path, ...row }) => {
+        {notebookBranches.map(({ path, ...row }) => {
           const more = { ...row, ...ofNotebook(path), onDrag: isTouch() ? undefined : onDrag(path) }
           return item({ kind: 'notebook', notebook: path }, more)
         })}
       </SidebarSection>
       {counts.tags.length === 0 ? null : (
-        <SidebarSection id="tags" label={t('Tags')}>
-          {branches('tag', tags).map(({ path, ...row }) =>
+        <SidebarSection
+          id="tags"
+          label={t('Tags')}
+          onCollapseAll={tagBranches.some(({ branch }) => branch?.isOpen) ? collapseAll : undefined}
+        >
+          {tagBranches.map(({ path, ...row }) =>
             item({ kind: 'tag', tag: path }, { ...row, ...ofTag(path) }),
           )}
         </SidebarSection>
       )}
     </nav>
   )
-}
-
-const collapsedRows = createStoredList('quire.collapsed', (value) => typeof value === 'string')
-
-/** Turns a tree into its visible rows. What is collapsed is remembered on this device. */
-function useBranches() {
-  const collapsed = useStore(collapsedRows)
-  return (kind: 'notebook' | 'tag', rows: readonly TreeRow[]) =>
-    visibleRows(rows, (path) => collapsed.includes(`${kind}:${path}`)).map((row) => {
-      const { path, name, depth, notes: number, isOpen } = row
-      const key = `${kind}:${folded(path)}`
-      const toggle = () =>
-        collapsedRows.set(isOpen ? [...collapsed, key] : collapsed.filter((each) => each !== key))
-      const branch = isOpen === null ? undefined : { isOpen, toggle }
-      return { path, label: escapeBidi(path), name: escapeBidi(name), depth, number, branch }
-    })
 }
 
 function useNotebookDrag(notebooks: readonly TreeRow[]) {

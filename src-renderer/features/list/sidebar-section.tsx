@@ -1,5 +1,6 @@
-import { ChevronRight, Plus } from 'lucide-react'
+import { ChevronRight, ChevronsDownUp, Plus } from 'lucide-react'
 import { Children, type ReactNode } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
@@ -12,6 +13,8 @@ interface SidebarSectionProps {
   /** Takes what is dropped on the heading. */
   readonly target?: DropTarget
   readonly add?: { readonly label: string; run(): void }
+  /** Present while some row is expanded. */
+  readonly onCollapseAll?: (() => void) | undefined
   /** Shown if there are no rows. */
   readonly emptyText?: string | null
   /** The rows. */
@@ -49,6 +52,11 @@ export function SidebarSection(props: SidebarSectionProps) {
             <ChevronRight size={13} aria-hidden />
           </button>
         </h2>
+        {isOpen && props.onCollapseAll ? (
+          <IconButton label={t('Collapse all')} onClick={props.onCollapseAll}>
+            <ChevronsDownUp size={14} aria-hidden />
+          </IconButton>
+        ) : null}
         {add === undefined ? null : (
           <IconButton
             label={add.label}
