@@ -206,6 +206,7 @@ export const commands = [
   entry('view', 'sort.reverse', msg('Reverse the sort order')),
   entry('view', 'view.compact', msg('Toggle compact rows')),
   entry('view', 'sidebar.collapse', msg('Collapse all notebooks and tags')),
+  entry('view', 'sidebar.customize', msg('Customize the sidebar…')),
   entry('view', 'look.appearance', msg('Appearance…')),
   entry('view', 'settings.language', msg('Language…')),
   entry('view', 'settings.shortcuts', msg('Keyboard shortcuts…')),

@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
+import { clickCommand } from './state-actions.ts'
 import { expectAccessibleInBothThemes } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 
@@ -19,7 +20,7 @@ test('an encrypted backup is set up, and restored in part when it is damaged', a
   await device.add({ body: 'Roof\n\n![](roof.png)', age: 1 })
   await device.api.files.put('roof.png', [new Uint8Array(50_000)], { ms: 60_000 })
   await page.goto(device.open)
-  await button('Backups').click()
+  await clickCommand(page, 'Backups…')
   await expectAccessibleInBothThemes(page)
   await button('Encrypt with a passphrase…').click()
   await page.getByLabel('New passphrase', { exact: true }).fill('correct horse battery')

@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
+import { clickCommand } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/page-errors.ts'
 import { Devices } from './support/real-members.ts'
@@ -29,12 +30,13 @@ test('a daily backup restores a ruined note, and a mirror follows both ways; fai
   await page.keyboard.type('Lentil soup')
   await expect(page.getByRole('option', { name: /Lentil soup/ })).toBeVisible()
 
-  await button('Backups').click()
+  await clickCommand(page, 'Backups…')
   await page.getByLabel('Backup folder').fill(join(root, 'usb'))
   await button('Back up now').click()
   await expect(dialog.getByRole('listitem')).toHaveCount(1)
+  await expect(dialog).toContainText('Backed up and verified')
   await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: /Backed up and verified/ }).click()
+  await clickCommand(page, 'Backups…')
   await expect(page.getByLabel('Backup folder')).toHaveValue(join(root, 'usb'))
   await page.getByLabel('Backup folder').fill(join(root, 'daily'))
   await button('Back up daily').click()
@@ -48,7 +50,7 @@ test('a daily backup restores a ruined note, and a mirror follows both ways; fai
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('Ruined')
   await expect(page.getByRole('option', { name: /Ruined/ })).toBeVisible()
-  await page.getByRole('button', { name: /Backed up and verified/ }).click()
+  await clickCommand(page, 'Backups…')
   await button('Restore…').click()
   await page.getByRole('checkbox', { name: 'Lentil soup' }).check()
   await expectAccessible('restore')

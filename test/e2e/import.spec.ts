@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import iconv from 'iconv-lite'
 import { rawZip } from '../features/export/raw-zip.ts'
 import { enexNote, enexOf, enexResource, md5 } from '../features/import/exports.ts'
+import { clickCommand } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
@@ -61,8 +62,7 @@ test('shows what was found, imports it, reports, and undoes it', async ({ page }
   await expect(dialog).toContainText('2 notes are already in Quire')
   await press(page, 'Cancel')
 
-  await page.getByRole('button', { name: 'Import', exact: true }).click()
-  await page.getByRole('menuitem', { name: 'Undo last import…' }).click()
+  await clickCommand(page, 'Undo last import…')
   await press(page, 'Undo import')
   await expect(dialog).toContainText('2 notes were moved to Trash')
   await press(page, 'Done')

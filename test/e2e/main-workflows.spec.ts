@@ -50,6 +50,14 @@ function keyboard(page: Page): Hands {
 const text = (page: Page) => page.locator('.cm-content')
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
+async function chooseCommand(page: Page, hands: Hands, name: string): Promise<void> {
+  await hands.press(button(page, /^Commands/))
+  await page.keyboard.type(name)
+  const option = page.getByRole('dialog').getByRole('option', { name, selected: true })
+  await option.waitFor()
+  hands === mouse ? await option.click() : await page.keyboard.press('Enter')
+}
+
 type Job = (page: Page, hands: Hands, device: TestDevice) => Promise<void>
 
 const jobs: Readonly<Record<string, Job>> = {
@@ -128,11 +136,11 @@ const jobs: Readonly<Record<string, Job>> = {
   '8 take everything out, and bring a folder in': async (page, hands, device) => {
     await device.add({ body: 'hello' })
     await page.goto(device.open)
-    await hands.press(button(page, 'Export all notes'))
+    await chooseCommand(page, hands, 'Export all notes')
     await expect(page.getByText(/^Downloading as/)).toBeVisible()
-    await hands.press(page.getByRole('button', { name: 'Import', exact: true }))
+    await chooseCommand(page, hands, 'Import notes')
     const chooser = page.waitForEvent('filechooser')
-    await hands.press(page.getByRole('menuitem', { name: 'Import files…' }))
+    await hands.press(button(page, 'Choose files…'))
     await (await chooser).setFiles({
       name: 'a.md',
       mimeType: 'text/markdown',

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { fill, reveal, type State } from './state-actions.ts'
+import { command, fill, type State } from './state-actions.ts'
 
 /** By position, so that it works in every language. */
 const pages = ['appearance', 'editor', 'language', 'shortcuts', 'backups', 'mirror'] as const
@@ -9,7 +9,7 @@ export async function openSettings(page: Page, name: (typeof pages)[number]): Pr
   await page.getByRole('dialog').getByRole('tab').nth(pages.indexOf(name)).click()
 }
 
-const backup = {
+export const backup = {
   folder: '/media/ann/USB/Quire',
   lastFolder: null,
   isRunning: false,
@@ -47,12 +47,11 @@ export const settingsStates: readonly State[] = [
     },
   },
   {
-    name: 'import-menu',
+    name: 'sidebar-entries',
     set: fill,
     go: async (page) => {
-      await reveal(page, 'sidebar')
-      await page.locator('.sidebar-foot [aria-haspopup="menu"]').click()
-      await page.getByRole('menu').waitFor()
+      await command(page, 'Customize the sidebar')
+      await page.getByRole('checkbox', { name: 'Graph' }).waitFor()
     },
   },
 ]

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { openSettings } from './settings-states.ts'
+import { backup, openSettings } from './settings-states.ts'
 import { test } from './support/device-fixture.ts'
 import { groupStatus, groups, threeMembers } from './support/group-statuses.ts'
 import { addFiles } from './support/sample-files.ts'
@@ -122,9 +122,28 @@ test('entries are hidden and brought back, and notebooks and tags are pinned thr
   await choose(/^soon/, 'Unpin this tag')
   await expect(pinned).toHaveText(['Clients1'])
 
-  await page.getByRole('button', { name: 'Customize the sidebar' }).click()
-  await page.getByRole('menuitemcheckbox', { name: 'Graph', checked: false }).click()
+  await choose(/^Notebooks/, 'Customize the sidebar…')
+  await page.getByRole('checkbox', { name: 'Graph', checked: false }).click()
+  await page.keyboard.press('Escape')
   await expect(row(page, /^(Graph|Trash)/)).toHaveText(['Graph'])
+})
+
+test('the foot has Settings and Commands, and backups only while they need attention', async ({
+  page,
+  device,
+}) => {
+  await device.proxy.setStatus({ backup: { ...backup, isOverdue: true } })
+  await page.goto(device.open)
+  await expect(page.getByRole('button', { name: 'Import notes' })).toBeVisible()
+  await expect(page.locator('.sidebar-foot button')).toHaveCount(2)
+  const line = page.locator('.backup-line')
+  await expect(line).toHaveText('Backup is overdue')
+  await device.proxy.setStatus({ backup: { ...backup, error: 'No disk.', isRunning: true } })
+  await expect(line).toHaveText('The last backup failed')
+  await line.click()
+  await expect(page.getByRole('tab', { name: 'Backups', selected: true })).toBeVisible()
+  await device.proxy.setStatus({ backup })
+  await expect(line).toHaveCount(0)
 })
 
 test('an attachment shows its picture and its notes, and is deleted for good only after a question', async ({

@@ -110,3 +110,10 @@ export const command = async (page: Page, name: string): Promise<void> => {
   await page.getByRole('combobox', { name: 'Commands' }).fill(name)
   await page.keyboard.press('Enter')
 }
+
+/** By the sidebar's button, so it also waits for a window that is still loading. */
+export async function clickCommand(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: /^Commands/ }).click()
+  await page.getByRole('combobox', { name: 'Commands' }).fill(name)
+  await page.getByRole('dialog').getByRole('option', { name }).click()
+}

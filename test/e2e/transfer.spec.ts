@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { clickCommand } from './state-actions.ts'
 import { test } from './support/device-fixture.ts'
 
 /** Import and export in the window. */
@@ -25,6 +26,6 @@ test('export downloads a file', async ({ page, device }) => {
   await page.goto(device.open)
   await expect(page.locator('.cm-content')).toBeVisible()
   const downloading = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Export all notes' }).click()
+  await clickCommand(page, 'Export all notes…')
   expect((await downloading).suggestedFilename()).toMatch(/\.zip$/)
 })

@@ -6,6 +6,7 @@ import { crc32, deflateSync } from 'node:zlib'
 import { expect, type Page } from '@playwright/test'
 import { fromBufferPromise } from 'yauzl'
 import { rawZip } from '../features/export/raw-zip.ts'
+import { clickCommand } from './state-actions.ts'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 
@@ -93,7 +94,7 @@ test('the export is the vault, byte for byte, from an address that works once', 
   page,
 }) => {
   const downloading = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Export all notes' }).click()
+  await clickCommand(page, 'Export all notes…')
   const download = await downloading
   const zip = await fromBufferPromise(await buffer(await download.createReadStream()))
   const exported = new Map<string, Buffer>()
@@ -202,7 +203,7 @@ test('the notice of an export names a file that this device lacks', async ({ pag
   await page.goto('about:blank')
   await page.goto(device.open)
   await expect(page.locator('.cm-content')).toBeVisible()
-  await page.getByRole('button', { name: 'Export all notes' }).click()
+  await clickCommand(page, 'Export all notes…')
   await expect(
     page.getByText(/1 attachment isn’t on this device and was left out: gone\.png\./).first(),
   ).toBeVisible()

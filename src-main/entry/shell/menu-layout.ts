@@ -220,7 +220,7 @@ function viewMenu(): Submenu {
     ],
     ['view.sidebar', 'view.list', 'view.outline', 'go.backlinks', 'view.editor'],
     [
-      menu('sidebar', t('Sidebar'), ['sidebar.collapse']),
+      menu('sidebar', t('Sidebar'), ['sidebar.collapse', 'sidebar.customize']),
       menu(
         'notes',
         tIn('menu', 'Note list'),

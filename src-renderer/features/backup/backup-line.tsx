@@ -1,32 +1,26 @@
-import { CircleAlert, ShieldCheck } from 'lucide-react'
+import { CircleAlert } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { useStatusStore } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
-import { classes } from '../../ui/button.tsx'
 import { useSelected } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { summaryOf } from './backup-time.ts'
 import './backup.css'
 
-/** One line for the sidebar, once backups are in use. */
+/** One line for the sidebar, while backups need attention. */
 export function BackupLine() {
   const { run } = useCommands()
   const status = useSelected(useStatusStore(), (all) => all?.backup)
   const now = useNow()
   if (status === undefined) return null
-  const { folder, error, verifiedAt, isRunning } = status
-  if (folder === null && error === null && verifiedAt === null && !isRunning) return null
-  const { text, needsAttention } = summaryOf(status, now)
-  const Icon = needsAttention ? CircleAlert : ShieldCheck
+  // A warning stays until the next backup has succeeded.
+  const { text, needsAttention } = summaryOf({ ...status, isRunning: false }, now)
+  if (!needsAttention) return null
   return (
-    <button
-      type="button"
-      className={classes('backup-line', needsAttention && 'attention')}
-      onClick={() => run('backups.open')}
-    >
-      <Icon size={15} aria-hidden />
-      <span aria-live="polite">{text}</span>
+    <button type="button" className="backup-line attention" onClick={() => run('backups.open')}>
+      <CircleAlert size={15} aria-hidden />
+      <span role="alert">{text}</span>
     </button>
   )
 }

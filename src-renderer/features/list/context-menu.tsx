@@ -9,7 +9,7 @@ import { createService } from '../../ui/service.ts'
 import { type Store, useSelected, useStore } from '../../ui/store.ts'
 
 export interface MenuRequest {
-  readonly about: 'note' | 'notebook' | 'tag' | 'search' | 'trash' | 'pdfs' | 'entry'
+  readonly about: 'note' | 'notebook' | 'tag' | 'search' | 'trash' | 'pdfs' | 'sidebar'
   /** Shown before the commands: the PDFs in which a search found its words. */
   readonly pdfs?: readonly MenuItem[]
   /** Shown after the commands. */
@@ -38,7 +38,7 @@ const about: Readonly<Record<MenuRequest['about'], readonly (readonly CommandId[
   search: [['search.rename', 'search.remove']],
   trash: [['trash.empty']],
   pdfs: [],
-  entry: [],
+  sidebar: [['sidebar.collapse', 'sidebar.customize']],
 }
 
 /** Commands that act on a single note; hidden when several are selected. */

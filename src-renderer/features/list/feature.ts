@@ -12,6 +12,7 @@ import { followRenames } from './rename-feed.ts'
 import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
 import { provideSearchField } from './search-field.tsx'
 import { collapseAll, followBranches, revealChosenRows } from './sidebar-branches.ts'
+import { SidebarEntriesDialog } from './sidebar-entries.tsx'
 import { followPins } from './sidebar-pins.ts'
 import { createThumbnails, provideThumbnails } from './thumbnail.tsx'
 import { compactRows } from './virtual-rows.ts'
@@ -84,6 +85,7 @@ export function listFeature({
       'search.regex': () => browse.search(browse.get().query, !browse.get().isRegex),
       'view.compact': () => compactRows.set(!compactRows.get()),
       'sidebar.collapse': collapseAll,
+      'sidebar.customize': () => dialogs.open(SidebarEntriesDialog),
       'find.all': () => {
         show('all')()
         focusSoon(() => {

@@ -1,9 +1,8 @@
 /** Which of the sidebar's fixed entries this device shows. "All notes" and "Conflicts" cannot be hidden. */
-import { SlidersHorizontal } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { titleOf } from '../../notes/browse.ts'
 import { undoAction, useNotices } from '../../ui/announce.ts'
-import { MenuButton } from '../../ui/menu-button.tsx'
+import { Dialog, type DialogProps } from '../../ui/dialog.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
@@ -53,15 +52,22 @@ export function useHideItems(): (id: string) => readonly MenuItem[] {
       .map((entry) => ({ label: t('Hide from the sidebar'), run: () => hide(entry) }))
 }
 
-export function SidebarEntriesButton() {
+export function SidebarEntriesDialog({ onClose }: DialogProps) {
   const hidden = useStore(hiddenEntries)
-  const items = entries.map(({ id, label }) => {
-    const isOn = !hidden.includes(id)
-    return { label, isOn, run: () => setHidden(id, isOn) }
-  })
   return (
-    <MenuButton label={t('Customize the sidebar')} heading={t('Show in the sidebar')} items={items}>
-      <SlidersHorizontal size={16} aria-hidden />
-    </MenuButton>
+    <Dialog title={t('Show in the sidebar')} onClose={onClose}>
+      <div className="dialog-body sidebar-entries">
+        {entries.map(({ id, label }) => (
+          <label key={id}>
+            <input
+              type="checkbox"
+              checked={!hidden.includes(id)}
+              onChange={({ target }) => setHidden(id, !target.checked)}
+            />
+            {label}
+          </label>
+        ))}
+      </div>
+    </Dialog>
   )
 }

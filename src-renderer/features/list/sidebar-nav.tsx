@@ -1,5 +1,5 @@
 import { Archive, Book, GitMerge, Hash, NotebookText, Pin, Search, Trash2 } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { type MouseEvent, useRef, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
@@ -106,9 +106,12 @@ export function SidebarNav() {
       />
     )
   }
-  const showEntryMenu = (id: string, x: number, y: number): void => {
-    const more = hideItems(id)
-    if (more.length > 0) menu.set({ about: 'entry', more, x, y })
+  const showEntryMenu = (id: string, x: number, y: number): void =>
+    menu.set({ about: 'sidebar', more: hideItems(id), x, y })
+  const showMenuBesideRows = (event: MouseEvent): void => {
+    if (event.defaultPrevented) return
+    event.preventDefault()
+    menu.set({ about: 'sidebar', x: event.clientX, y: event.clientY })
   }
   const trash = useTrash()
   const bringTo = (place: Destination): DropTarget => forNotes((ids) => organize.bring(ids, place))
@@ -127,7 +130,11 @@ export function SidebarNav() {
     target: forNotes((ids) => organize.tag(ids, path)),
   })
   return (
-    <nav className={classes('sidebar-nav', isCrowded && 'is-crowded')} aria-label={t('Notes')}>
+    <nav
+      className={classes('sidebar-nav', isCrowded && 'is-crowded')}
+      aria-label={t('Notes')}
+      onContextMenu={showMenuBesideRows}
+    >
       <ul>
         {item(
           { kind: 'all' },
