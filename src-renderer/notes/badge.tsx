@@ -149,7 +149,7 @@ interface BadgeProps {
   readonly now: number
   /** Also shows why the note is not saved. */
   readonly full?: boolean
-  /** Shows its words only while some device lacks the note. A screen reader always gets them. */
+  /** Shows only while the note is not safe. A screen reader always gets its words. */
   readonly quiet?: boolean
 }
 
@@ -162,26 +162,22 @@ export function Badge({ note: summary, now, full = false, quiet = false }: Badge
   const waits = isWaitingLong(note, now)
   const label = rules.label(settled, nameOf)
   const isCarried = settled.carriedBy !== undefined
-  const isQuiet = quiet && isOnAllDevices(settled)
+  if (quiet && !needsMark(settled)) return <span className="visually-hidden">{label}</span>
   return (
     <span
-      className={classes(
-        'badge',
-        settled.state,
-        waits && 'is-overdue',
-        isQuiet && 'is-quiet',
-        isCarried && 'is-carried',
-      )}
-      title={isQuiet || (quiet && isCarried) ? label : undefined}
+      className={classes('badge', settled.state, waits && 'is-overdue', isCarried && 'is-carried')}
+      title={quiet && isCarried ? label : undefined}
     >
       <BadgeIcon durability={settled} waits={waits} />
-      <span className={isQuiet ? 'visually-hidden' : undefined}>{label}</span>
+      <span>{label}</span>
     </span>
   )
 }
 
-function isOnAllDevices({ state, members, filesOn }: Durability): boolean {
-  return filesOn === undefined && (state === 'all' || (state === 'saved' && members === 1))
+/** Whether a list marks the note: until it is safe with its attachments, or saved with them on a lone device. */
+export function needsMark({ state, members, filesOn }: Durability): boolean {
+  if (state === 'safe' || state === 'all') return false
+  return state === 'unsaved' || members > 1 || filesOn !== undefined
 }
 
 /** Covers edits typed in this window. `id` is null for a draft. */

@@ -99,3 +99,16 @@ test('Duplicate opens a copy with a title of its own, and links keep going to th
   expect(await device.text(2)).toBe('# Bread copy\nRye')
   expect(JSON.stringify(await linksOn(device.api).of(menu))).toContain(bread)
 })
+
+test('only the row of a note that is not safe has a mark', async ({ page, device }) => {
+  await device.addDevice('Desktop')
+  await device.addAll([{ body: 'Soup' }, { body: 'Bread', age: 5 }])
+  await page.goto(device.open)
+  const marked = page.locator('.note-row:has(.badge)')
+  await expect(page.getByRole('option', { name: /On both devices/ })).toHaveCount(2)
+  await expect(marked).toHaveCount(0)
+  await device.member('Desktop').stop()
+  await page.locator('.cm-content').press('ControlOrMeta+End')
+  await page.keyboard.type('s')
+  await expect(marked).toHaveText([/^Soup.*Saved here$/])
+})
