@@ -13,14 +13,14 @@ import { Dot } from '../../ui/dot.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredFlag } from '../../ui/stored.ts'
 import { useNow } from '../../ui/time.ts'
-import { isAway, noRoom, roomFor, type Summary } from './group-state.ts'
-import { memberLabel, withLeader } from './member-label.ts'
+import { noRoom, roomFor, type Summary } from './group-state.ts'
+import { leaderLabel, memberLabel, withLeader } from './member-label.ts'
 import { useSummary } from './use-summary.ts'
 import './group-panel.css'
 
 const showsDevices = createStoredFlag('quire.shows-devices')
 
-/** The top of the sidebar: the status sentence and the leader, which unfold to a line per device. Devices in trouble always have theirs. */
+/** The top of the sidebar: the status sentence and the leader, which unfold to a line per device. */
 export function GroupPanel() {
   const status = useStatus()
   const isLost = useStore(useBridge().connection).kind === 'lost'
@@ -37,10 +37,6 @@ export function GroupPanel() {
   if (room !== kept) keep(room)
   const lines = status === null ? [] : linesOf(status)
   const isRemoved = status?.device.role === 'removed'
-  const isListed = ({ member, unsent }: MemberLineProps): boolean =>
-    isOpen ||
-    (state === 'trouble' &&
-      (isAway(member) || (unsent !== null && status?.cluster.leaderId === null)))
   return (
     <section className={classes('group', isOpen && 'is-open')} aria-label={t('Your devices')}>
       <div
@@ -52,8 +48,8 @@ export function GroupPanel() {
             {text}
           </p>
           <div className="group-leader">
-            {lines.length === 0 ? null : (
-              <LeaderLine lines={lines} isLost={isLost} isRemoved={isRemoved} />
+            {status === null || lines.length === 0 ? null : (
+              <LeaderLine lines={lines} isLost={isLost} label={leaderLabel(status)} />
             )}
           </div>
         </div>
@@ -73,9 +69,7 @@ export function GroupPanel() {
         />
       </div>
       <ul className="members">
-        {lines.filter(isListed).map((line) => (
-          <MemberLine key={line.member.id} {...line} />
-        ))}
+        {isOpen ? lines.map((line) => <MemberLine key={line.member.id} {...line} />) : null}
       </ul>
     </section>
   )
@@ -95,14 +89,11 @@ function linesOf(status: Status): readonly MemberLineProps[] {
 interface LeaderLineProps {
   readonly lines: readonly MemberLineProps[]
   readonly isLost: boolean
-  readonly isRemoved: boolean
+  readonly label: string
 }
 
-/** A dot for each device, and the leader's name. A lone device leads nobody, and a removed one does not know who leads. */
-function LeaderLine({ lines, isLost, isRemoved }: LeaderLineProps) {
-  const leader = lines.find(({ member }) => member.isLeader)?.member
-  const leading = leader === undefined ? t('No leader') : t('Leader: {name}', { name: leader.name })
-  const label = isRemoved ? t('Devices') : lines.length > 1 ? leading : lines[0]?.member.name
+/** A dot for each device, and who leads them. */
+function LeaderLine({ lines, isLost, label }: LeaderLineProps) {
   return (
     <p>
       {isLost ? (

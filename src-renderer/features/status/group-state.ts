@@ -30,7 +30,7 @@ export function sentenceOf({ steady }: Status): string {
     : fieldText(steady, 'sentence')
 }
 
-export function isAway({ isSelf, online, isApart, isJoining }: MemberStatus): boolean {
+function isAway({ isSelf, online, isApart, isJoining }: MemberStatus): boolean {
   return !isSelf && !isJoining && (online === false || isApart === true)
 }
 

@@ -144,7 +144,7 @@ test('three packaged apps find each other, pair, share typing, survive the leade
     await eventually(editor(other)).toContainText(', tea')
     await agreedLeader(survivors)
     await eventually(noteRow(one)).toContainText('Safe (2 of 3)')
-    await eventually(one.page.locator('.member', { hasText: leader.name })).toContainText('Offline')
+    await eventually(one.page.locator('.group-sentence')).toContainText(`${leader.name} is offline`)
   })
 
   await test.step('remove the dead device through the window', async () => {

@@ -9,6 +9,7 @@ import {
   roomFor,
   sentenceOf,
 } from '../../../src-renderer/features/status/group-state.ts'
+import { leaderLabel } from '../../../src-renderer/features/status/member-label.ts'
 import { textField } from '../../../src-shared/i18n/fields.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { groupStatus, groups, threeMembers } from '../../e2e/support/group-statuses.ts'
@@ -77,4 +78,21 @@ test('the sentence is debounced, unless a device joins, has joined, or returns t
   ])
   expect([isUrgent(here, offline), isUrgent(offline, presence({}, null))]).toEqual([false, false])
   expect(groupStateOf(joining)).not.toBe('trouble')
+})
+
+test('without a leader, its line says what the group waits for', () => {
+  const [self, , other] = threeMembers
+  const away = { online: false }
+  const labelWith = (...others: object[]) => {
+    const members = others.map((more, at) => ({ ...other, id: `9${at}`, ...more }))
+    return leaderLabel(groupStatus([self, ...members]) as Status)
+  }
+  expect(labelWith()).toBe('Laptop')
+  expect(labelWith({ isLeader: true }, away)).toBe('Leader: ThinkPad')
+  expect(labelWith({}, away)).toBe('Choosing a leader…')
+  expect(labelWith(away)).toBe('Waiting for ThinkPad')
+  expect(labelWith(away, away, { role: 'learner' })).toBe('Waiting for 1 device')
+  expect(labelWith(away, away, away, away)).toBe('Waiting for 2 devices')
+  expect(labelWith({ ...away, isFenced: true })).toBe('Waiting for recovery')
+  expect(leaderLabel(groups.removed as Status)).toBe('Devices')
 })
