@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react'
+import { type MouseEventHandler, type ReactNode, useState } from 'react'
 import { IconButton } from './button.tsx'
 import { Menu } from './menu.tsx'
 import type { MenuProps } from './menu-items.ts'
@@ -9,11 +9,19 @@ interface MenuButtonProps {
   readonly blocked?: string | null
   readonly label: string
   readonly heading?: string
+  readonly onMouseDown?: MouseEventHandler
   /** The icon. */
   readonly children: ReactNode
 }
 
-export function MenuButton({ label, heading, items, blocked = null, children }: MenuButtonProps) {
+export function MenuButton({
+  label,
+  heading,
+  items,
+  blocked = null,
+  onMouseDown,
+  children,
+}: MenuButtonProps) {
   const [at, setAt] = useState<DOMRect | null>(null)
   return (
     <>
@@ -22,6 +30,7 @@ export function MenuButton({ label, heading, items, blocked = null, children }: 
         blocked={blocked}
         aria-haspopup="menu"
         aria-expanded={at !== null}
+        onMouseDown={onMouseDown}
         onClick={({ currentTarget }) => setAt(currentTarget.getBoundingClientRect())}
       >
         {children}

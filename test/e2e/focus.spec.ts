@@ -14,6 +14,11 @@ async function press(page: Page, name: string | RegExp): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
+async function trashByMenu(page: Page): Promise<void> {
+  await press(page, 'More actions')
+  await page.getByRole('menuitem', { name: 'Move to Trash' }).press('Enter')
+}
+
 async function command(page: Page, name: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox', { name: 'Commands' }).fill(name)
@@ -27,14 +32,14 @@ test('focus is kept when notes are trashed, restored and purged, and when the tr
   await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
   await giveTrashKey(page)
   await page.goto(device.open)
-  await press(page, 'Move to Trash')
+  await trashByMenu(page)
   await expect(page.locator('.cm-content')).toHaveText('two')
-  await expect(button(page, 'Move to Trash')).toBeFocused()
+  await expect(button(page, 'More actions')).toBeFocused()
   await page.getByRole('listbox').focus()
   await page.keyboard.press(trashKey)
   await expect(page.locator('.cm-content')).toHaveText('three')
   await expect(page.getByRole('listbox')).toBeFocused()
-  await press(page, 'Move to Trash')
+  await trashByMenu(page)
   await expect(page.getByText('No note selected')).toBeVisible()
   await expect(page.locator('[data-pane="main"]').getByRole('button')).toBeFocused()
 
@@ -173,7 +178,7 @@ test('a notice goes by itself, but not while the focus is on its button', async 
   await device.add({ body: 'two', age: 1 })
   await page.clock.install()
   await page.goto(device.open)
-  await press(page, 'Move to Trash')
+  await trashByMenu(page)
   await button(page, 'Undo').focus()
   await page.clock.runFor(20_000)
   await expect(button(page, 'Undo')).toBeFocused()

@@ -1,6 +1,8 @@
 /** The list of notes: where it starts, several selected notes, and dragging a note into the text. */
+
 import { expect } from '@playwright/test'
 import { run } from '../app/support/operations.ts'
+import { noteAction } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
 
@@ -31,17 +33,14 @@ test('search results and a notebook start at their top, although an old note is 
   }
 })
 
-test('the bar, the note’s trash button and Delete act on all selected notes', async ({
-  page,
-  device,
-}) => {
+test('the bar, the note’s menu and Delete act on all selected notes', async ({ page, device }) => {
   await device.addAll([...'ABCDEFGH'].map((letter, age) => ({ body: `Note ${letter}`, age })))
   await page.goto(device.open)
   const rows = page.getByRole('option')
   const bar = page.locator('.selection-bar')
   const trashed = async () => (await device.notes()).filter((note) => note.trashed).length
   const actions = [
-    () => page.locator('.workspace-pane').getByRole('button', { name: 'Move to Trash' }).click(),
+    () => noteAction(page, 'to Trash'),
     () => bar.getByRole('button', { name: 'Move to Trash' }).click(),
     async () => {
       await page.keyboard.press('Delete')

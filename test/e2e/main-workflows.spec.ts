@@ -182,7 +182,8 @@ const jobs: Readonly<Record<string, Job>> = {
       await page.keyboard.press('Enter')
     }
     await expect.poll(async () => (await device.note(0))?.notebook).toBe('Letters')
-    await hands.press(button(page, 'Move to Trash'))
+    await hands.press(button(page, 'More actions'))
+    await hands.press(page.getByRole('menuitem', { name: 'Move to Trash' }))
     await expect
       .poll(async () => (await device.notes()).filter(({ trashed }) => trashed))
       .toHaveLength(1)

@@ -1,4 +1,5 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test'
+import { noteAction } from './state-actions.ts'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 
@@ -167,7 +168,7 @@ test('killing the leader does not stop typing, shows in the sidebars, and the gr
 
 test('pin, tag and trash are the same on every device', async () => {
   const page = pageOf(laptop)
-  await page.getByRole('button', { name: 'Pin note' }).click()
+  await noteAction(page, 'Pin note')
   await page.getByRole('button', { name: 'Tag', exact: true }).click()
   await page.keyboard.type('errands')
   await page.keyboard.press('Enter')
@@ -179,7 +180,7 @@ test('pin, tag and trash are the same on every device', async () => {
         .getByLabel('Pinned'),
     ).toBeVisible()
   }
-  await page.getByRole('button', { name: 'Move to Trash' }).click()
+  await noteAction(page, 'Move to Trash')
   await expect(pageOf(desktop).getByText('This note is in Trash.')).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(pageOf(desktop).getByText('This note is in Trash.')).toBeHidden()

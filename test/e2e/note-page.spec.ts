@@ -1,7 +1,8 @@
 /** The note as one page: its title, its toolbar, and how links and icons look. */
+
 import { expect, type Page } from '@playwright/test'
 import { value } from '../app/support/devices.ts'
-import { reveal } from './state-actions.ts'
+import { noteAction, reveal } from './state-actions.ts'
 import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { runCommand } from './support/open-note.ts'
@@ -140,6 +141,22 @@ test('the toolbar formats and has the note’s commands, also in a narrow window
   await page.getByRole('button', { name: 'More actions' }).click()
   await menuItem(page, 'Move to Trash').click()
   await expect.poll(async () => (await device.note(editor.id))?.trashed).toBe(true)
+})
+
+test('a note has four icons, and one Export… that offers each format', async ({ editor, page }) => {
+  await editor.open('word')
+  await expect(page.locator('.note-actions .icon-button')).toHaveCount(4)
+  await page.getByRole('button', { name: 'More actions' }).press('Enter')
+  await expect(page.getByRole('menuitem', { name: /Export|Save as/ })).toHaveText(['Export…'])
+  await menuItem(page, 'Export…').press('Enter')
+  await expect(page.getByRole('menuitem')).toHaveText([/Markdown/, /PDF/, /HTML/])
+  await expect(menuItem(page, 'Export as Markdown…')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('button', { name: 'More actions' })).toBeFocused()
+  await noteAction(page, 'Export…')
+  const downloading = page.waitForEvent('download')
+  await menuItem(page, 'Save as HTML…').click()
+  expect((await downloading).suggestedFilename()).toMatch(/\.html$/)
 })
 
 test('web links have an arrow, and a dark icon turns light in dark mode', async ({

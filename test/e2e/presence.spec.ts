@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { value } from '../app/support/devices.ts'
+import { noteAction } from './state-actions.ts'
 import { test } from './support/device-fixture.ts'
 import type { TestDevice } from './support/test-device.ts'
 
@@ -61,8 +62,8 @@ test('“Being edited” stays for 20 seconds, whenever in the minute the edit c
   const notice = page.getByText(/^Being edited/)
   await expect(notice).toBeVisible()
   await page.clock.setFixedTime(start + 19_999)
-  await page.getByRole('button', { name: 'Pin note' }).click()
-  await expect(page.locator('.note-actions [aria-pressed=true]')).toBeVisible()
+  await noteAction(page, 'Pin note')
+  await expect(page.getByRole('option').getByLabel('Pinned', { exact: true })).toBeVisible()
   await expect(notice).toBeVisible()
   await page.clock.setFixedTime(start + 20_000)
   await expect(notice).toHaveCount(0)

@@ -117,7 +117,8 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await press(page, 'F4')
   await expect.poll(device.text).toBe('**Milk**')
   await press(page, 'ControlOrMeta+Alt+j')
-  await expect(button(page, 'Unpin')).toHaveAttribute('title', /Ctrl\+Alt\+J$/)
+  const pin = page.getByRole('option').getByLabel('Pinned', { exact: true })
+  await expect(pin).toBeVisible()
   await page.getByRole('option').click({ button: 'right' })
   await expect(page.getByRole('menuitem', { name: 'Unpin note' })).toContainText('Ctrl+Alt+J')
   await press(page, 'Escape', 'ControlOrMeta+k')
@@ -143,7 +144,7 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await button(page, 'Reset all').click()
   await expect(button(page, 'Change shortcut for “Italic”: Ctrl+I')).toBeVisible()
   await press(page, 'Escape', 'ControlOrMeta+d')
-  await expect(page.getByRole('button', { name: 'Unpin', exact: true })).toBeHidden()
+  await expect(pin).toBeHidden()
 })
 
 test('editor settings apply at once and at the next start', async ({ page, context, device }) => {

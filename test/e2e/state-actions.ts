@@ -117,3 +117,9 @@ export async function clickCommand(page: Page, name: string): Promise<void> {
   await page.getByRole('combobox', { name: 'Commands' }).fill(name)
   await page.getByRole('dialog').getByRole('option', { name }).click()
 }
+
+/** Chooses from the open note's menu. */
+export async function noteAction(page: Page, name: string): Promise<void> {
+  await page.locator('.note-actions').getByRole('button', { name: 'More actions' }).click()
+  await page.getByRole('menuitem', { name }).click()
+}

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { noteAction } from './state-actions.ts'
 import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { wordKey } from './support/keys.ts'
 import { expectAccessible, press, runCommand, test } from './support/open-note.ts'
@@ -107,7 +108,7 @@ test('keys go where they are expected after the pin, the paperclip, a tag and Re
   await note.open('Pets\ncat')
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   await press(page, 'ControlOrMeta+End')
-  await button('Pin note').click()
+  await noteAction(page, 'Pin note')
   await page.keyboard.type(' cat')
   await button('Tag').click()
   await page.keyboard.type('alpha\nbeta\n\n')

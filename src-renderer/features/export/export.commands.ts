@@ -53,7 +53,7 @@ export function commands(services: Services): CommandTable {
     'files.export': () => void exportNotes(services, null),
     'note.export': {
       run: () => void exportChosen(),
-      label: () => (router.current()?.dataKind ? t('Export…') : t('Export as Markdown…')),
+      label: () => (router.current()?.dataKind ? t('Export as a file…') : t('Export as Markdown…')),
     },
     'list.export': {
       run: () => void exportList(),

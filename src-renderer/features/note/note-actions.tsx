@@ -1,14 +1,14 @@
-import { Ellipsis, FileCode, History, Paperclip, Pin, Trash2, Type } from 'lucide-react'
-import type { MouseEvent } from 'react'
+import { Ellipsis, FileCode, Paperclip, Type } from 'lucide-react'
+import { type MouseEvent, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
-import { useOrganize } from '../../notes/organize.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
+import { showMenu } from '../../ui/show-menu.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
 import { isMarkdownOnly } from '../../workspace/command-needs.ts'
@@ -18,7 +18,9 @@ import { usePane } from '../../workspace/workspace.ts'
 import { ModeButton, useIsReading } from './mode-button.tsx'
 import { SavedButton } from './saved-button.tsx'
 
-type Groups = readonly (readonly CommandId[])[]
+/** `export` leads to a menu of the `fileFormats`. */
+type Entry = CommandId | 'export'
+type Groups = readonly (readonly Entry[])[]
 
 const formats: Groups = [
   [
@@ -34,42 +36,62 @@ const formats: Groups = [
   ['format.quote', 'format.callout', 'format.code-block', 'format.table', 'format.divider'],
 ]
 
+const fileFormats: Groups = [['note.export', 'note.pdf', 'note.html']]
+
 const ofNote: Groups = [
-  ['note.title', 'note.pin', 'note.notebook', 'note.property', 'note.link', 'note.duplicate'],
-  ['find.here', 'view.outline', 'view.source', 'note.history', 'note.origin'],
-  ['tab.detach-beside', 'note.window'],
-  ['note.share', 'note.export', 'note.pdf', 'note.html', 'note.print'],
+  ['note.pin', 'note.title', 'note.notebook', 'note.property'],
+  ['find.here', 'view.outline', 'note.history'],
+  ['note.share', 'export', 'note.print'],
   ['note.archive', 'note.trash'],
 ]
 
-/** A touch screen has no key for the palette, and a narrow one has no room for the paper clip. */
-const byTouch: Groups = [...ofNote, ['note.attach', 'app.commands']]
-
+/** Restore and Delete are in the strip above the note. */
 const ofTrashed: Groups = [
-  ['find.here', 'note.history', 'note.origin'],
-  ['note.share', 'note.export', 'note.print'],
-  ['note.restore', 'note.purge'],
+  ['find.here', 'note.history'],
+  ['note.share', 'export', 'note.print'],
 ]
+
+/** A touch screen has no key for the palette, and a narrow one has no room for the paper clip. */
+function menuOf({ trashed }: NoteSummary, isTight: boolean): Groups {
+  if (trashed) return ofTrashed
+  if (isTight) return [...ofNote, ['note.attach', 'app.commands']]
+  return isTouch() ? [...ofNote, ['app.commands']] : ofNote
+}
 
 /** A click must not take the focus from the text. */
 const leaveFocus = (event: MouseEvent): void => event.preventDefault()
 
-/** The toolbar of a note. In a narrow pane the buttons with `is-spare` are hidden, and the menu offers their actions. */
+/** Typing goes on when the menu has closed. On a touch screen, that would bring the keyboard back. */
+function leaveFocusInText(event: MouseEvent): void {
+  const pane = event.currentTarget.closest('.workspace-pane')
+  if (!isTouch() && pane?.querySelector('.cm-content:focus')) leaveFocus(event)
+}
+
+/** The toolbar of a note: buttons for writing and reading, and a menu that repeats none of them. */
 export function NoteActions({ note }: { readonly note: NoteSummary }) {
   const { has, button, keysOf, menuItem } = useCommands()
   const blocked = useReadOnlyReason()
-  const organize = useOrganize()
+  const bar = useRef<HTMLDivElement>(null)
   // There the badge needs the room, and the bar above the keyboard has these.
   const isTight = useSelected(useLayout(), isHandheld)
   const cannotWrite = useIsReading() ? t('Leave the reading view to edit this note.') : blocked
   const mode = useDrawingMode(useStore(usePane().session))
   const isData = note.dataKind !== undefined
   const showsText = !isData && mode !== 'drawing'
+  const chooseFormat = (): void => {
+    if (bar.current === null) return
+    const { right, bottom } = bar.current.getBoundingClientRect()
+    showMenu(bar.current, { x: right, y: bottom }, itemsOf(fileFormats))
+  }
+  const isOffered = (entry: Entry): boolean =>
+    entry === 'export' ? has('note.export') : has(entry) && !(isData && isMarkdownOnly(entry))
   const itemsOf = (groups: Groups): readonly MenuItem[] =>
     groups.flatMap((group, at) =>
       group
-        .filter((id) => has(id) && !(isData && isMarkdownOnly(id)))
-        .map(menuItem)
+        .filter(isOffered)
+        .map((entry) =>
+          entry === 'export' ? { label: t('Export…'), run: chooseFormat } : menuItem(entry),
+        )
         .map((item, row) => ({
           ...item,
           startsGroup: at > 0 && row === 0,
@@ -78,7 +100,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
         })),
     )
   return (
-    <div className="note-actions">
+    <div ref={bar} className="note-actions">
       <SavedButton key={note.id} note={note} />
       {note.trashed || isTight || !showsText ? null : (
         <>
@@ -105,37 +127,10 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
           <FileCode size={17} aria-hidden />
         </IconButton>
       )}
-      {has('note.history') ? (
-        <IconButton className="is-spare" label={t('Version history')} {...button('note.history')}>
-          <History size={17} aria-hidden />
-        </IconButton>
-      ) : null}
-      {note.trashed ? null : (
-        <>
-          <IconButton
-            className="is-spare"
-            label={note.pinned ? t('Unpin') : t('Pin note')}
-            keys={keysOf('note.pin')}
-            pressed={note.pinned}
-            blocked={blocked}
-            onMouseDown={leaveFocus}
-            onClick={() => void organize.pin([note.id])}
-          >
-            <Pin size={17} aria-hidden fill={note.pinned ? 'currentColor' : 'none'} />
-          </IconButton>
-          <IconButton
-            className="is-spare"
-            label={t('Move to Trash')}
-            blocked={blocked}
-            {...button('note.trash')}
-          >
-            <Trash2 size={17} aria-hidden />
-          </IconButton>
-        </>
-      )}
       <MenuButton
         label={t('More actions')}
-        items={() => itemsOf(note.trashed ? ofTrashed : isTouch() ? byTouch : ofNote)}
+        items={() => itemsOf(menuOf(note, isTight))}
+        onMouseDown={leaveFocusInText}
       >
         <Ellipsis size={17} aria-hidden />
       </MenuButton>

@@ -110,6 +110,7 @@ test('the app serves its page to a phone, syncs with it, and names it in history
   await phone.guest.current.writes().create(note, { ms: 0 })
   await listed(page, 'Written on the phone')
   await page.locator('[data-pane="list"]').getByText('Written on the phone').first().click()
-  await page.getByRole('button', { name: /history/i }).click()
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await page.getByRole('menuitem', { name: 'Version history…' }).click()
   await page.getByRole('dialog').getByText('Ada’s phone').first().waitFor()
 })
