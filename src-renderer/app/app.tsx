@@ -17,10 +17,10 @@ import { IconButton } from '../ui/button.tsx'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { OpenDialog } from '../ui/dialogs.tsx'
 import { NoticeBar } from '../ui/notice.tsx'
-import { useStore } from '../ui/store.ts'
+import { useSelected, useStore } from '../ui/store.ts'
 import { isTouch } from '../ui/touch.ts'
 import { type Feature, provideFeatures, Slot } from '../workspace/feature.tsx'
-import { useLayout, visiblePanes } from '../workspace/layout-store.ts'
+import { isListDisplaced, useLayout, visiblePanes } from '../workspace/layout-store.ts'
 import type { Services } from '../workspace/services.ts'
 import { useTrail } from '../workspace/trail.ts'
 import { usePane } from '../workspace/workspace.ts'
@@ -68,7 +68,9 @@ function Frame(services: Services) {
   }, [draft, layout])
 
   const { kind } = useStore(bridge.connection)
-  const { screen } = useStore(layout)
+  const screen = useSelected(layout, (state) => state.screen)
+  const isWide = useSelected(layout, isListDisplaced)
+  const syncLine = bridge.shell === 'phone' ? <Slot name="belowList" /> : <TroubleLine />
   return (
     <>
       <div className="window" inert={kind === 'locked'}>
@@ -77,7 +79,7 @@ function Frame(services: Services) {
           list={
             <>
               <ListPane before={<BeforeList />} />
-              {bridge.shell === 'phone' ? <Slot name="belowList" /> : <TroubleLine />}
+              {isWide ? null : syncLine}
             </>
           }
           main={
@@ -88,6 +90,7 @@ function Frame(services: Services) {
                 <>
                   <WorkspaceView before={<BeforeMain />} />
                   <FirstRun />
+                  {isWide ? syncLine : null}
                 </>
               )}
               <FailureStrip unsent={unconfirmed.unsent} otherDevice={editRecovery.otherDevice}>

@@ -19,6 +19,7 @@ import { createRouter, provideRouter } from '../workspace/router.ts'
 import type { Services } from '../workspace/services.ts'
 import { createTrail, provideTrail } from '../workspace/trail.ts'
 import { createTrash, provideTrash } from '../workspace/trash.ts'
+import { followWidePages } from '../workspace/wide-pages.ts'
 import { createWorkspace, providePane, provideWorkspace } from '../workspace/workspace.ts'
 
 export function createServices(bridge: WindowBridge): Services {
@@ -36,8 +37,9 @@ export function createServices(bridge: WindowBridge): Services {
     exists: (id) => store.get().phase === 'loading' || store.get().byId.has(id),
     file: (id, filing) => void store.edit({ id, ...filing }).then(notices.report),
   })
-  const router = createRouter(workspace, store, browse)
   const layout = createLayout()
+  const router = createRouter(workspace, store, browse, layout)
+  followWidePages({ workspace, store, browse, layout })
   // A phone ends the app without asking, and its sessionStorage with it.
   const backup = bridge.shell === 'phone' ? localStorage : sessionStorage
   const editStorage = editStorageIn(backup)

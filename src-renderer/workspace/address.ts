@@ -21,6 +21,7 @@ export function followAddress({ router, workspace, browse, layout }: Services): 
       router.openAt(id, { at: { offset } })
       write() // a reload must not move the cursor again
     }
+    layout.setListKept(false)
   }
   const write = (): void => {
     const isInList = isHandheld(layout.get()) && layout.get().pane !== 'main'

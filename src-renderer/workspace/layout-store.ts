@@ -19,6 +19,9 @@ export interface LayoutState {
   readonly sidebarWidth: number
   readonly listWidth: number
   readonly screen: 'notes' | 'devices'
+  /** The page beside the list takes the list's width too, unless `isListKept`. */
+  readonly isPageWide: boolean
+  readonly isListKept: boolean
 }
 
 export interface Layout extends Readable<LayoutState> {
@@ -34,6 +37,9 @@ export interface Layout extends Readable<LayoutState> {
   /** Switches to the notes screen, and makes the pane visible. */
   showNotes(pane: Pane): void
   showDevices(): void
+  setPageWide(isPageWide: boolean): void
+  /** Keeps the list beside a wide page, until the user turns to the main pane. */
+  setListKept(isListKept: boolean): void
   resize(pane: 'sidebar' | 'list', width: number): void
 }
 
@@ -60,6 +66,8 @@ export function createLayout(): Layout {
     sidebarWidth: validWidth('sidebar', stored.sidebarWidth),
     listWidth: validWidth('list', stored.listWidth),
     screen: 'notes',
+    isPageWide: false,
+    isListKept: false,
   })
   addEventListener('resize', () => store.merge({ mode: modeOf(innerWidth) }))
   const save = (part: Partial<LayoutState>): void => {
@@ -71,6 +79,7 @@ export function createLayout(): Layout {
     const { mode } = store.get()
     // Set in every layout, so that a window that becomes narrow shows the pane last used.
     store.merge({ pane })
+    if (pane !== 'sidebar') store.merge({ isListKept: pane === 'list' })
     if (mode === 'narrow') return
     store.merge({ isSidebarOver: pane === 'sidebar' && mode === 'middle' })
     if (pane === 'list') save({ list: true })
@@ -87,16 +96,18 @@ export function createLayout(): Layout {
       else save({ sidebar: !sidebar })
     },
     toggleList: () => {
-      const { mode, list, pane } = store.get()
+      const { mode, list, pane, isPageWide } = store.get()
       if (mode === 'narrow') store.merge({ pane: pane === 'list' ? 'main' : 'list' })
-      else save({ list: !list })
+      else if (!isPageWide) save({ list: !list })
+      else if (hasList(store.get())) store.merge({ isListKept: false })
+      else save({ list: true, isListKept: true })
     },
     justMain: () => {
-      const { mode, sidebar, list } = store.get()
+      const { mode, sidebar } = store.get()
       if (mode === 'narrow') return store.merge({ pane: 'main' })
-      const isAlone = !list && (!sidebar || mode === 'middle')
+      const isAlone = !hasList(store.get()) && (!sidebar || mode === 'middle')
       save({ sidebar: isAlone, list: isAlone })
-      store.merge({ isSidebarOver: false })
+      store.merge({ isSidebarOver: false, isListKept: isAlone && mode === 'middle' })
     },
     back: () =>
       store.merge({
@@ -114,6 +125,8 @@ export function createLayout(): Layout {
       store.merge({ screen: 'devices' })
       reveal('main')
     },
+    setPageWide: (isPageWide) => store.merge({ isPageWide }),
+    setListKept: (isListKept) => store.merge({ isListKept }),
     resize: (pane, width) => {
       const { min, max } = widths[pane]
       const bounded = Math.round(Math.min(max, Math.max(min, width)))
@@ -127,14 +140,23 @@ export function isHandheld({ mode, isTouch }: LayoutState): boolean {
   return mode === 'narrow' && isTouch
 }
 
+/** Whether the list is out of sight only because a wide page has its place. */
+export function isListDisplaced(state: LayoutState): boolean {
+  return state.mode !== 'narrow' && state.screen === 'notes' && state.list && !hasList(state)
+}
+
+function hasList({ list, isPageWide, isListKept }: LayoutState): boolean {
+  return list && (!isPageWide || isListKept)
+}
+
 /** The visible panes, in the order in which F6 visits them. */
 export function visiblePanes(state: LayoutState): readonly Pane[] {
-  const { mode, sidebar, list, isSidebarOver, pane, screen } = state
+  const { mode, sidebar, isSidebarOver, pane, screen } = state
   // The sidebar is a drawer over the list.
   if (isHandheld(state) && pane === 'sidebar') return [pane, 'list']
   if (mode === 'narrow') return [pane]
   const visible: Pane[] = ['main']
-  if (list && screen === 'notes') visible.unshift('list')
+  if (hasList(state) && screen === 'notes') visible.unshift('list')
   if (mode === 'wide' ? sidebar : isSidebarOver) visible.unshift('sidebar')
   return visible
 }

@@ -31,7 +31,9 @@ function cyclePane(layout: Layout, workspace: Workspace, step: number): void {
   if (next === undefined) return
   const entered = halves.at(step > 0 ? 0 : -1)
   if (next === 'main' && entered !== undefined) workspace.select(entered.active)
+  const { isListKept } = layout.get()
   layout.reveal(next)
+  layout.setListKept(isListKept)
   focusPane(next, workspace)
 }
 

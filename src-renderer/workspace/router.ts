@@ -6,6 +6,7 @@ import type { Filter } from '../notes/browse.ts'
 import type { BrowseStore } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
 import { createService } from '../ui/service.ts'
+import { isListDisplaced, type Layout } from './layout-store.ts'
 import type { OpenOptions, Where } from './open-options.ts'
 import { activePage, type FileLocation } from './tabs.ts'
 import type { Filing, Workspace } from './workspace.ts'
@@ -28,7 +29,12 @@ export interface Router {
 }
 
 /** Also keeps `browse` informed of the open note. */
-export function createRouter(workspace: Workspace, store: NotesStore, browse: BrowseStore): Router {
+export function createRouter(
+  workspace: Workspace,
+  store: NotesStore,
+  browse: BrowseStore,
+  layout: Layout,
+): Router {
   const { session, editor } = workspace.editors
   const followPage = (): void => {
     const page = activePage(workspace.get())
@@ -51,7 +57,10 @@ export function createRouter(workspace: Workspace, store: NotesStore, browse: Br
     open: (id, focus) => {
       const { current, highlights } = browse.get()
       const view = editor.get()
+      const keepsList = focus === undefined && !isListDisplaced(layout.get())
       openAt(id, { focus: focus === 'text' })
+      // Stepping through the list may pass a canvas.
+      if (keepsList) layout.setListKept(true)
       // Choosing the open note again scrolls to the first match of the current search.
       if (id === current && view !== null) markFound(view, highlights, true)
     },

@@ -98,6 +98,7 @@ test('a canvas is made and edited by keyboard and mouse, while another device ad
   await page.getByRole('textbox', { name: 'Name' }).fill('Ideas')
   await editor.press('Enter')
   await expect(page.locator('.canvas-surface')).toBeFocused()
+  await editor.press('ControlOrMeta+2')
   await page.keyboard.type('n**Tent**')
   await editor.press('Escape')
   const tent = cardWith(page, 'Tent')
@@ -315,6 +316,7 @@ test('a card is drawn only near the window, and large enough to have letters', a
   await editor.content.getByText('Ideas.canvas').click()
   const drawn = page.locator('.react-flow__node .canvas-card:visible')
   await expect(drawn).toHaveText(['', ''])
+  await page.getByRole('button', { name: 'Show the list' }).click()
   for (const word of ['Near', 'Distant']) {
     await page.getByRole('searchbox').fill(word)
     await expect(drawn).toHaveText([word])
@@ -347,6 +349,7 @@ test('an attachment is saved whole, and its open or stored tab becomes the noteâ
   await device.setOlderPhone(true)
   await editor.open('Plans\n\nSee [[Ideas.canvas]]', ideas)
   await editor.content.getByText('Ideas.canvas').click()
+  await page.getByRole('button', { name: 'Show the list' }).click()
   await cardWith(page, 'Map').dblclick()
   await page.keyboard.type(' of')
   await expect.poll(() => cardTexts(device)).toEqual(['Tent pegs', 'Map of'])

@@ -35,6 +35,7 @@ test('an archived note leaves Tasks and is marked in the switcher; the palette a
 
   await row(page, 'Tasks').click()
   await expect(page.locator('.task')).toHaveCount(2)
+  await page.getByRole('button', { name: 'Show the list' }).click()
   await option(page, 'Flat').dragTo(row(page, 'Archive'))
   await expect(page.locator('.task')).toHaveText(['Sweep'])
   await page.keyboard.press('ControlOrMeta+p')

@@ -83,6 +83,7 @@ test('the sidebar scrolls as one column, sections stay collapsed, and one row is
   await page.reload()
   await expect(page.getByText('No attachments yet')).toBeVisible()
   await expect(current).toHaveText(['Attachments'])
+  await page.getByRole('button', { name: 'Show the list' }).click()
   await page.getByRole('option').first().click()
   await expect(current).toHaveText([/^All notes/])
 })

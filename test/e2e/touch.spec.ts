@@ -61,6 +61,7 @@ test('on a touch screen, rows, buttons, menus, tabs and chips take touches acros
   await reveal(page, 'sidebar')
   await expectLargeTargets(page, 'sidebar')
   await page.setViewportSize({ width: 1280, height: 800 })
+  await button('Show the list').tap()
   await page
     .getByRole('option', { name: /ferry|Trip/ })
     .first()

@@ -5,7 +5,7 @@ import type { Row } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { type NoteSelection, useSelection } from '../../notes/selection.ts'
 import { useStore } from '../../ui/store.ts'
-import { useLayout } from '../../workspace/layout-store.ts'
+import { isListDisplaced, useLayout } from '../../workspace/layout-store.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { useOpenPage } from './file-hits.tsx'
 
@@ -58,6 +58,7 @@ export function usePicking(inSight: RefObject<readonly Row[]>) {
       if (page !== undefined) return openPageOf(id, page)
       router.open(id)
       layout.reveal('main')
+      if (isListDisplaced(layout.get())) router.focusText()
     },
     [selection, browse, router, store, layout, openPageOf, inSight],
   )

@@ -11,6 +11,8 @@ const wide: LayoutState = {
   sidebarWidth: 240,
   listWidth: 300,
   screen: 'notes',
+  isPageWide: false,
+  isListKept: false,
 }
 
 test('a wide window shows three panes, except those that were hidden', () => {
@@ -33,4 +35,12 @@ test('a narrow window shows one pane at a time', () => {
 
 test('the devices screen has no list beside it', () => {
   expect(visiblePanes({ ...wide, screen: 'devices' })).toEqual(['sidebar', 'main'])
+})
+
+test('a wide page takes the list’s place, unless the list is kept or is the only pane', () => {
+  const page: LayoutState = { ...wide, isPageWide: true }
+  expect(visiblePanes(page)).toEqual(['sidebar', 'main'])
+  expect(visiblePanes({ ...page, isListKept: true })).toEqual(['sidebar', 'list', 'main'])
+  expect(visiblePanes({ ...page, isListKept: true, list: false })).toEqual(['sidebar', 'main'])
+  expect(visiblePanes({ ...page, mode: 'narrow' })).toEqual(['list'])
 })
