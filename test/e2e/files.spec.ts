@@ -172,7 +172,7 @@ test('all files are listed, and one that is deleted comes back', async () => {
   await here.getByRole('navigation').getByRole('button', { name: 'Attachments' }).click()
   const list = here.locator('.workspace-page')
   const row = list.getByRole('listitem').filter({ hasText: /report\.bin\s*9 bytes/ })
-  await expect(row).toContainText('9 bytes · On both devices')
+  await expect(row).toContainText(/9 bytes(?! · On)/)
   await shoot('list')
   await row.getByRole('button', { name: 'Delete' }).click()
   await expect(row).toHaveCount(0)

@@ -112,3 +112,16 @@ test('only the row of a note that is not safe has a mark', async ({ page, device
   await page.keyboard.type('s')
   await expect(marked).toHaveText([/^Soup.*Saved here$/])
 })
+
+test('the search field shows its buttons only while it is in use', async ({ page, device }) => {
+  await page.goto(device.open)
+  const text = page.locator('.cm-content')
+  const regex = page.getByRole('button', { name: 'Use a regular expression' })
+  await text.click()
+  await expect(regex).toHaveCSS('opacity', '0')
+  await page.getByLabel('Search all notes').focus()
+  await expect(regex).toHaveCSS('opacity', '1')
+  await regex.click()
+  await text.click()
+  await expect(regex).toHaveCSS('opacity', '1')
+})

@@ -130,11 +130,9 @@ export function FileTile({ file, versions }: FileTileProps) {
 }
 
 function infoOf({ size, holders, members }: ListedFile): string {
-  if (members <= 1) return formatSize(size)
-  const onAll =
-    members === 2 ? t('On both devices') : t('On all {total} devices', { total: members })
+  if (members <= 1 || holders >= members) return formatSize(size)
   const onSome = t('On {synced} of {total} devices', { synced: holders, total: members })
-  return `${formatSize(size)} · ${holders < members ? onSome : onAll}`
+  return `${formatSize(size)} · ${onSome}`
 }
 
 const icons = { picture: Image, sound: Music, film: Film, other: File }
