@@ -239,8 +239,14 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-shared/daily': {
-    modules: [...base, 'src-shared/markdown', 'src-shared/notes', 'src-shared/time'],
-    packages: [],
+    modules: [
+      ...base,
+      'src-shared/ipc',
+      'src-shared/markdown',
+      'src-shared/notes',
+      'src-shared/time',
+    ],
+    packages: ['zod'],
   },
   'src-shared/views/editing': {
     modules: ['src-shared/markdown', 'src-shared/ipc', 'src-shared/views'],
@@ -580,7 +586,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-renderer/phone': { modules: ['src-shared', 'src-renderer'], packages: windowPackages },
   'src-renderer/phone/service-worker': { modules: ['src-shared'], packages: [] },
   'src-renderer/ui': {
-    modules: [...base, 'src-shared/time/local-time.ts'],
+    modules: [...base, 'src-shared/time/local-time.ts', 'src-shared/time/weeks.ts'],
     packages: windowPackages,
   },
   ...windowRules,

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react'
 import { addDays, addMonths, localTimeOf, weekdayOf } from '../../src-shared/time/local-time.ts'
+import { weeksOfRegion } from '../../src-shared/time/weeks.ts'
 import { useNow } from './time.ts'
 
 /** A month of a calendar, and the day that is chosen in it. All days are YYYY-MM-DD. */
@@ -19,14 +20,9 @@ export interface Month {
 
 export const weekDays = 7
 
-interface LocaleWithWeek extends Intl.Locale {
-  getWeekInfo?(): { readonly firstDay: number }
-}
-
 /** As is usual in the user's region, or Monday. 0 is Sunday. */
 function firstWeekday(): number {
-  const locale: LocaleWithWeek = new Intl.Locale(navigator.language)
-  return (locale.getWeekInfo?.().firstDay ?? 1) % weekDays
+  return weeksOfRegion(navigator.language).firstDay
 }
 
 export function daysAround(month: string, weekStart: number): readonly string[] {
@@ -44,13 +40,13 @@ export function isInCalendar(day: string): boolean {
 const lastDays = new Map<string, string>()
 const lastDaysMax = 500
 
-export function useMonth(memoryKey: string): Month {
+export function useMonth(memoryKey: string, firstDay?: number): Month {
   const today = localTimeOf(new Date(useNow())).date
   const [{ month, selected }, setPlace] = useState(() => {
     const day = lastDays.get(memoryKey) ?? today
     return { month: day.slice(0, 7), selected: day }
   })
-  const days = useMemo(() => daysAround(month, firstWeekday()), [month])
+  const days = useMemo(() => daysAround(month, firstDay ?? firstWeekday()), [month, firstDay])
   const go = (day: string, shown: string): void => {
     if (!isInCalendar(day)) return
     if (lastDays.size >= lastDaysMax) lastDays.clear()

@@ -5,6 +5,7 @@ import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import type { VaultSetting } from '../../src-shared/ipc/periodic.ts'
 import type { CommandTable } from '../commands/commands.ts'
 import type { NoteSession } from '../session/session.ts'
 import { createService, type Provider } from '../ui/service.ts'
@@ -69,6 +70,8 @@ interface Slots {
   readonly footerStart: { readonly note: NoteSummary }
   readonly footerEnd: object
   readonly belowFooter: object
+  /** In the report of an import. `into`: the notebook that it went into, or "". */
+  readonly vaultOffer: { readonly vault: VaultSetting; readonly into: string }
   /** The end of the Editor page in Settings. `onLeave` closes Settings, to show a note. */
   readonly editorSettings: { readonly onLeave: () => void }
 }

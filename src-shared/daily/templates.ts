@@ -1,9 +1,9 @@
 /** Templates are the notes of a notebook called Templates. */
 import type { DataKind } from '../base/data-kind.ts'
+import type { Period } from '../ipc/periodic.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import { folded } from '../notes/scope.ts'
-import { isDate } from '../time/local-time.ts'
 import { replacePlaceholders } from './placeholders.ts'
 import { slot, substituteValues, type Value } from './substitute-values.ts'
 import { commandsIn, type TemplateValues } from './templater.ts'
@@ -29,17 +29,21 @@ export function isOfferedAsTemplate(note: Filed): boolean {
   return isLiveMarkdown(note) && /templat/i.test(note.notebook ?? '')
 }
 
-function isLiveMarkdown({ trashed, dataKind }: Filed): boolean {
+export function isLiveMarkdown({ trashed, dataKind }: Filed): boolean {
   return !trashed && dataKind === undefined
 }
 
-/** A note whose title is a date. */
-export function isDailyNote(note: Filed & { readonly title: string }): boolean {
-  return isDate(note.title) && isLiveMarkdown(note) && !isTemplate(note)
+/** Of the template and of the notebook, without a setting. Notes are found by them, so they are not translated. */
+export const usualNames: Readonly<Record<Period, string>> = { day: 'Daily', week: 'Weekly' }
+
+export const usualFormats: Readonly<Record<Period, string>> = {
+  day: 'YYYY-MM-DD',
+  week: 'gggg-[W]ww',
 }
 
-export function isDailyTemplate(note: Filed & { readonly title: string }): boolean {
-  return isTemplate(note) && /^daily(?: notes?)?(?: template)?$/i.test(note.title)
+export function isUsualTemplate(note: Filed & { readonly title: string }, period: Period): boolean {
+  const [, name = ''] = /^(\w+)(?: notes?)?(?: template)?$/i.exec(note.title) ?? []
+  return folded(name) === folded(usualNames[period]) && isTemplate(note)
 }
 
 export interface Filled {

@@ -64,6 +64,7 @@ export const commands = [
   entry('file', 'drawing.new', msg('New drawing')),
   entry('file', 'canvas.new', msg('New canvas…')),
   entry('file', 'go.today', msg('Today’s note'), 'CmdOrCtrl+Shift+D'),
+  entry('file', 'go.week', msg('This week’s note')),
   entry('file', 'go.day-before', msg('Previous daily note')),
   entry('file', 'go.day-after', msg('Next daily note')),
   entry('file', 'tab.new', msg('New tab'), 'CmdOrCtrl+T', { inBrowser: 'Alt+T' }),

@@ -1,6 +1,7 @@
 /** What a device tells about an import before, while and after it runs. */
 
 import { z } from 'zod'
+import type { VaultSetting } from './periodic.ts'
 import {
   boolean,
   int,
@@ -13,7 +14,10 @@ import {
 } from './public-schema.ts'
 
 /** `format` is the name in the API, such as `enex`; `label` is for users, such as `Evernote`. */
-export type ImportFormat = Public<typeof format>
+export interface ImportFormat extends Public<typeof format> {
+  /** For daily and weekly notes, if the export has some. Only a window gets them. */
+  readonly settings?: readonly VaultSetting[]
+}
 const format = object(() => ({ format: string, label: string }))
 
 export type ReportLine = Public<typeof reportLines>[number]

@@ -2,6 +2,7 @@
 
 import type { NoteId } from '../base/ids.ts'
 import type { Translatable } from '../i18n/fields.ts'
+import type { Naming } from './periodic.ts'
 
 /** In UTF-16 units. */
 export const baseLengthMax = 100_000
@@ -70,6 +71,8 @@ export interface ViewDate {
   readonly cell: Cell
   /** YYYY-MM-DD. Null: the value is no date. */
   readonly day: string | null
+  /** Of daily notes, if the user has set one. */
+  readonly naming?: Naming
 }
 
 export interface ViewDates {

@@ -43,6 +43,23 @@ export function isLeftOut(path: string): boolean {
   return names.some(isSkippedFolder) || ofSystems.test(name) || isHidden
 }
 
+/** What an import reads of an Obsidian vault's settings. */
+export const vaultSettingsFiles = {
+  daily: '.obsidian/daily-notes.json',
+  plugIns: '.obsidian/community-plugins.json',
+  periodic: '.obsidian/plugins/periodic-notes/data.json',
+  calendar: '.obsidian/plugins/calendar/data.json',
+} as const
+
+/** The first tells a vault from an export that looks alike. */
+const vaultFiles = ['.obsidian/app.json', ...Object.values(vaultSettingsFiles)]
+
+/** Whether an import needs this file of a chosen folder, or this folder in it, whose path ends in `/`. */
+export function isReadByImport(path: string): boolean {
+  const isNeeded = (file: string) => (path.endsWith('/') ? file.startsWith(path) : file === path)
+  return !isLeftOut(path) || vaultFiles.some(isNeeded)
+}
+
 /** The notebook named by a file's folder; null at the top level. */
 export function notebookOfPath(path: string): string | null {
   const folders = path.split('/').slice(0, -1)

@@ -75,6 +75,7 @@ const cases: { readonly [Id in CommandId]?: Case } = {
   'template.new': { answers: 'Meeting\nMonday\n', place: /^note Monday$/ },
   'template.insert': { answers: 'Meeting\n', place: /^note Plan$/ },
   'go.today': { place: /^note 20[2-9]/ },
+  'go.week': { place: /^note 20\d\d-W/ },
   'go.day-before': { place: /^note 2001/ },
   'go.day-after': { place: /^note 2999/ },
   'note.switch': { answers: 'Bread\n', place: /^note Bread$/ },

@@ -1,6 +1,6 @@
 /** Today's note and the task list through the local API of real devices. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { dailyNoteId } from '../../src-main/features/daily/daily-note.ts'
+import { periodicNoteId } from '../../src-shared/daily/periodic-notes.ts'
 import { tasksLimitMax } from '../../src-shared/ipc/daily.ts'
 import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 
@@ -10,6 +10,7 @@ let desktop: HeadlessDevice
 
 const template =
   '# {{date:dddd}} {{title}}\n\nBegun at {{time}}\n\n## Notes\n\n## Tasks\n- [ ] Stretch\n'
+const dailyNoteId = (date: string, attempt: number) => periodicNoteId('day', date, attempt)
 const day = (device: HeadlessDevice, body: object, query = '') =>
   device.call('POST', `/v1/daily${query}`, body)
 const create = async (note: object) => (await laptop.call('POST', '/v1/notes', note)).body.id
@@ -86,6 +87,14 @@ test('a note that is named after the date is that day’s note, and bad dates ar
   }
   const { body } = await day(laptop, {})
   expect(Math.abs(Date.parse(body.date) - Date.now())).toBeLessThan(2 * 86_400_000)
+})
+
+test('the days of a week have one note, and `date` is its first day', async () => {
+  const first = await day(laptop, { date: '2026-05-05', period: 'week' }, '?wait=60000')
+  expect(first).toMatchObject({ status: 201, body: { id: 'b9ad56882c6cf4d1a7ca81b62bd4541e' } })
+  expect(first.body.date).toMatch(/^2026-05-0[234]$/)
+  const again = await day(laptop, { date: '2026-05-07', period: 'week' })
+  expect(again.body).toEqual({ ...first.body, state: 'found' })
 })
 
 test('tasks are listed by note or by date, and ticked in a text that has changed', async () => {

@@ -10,6 +10,8 @@ import { exportedNotes, outlinesOf } from '../../core/note-files/note-outlines.t
 import type { ApiError } from '../../core/requests/errors.ts'
 import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
+import type { DailyPorts } from '../../features/daily/note-finder.ts'
+import { exportedSettings } from '../../features/daily/vaults.ts'
 import { zipOfNotes } from '../../features/export/write-zip.ts'
 import type { ImportParts } from '../../features/import/apply/existing-notes.ts'
 import type { Importing, ImportOptions } from '../../features/import/apply/import.ts'
@@ -25,6 +27,7 @@ type AttachedChunk = ImportChunk & { readonly path: string }
 /** What import and export need of the current membership. */
 export interface TransferParts extends ImportParts {
   readonly source: NoteSource
+  readonly links: DailyPorts['links']
   readonly texts: Pick<TextEviction, 'note' | 'load' | 'evictIdle'>
 }
 
@@ -80,7 +83,7 @@ export class TransferApi {
     const slice = timeSlices(clock, sliceMs, () => sleep(clock))
     if (named === null) {
       const { outlines, whole } = await outlinesOf(source, out.records, clock, parts.offload)
-      return yield* zipOfNotes(outlines, out, whole, slice)
+      return yield* zipOfNotes(outlines, out, whole, slice, exportedSettings(parts))
     }
     const { notes, records } = await selectionOf(parts, named)
     yield* zipOfNotes(notes, { ...out, records }, undefined, slice)

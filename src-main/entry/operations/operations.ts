@@ -14,6 +14,7 @@ import { noteOperations } from './tables/notes.ts'
 import { openNoteOperations } from './tables/open-notes.ts'
 import { pairingOperations } from './tables/pairing.ts'
 import { pastOperations } from './tables/past.ts'
+import { periodicOperations } from './tables/periodic.ts'
 import { phoneOperations } from './tables/phones.ts'
 import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
@@ -32,6 +33,7 @@ export const operations = [
   ...historySearchOperations,
   ...pastOperations,
   ...dailyOperations,
+  ...periodicOperations,
   ...taskOperations,
   ...viewOperations,
   ...fileOperations,

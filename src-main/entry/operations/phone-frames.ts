@@ -17,6 +17,7 @@ import { historyOperations } from './tables/history.ts'
 import { linkOperations } from './tables/links.ts'
 import { noteOperations } from './tables/notes.ts'
 import { openNoteOperations } from './tables/open-notes.ts'
+import { periodicOperations } from './tables/periodic.ts'
 import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
 import { statusOperations } from './tables/status.ts'
@@ -38,6 +39,7 @@ const deviceCalls = new Map(
     ...linkOperations,
     ...historyOperations,
     ...dailyOperations,
+    ...periodicOperations,
     ...taskOperations,
     ...viewOperations,
     ...fileOperations,

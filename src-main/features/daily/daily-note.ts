@@ -1,36 +1,36 @@
-/** Finds or creates the note of a day. */
+/** Finds or creates the note of a day or a week. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import {
-  type Filled,
-  fillTemplate,
-  isDailyNote,
-  isDailyTemplate,
-} from '../../../src-shared/daily/templates.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import { dateAt } from '../../../src-shared/daily/periodic-names.ts'
+import { PeriodicNotes } from '../../../src-shared/daily/periodic-notes.ts'
+import { recordOf } from '../../../src-shared/daily/setting-records.ts'
+import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'
 import type { DailyNote } from '../../../src-shared/ipc/daily.ts'
+import type { Period } from '../../../src-shared/ipc/periodic.ts'
+import { toStoredFields } from '../../../src-shared/notes/fields.ts'
+import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
+import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
-import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import { type LocalTime, localTimeOf } from '../../../src-shared/time/local-time.ts'
-import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
-import type { Documents } from '../../core/notes/documents/documents.ts'
-import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import { type WeekRule, weeksOfRegion } from '../../../src-shared/time/weeks.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
-import type { Writes } from '../../core/notes/writes/writes.ts'
-import type { ApiError } from '../../core/requests/errors.ts'
+import type { Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { templateMark } from '../../logic/edits/template-creation.ts'
+import {
+  allRecords,
+  type DailyPorts,
+  namedNotes,
+  ownId,
+  periodicNotesOf,
+  templateOf,
+} from './note-finder.ts'
 
-/** What daily notes need of the current membership. */
-export interface DailyPorts {
-  readonly clock: Clock
-  readonly view: Pick<NotesView, 'all' | 'summary'>
-  readonly documents: Pick<Documents, 'isGiven'>
-  readonly links: Pick<IndexedNotes, 'notes'>
-  writes(): Writes
+/** What it lacks is taken from the device's clock, time zone and region. */
+interface DayRequest extends Partial<LocalTime> {
+  readonly period?: Period
+  /** The weeks of the user's region. */
+  readonly region?: WeekRule
 }
 
 export interface OpenedDay extends DailyNote {
@@ -40,52 +40,56 @@ export interface OpenedDay extends DailyNote {
   readonly template?: Omit<Filled, 'text'>
 }
 
-const dailyNotebook = 'Daily'
-
-/** Every device derives the same id, so this must never change. `attempt` counts the ids of that date that were purged. */
-export function dailyNoteId(date: string, attempt: number): NoteId {
-  return sha256Hex(`quire daily note ${date} ${attempt}`).slice(0, 32)
-}
-
-/** What `day` lacks is taken from the device's clock and time zone. */
 export async function openDailyNote(
   ports: DailyPorts,
-  day: Partial<LocalTime>,
+  request: DayRequest,
   wait: Wait,
-): Promise<Outcome<OpenedDay, ApiError>> {
+): Result<OpenedDay> {
   const { view, documents, links } = ports
   const now = localTimeOf(new Date(ports.clock.wall()))
-  const { date = now.date, time = now.time } = day
-  let attempt = 0
-  const isPurged = (id: NoteId): boolean => documents.isGiven(id) && view.summary(id) === null
-  while (isPurged(dailyNoteId(date, attempt))) attempt++
-  const id = dailyNoteId(date, attempt)
+  const { period = 'day', time = now.time } = request
+  const days = periodicNotesOf(ports, 'day')
+  const periodic = period === 'day' ? days : weeklyNotes(ports, request.region)
+  const { names, setting } = periodic
+  const date = names.startOf(request.date ?? now.date)
+  const key = names.keyOf(date)
+  const id = ownId(ports, period, key)
   const existing = view.summary(id)
   if (existing?.trashed === false) return ok({ id, date, state: 'found', written: null })
 
-  const notes = view.all()
   // An imported vault has daily notes with other ids.
-  const named = first(notes.filter((note) => note.title === date && isDailyNote(note)))
+  const named = (await namedNotes(ports, periodic)).get(key)
   if (named !== undefined) return ok({ id: named.id, date, state: 'found', written: null })
-  const template = first(notes.filter(isDailyTemplate))
-  const text =
-    existing !== null || template === undefined ? null : await links.notes.text(template.id)
-  const values = { date, time, title: date, notebook: dailyNotebook }
+  const template = templateOf(ports, setting)
+  const text = existing !== null || template === null ? null : await links.notes.text(template.id)
+  const title = names.titleOf(date)
+  const notebook = notebookOfPath(periodic.pathOf(date))
+  const titleOfDay = (ms: number): string => days.names.titleOf(dateAt(ms))
+  const values = { date, time, title, notebook, weeks: names.weeks, titleOfDay }
   const { text: body, ...hints } = fillTemplate(text ?? '', values)
   const state = existing !== null ? 'restored' : documents.isGiven(id) ? 'found' : 'created'
   const tags = template?.tags.slice(0, tagsMax) ?? []
-  const fields = { notebook: dailyNotebook, ...templateMark(body) }
+  // Each new note holds the setting too, so that no single deletion loses it.
+  const fields = periodic.records
+    .slice(0, 1)
+    .reduce(withField, { ...toStoredFields({ notebook }), ...templateMark(body) })
   const written = await (state === 'restored'
     ? ports.writes().editMetadata(id, { kind: 'restore' }, wait)
-    : ports.writes().createOnce({ title: date, body, tags, fields, origin: null }, wait, id))
+    : ports.writes().createOnce({ title, body, tags, fields, origin: null }, wait, id))
   if (!written.ok) return written
   const opened = { id, date, state, written: written.value } as const
   const hasHints = state === 'created' && (hints.cursor !== null || hints.skipped > 0)
   return ok(hasHints ? { ...opened, template: hints } : opened)
 }
 
-/** The same choice on every device. */
-function first(notes: readonly NoteSummary[]): NoteSummary | undefined {
-  const rank = ({ notebook }: NoteSummary): number => Number(!isInNotebook(notebook, dailyNotebook))
-  return notes.toSorted((a, b) => rank(a) - rank(b) || (a.id < b.id ? -1 : 1))[0]
+/** Without a setting, the first weekly note fixes its region's weeks for all devices. Any setting that a user saves goes before. */
+function weeklyNotes(ports: DailyPorts, region: WeekRule | undefined): PeriodicNotes {
+  const records = allRecords(ports)
+  const periodic = new PeriodicNotes('week', records)
+  if (periodic.isSet) return periodic
+  const weeks =
+    records[0]?.setting.weeks ??
+    region ??
+    weeksOfRegion(Intl.DateTimeFormat().resolvedOptions().locale)
+  return new PeriodicNotes('week', [recordOf({ ...periodic.setting, weeks }, 0), ...records])
 }

@@ -25,6 +25,8 @@ export interface ExportSource {
   /** Loads the note that an outline stands for. */
   whole(note: ExportedNote): Promise<ExportedNote>
   readonly slice: Slice
+  /** The texts of further files, by their paths. */
+  readonly settings?: ReadonlyMap<string, string>
   /** Given for a phone's zip. */
   readonly lineageOf?: (file: FileRecord) => FileLineage
 }
@@ -81,6 +83,8 @@ export async function* exportEntries(source: ExportSource): AsyncGenerator<Expor
   // The manifest comes last, because `entries` is filled while the texts are written.
   const times = paths.map(({ note }) => timeOf(note.updatedAt))
   const mtime = times.reduce((a, b) => (b > a ? b : a), new Date(earliestTime))
+  for (const [path, text] of source.settings ?? [])
+    yield { path, mtime, compress: true, content: async () => [encodedMarkdown(text, false)] }
   const content = async () => [manifestOf(entries, manifestFiles)]
   yield { path: manifestName, mtime, compress: true, content }
 }

@@ -17,12 +17,15 @@ export async function* zipOfNotes(
   files: FilesOut = noFiles,
   whole: ExportSource['whole'] = async (note) => note,
   slice: Slice = () => null,
+  settings: ExportSource['settings'] = new Map(),
 ): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile()
   const output = Readable.from(zip.outputStream)
   zip.on('error', (cause: Error) => output.destroy(cause))
   const isOver = () => output.destroyed
-  fill(zip, { notes, files, whole, slice }, isOver).catch((cause: Error) => output.destroy(cause))
+  fill(zip, { notes, files, whole, slice, settings }, isOver).catch((cause: Error) =>
+    output.destroy(cause),
+  )
   // The zip's directory comes at once, as a chunk for each file.
   for await (const chunk of output) {
     yield chunk

@@ -2,10 +2,7 @@
 import type { Stats } from 'node:fs'
 import { access, constants, lstat, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isLeftOut } from '../../../src-shared/notes/file-names.ts'
-
-/** Its presence tells an Obsidian vault from an export that looks alike. */
-const vaultMark = /^\.obsidian\/(app\.json)?$/
+import { isLeftOut, isReadByImport } from '../../../src-shared/notes/file-names.ts'
 
 /** Paths are relative to the folder, with `/`. */
 interface Listing {
@@ -27,12 +24,13 @@ async function listInto(listing: Listing, root: string, prefix: string): Promise
       // Windows lists every reparse point as a link, the placeholders of OneDrive and Dropbox too.
       const type = entry.isSymbolicLink() ? await lstat(join(root, path)) : entry
       if (type.isDirectory()) path += '/'
-      if (isLeftOut(path) && !vaultMark.test(path)) continue
+      if (!isReadByImport(path)) continue
       if (type.isDirectory()) await listInto(listing, root, path)
       else if (type.isFile()) {
         await access(join(root, path), constants.R_OK)
         listing.files.push({ path, stats: await stat(join(root, path)) })
-      } else listing.refused.push({ path, reason: 'It’s a link or a special file.' })
+      } else if (!isLeftOut(path))
+        listing.refused.push({ path, reason: 'It’s a link or a special file.' })
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException
       listing.refused.push({ path, reason: `It couldn’t be read (${code}).` })

@@ -42,3 +42,6 @@ export const readerLimits: ReaderLimits = {
   memoryBytesMax: 1024 * 1024 * 1024,
   refusalsMax: 10,
 }
+
+/** A larger file of a vault's settings is not read. */
+export const settingsBytesMax = 256 * 1024

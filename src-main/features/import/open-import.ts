@@ -17,6 +17,7 @@ import type { ImportItem, ImportSource, SourceEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
 import { unreadableApps } from './unreadable-apps.ts'
 import type { StoredFile, Upload } from './uploads.ts'
+import { vaultSettingsIn } from './vault-settings.ts'
 
 export interface ExportFacts {
   readonly source: string
@@ -116,6 +117,7 @@ async function open(
   }
   const { codePage, rejected } = unpacking
   const notices = codePage === null ? [] : [warning(name || 'The zip', aboutCodePage(codePage))]
+  const { settings, warnings } = await vaultSettingsIn(unpacking.settings, options.language)
   let byPath: ReadonlyMap<string, SourceEntry> | undefined
   return {
     entryAt: (path) => {
@@ -123,10 +125,14 @@ async function open(
       return byPath.get(path)
     },
     source: upload.source,
-    formats: detected.map(({ importer: { format, label } }) => ({ format, label })),
+    formats: detected.map(({ importer: { format, label } }) => ({
+      format,
+      label,
+      ...(settings.length > 0 && { settings }),
+    })),
     codePage,
     listing: isWhole ? { top: unpacking.top, isVault: unpacking.isVault } : null,
-    items: () => itemsOf([...notices, ...rejected], detected),
+    items: () => itemsOf([...notices, ...warnings, ...rejected], detected),
   }
 }
 

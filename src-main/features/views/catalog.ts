@@ -4,6 +4,8 @@ import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import { PeriodicNotes } from '../../../src-shared/daily/periodic-notes.ts'
+import { hasRecords, recordsIn } from '../../../src-shared/daily/setting-records.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import {
   type FileNames,
@@ -13,6 +15,7 @@ import {
 } from '../../../src-shared/files/links.ts'
 import { detached } from '../../../src-shared/links/note-links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
+import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { allTasksOf } from '../../core/derived/all-tasks.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
@@ -40,6 +43,9 @@ export class Catalog implements Vault {
   readonly #notes = new Map<NoteId, CatalogFile>()
   #attachments = new Map<string, CatalogFile>()
   readonly #linkBases = new Map<string, LinkScope>()
+  /** The fields of the notes that hold settings of daily notes. */
+  readonly #settings = new Map<NoteId, FieldMap>()
+  #days: PeriodicNotes | null = null
   #targetCount = 0
   /** Null: any note may have. */
   #changed: Set<NoteId> | null = null
@@ -54,6 +60,11 @@ export class Catalog implements Vault {
       if (id === null) this.#changed = null
       else this.#changed?.add(id)
     })
+  }
+
+  get days(): PeriodicNotes | null {
+    this.#days ??= new PeriodicNotes('day', recordsIn(this.#settings.values()))
+    return this.#days.isSet ? this.#days : null
   }
 
   /** A data note is a row as its file. */
@@ -117,7 +128,9 @@ export class Catalog implements Vault {
     // The index's own reading is quick once it is current, and fills the cache of derived data in batches when it is not.
     await index.read()
     const slice = slices()
-    const ids = changed ?? new Set([...this.#notes.keys(), ...this.#ports.notes.ids()])
+    const ids =
+      changed ??
+      new Set([...this.#notes.keys(), ...this.#settings.keys(), ...this.#ports.notes.ids()])
     const hasNewRows = await this.#readNotes(ids, slice)
     const isRenamed = hasNewRows || this.#namesVersion !== index.namesVersion
     const areFilesNew = this.#fileNames !== attachments.names
@@ -139,6 +152,7 @@ export class Catalog implements Vault {
       const asked = names === undefined || names.dataKind !== undefined ? null : notes.facts(id)
       const facts = asked instanceof Promise ? await asked : asked
       const note = notes.note(id)
+      this.#readSettings(id, note?.fields ?? {})
       const known = this.#notes.get(id)
       if (facts === null || note === null || note.trashed) {
         hasNewRows = this.#notes.delete(id) || hasNewRows
@@ -155,6 +169,12 @@ export class Catalog implements Vault {
       if (pause !== null) await pause
     }
     return hasNewRows
+  }
+
+  #readSettings(id: NoteId, fields: FieldMap): void {
+    if (hasRecords(fields)) this.#settings.set(id, fields)
+    else if (!this.#settings.delete(id)) return
+    this.#days = null
   }
 
   async #nameNotes(slice: Slice): Promise<void> {

@@ -1,4 +1,6 @@
 /** The values that expressions work on, and the files that they see. */
+
+import type { Naming } from '../../../src-shared/ipc/periodic.ts'
 import type { Target } from '../../../src-shared/ipc/views.ts'
 import type { InlineField } from './dataview/inline-fields.ts'
 import type { QueriedTask } from './dataview/queried-task.ts'
@@ -83,7 +85,15 @@ export interface VaultFile {
   readonly annotations: Annotations
 }
 
+/** The user's own names for daily notes. */
+interface DayNames {
+  readonly setting: Naming
+  /** The YYYY-MM-DD that the end of a note's path names. */
+  keyIn(path: string, id?: string): string | null
+}
+
 export interface Vault {
+  readonly days?: DayNames | null
   /** In the natural order of their names. */
   readonly files: readonly VaultFile[]
   resolve(link: Link): VaultFile | null

@@ -1,18 +1,20 @@
 /** Opens daily notes, and applies templates. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { dateAt, PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
 import type { TemplateValues } from '../../../src-shared/daily/templater.ts'
 import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { isDate, type LocalTime, localTimeOf } from '../../../src-shared/time/local-time.ts'
+import type { Period } from '../../../src-shared/ipc/periodic.ts'
+import { type LocalTime, localTimeOf } from '../../../src-shared/time/local-time.ts'
+import { weeksOfRegion } from '../../../src-shared/time/weeks.ts'
 import { type ErrorMessage, errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { isTouch } from '../../ui/touch.ts'
 import type { Where } from '../../workspace/open-options.ts'
 import type { Services } from '../../workspace/services.ts'
-import { neighborDay } from './neighbor-day.ts'
 import { templateInsertion } from './template-insertion.ts'
 
 export type DailyPorts = Pick<Services, 'bridge' | 'notices' | 'store' | 'router' | 'workspace'>
@@ -20,26 +22,30 @@ export type DailyPorts = Pick<Services, 'bridge' | 'notices' | 'store' | 'router
 /** The offset is cut down to the length of the text. */
 const atEnd = { offset: Number.MAX_SAFE_INTEGER, startsLine: true }
 
-export function openToday(ports: DailyPorts): void {
-  openDay(ports, localTimeOf(new Date()).date, 'here')
+export function openToday(ports: DailyPorts, period: Period = 'day'): void {
+  openDay(ports, localTimeOf(new Date()).date, 'here', period)
 }
 
-/** Creates the day's note if there is none. */
+/** Creates the note of the day, or of its week, if there is none. */
 export function openDay(
   { bridge, notices, router, workspace }: DailyPorts,
   date: string,
   where: Where,
+  period: Period = 'day',
 ): void {
   opening(notices, async () => {
     const now = localTimeOf(new Date())
     const current = workspace.editors.session.get()?.id
-    const opened = await bridge.call('daily/open', { date, time: now.time })
+    const region = weeksOfRegion(navigator.language)
+    const opened = await bridge.call('daily/open', { date, time: now.time, period, region })
     if (!opened.ok) return errorText(opened.error)
     const { id, state, template } = opened.value
     const focus = state === 'created' || !isTouch()
     router.openAt(id, { at: id === current ? undefined : placeIn(template), focus, where })
     notifySkipped(notices, template?.skipped ?? 0)
-    if (state === 'restored')
+    if (state === 'restored' && period === 'week')
+      notices.notify(t('Restored the weekly note from Trash.'))
+    else if (state === 'restored')
       notices.notify(
         date === now.date
           ? t('Restored today’s note from Trash.')
@@ -49,22 +55,30 @@ export function openDay(
   })
 }
 
-/** Counts from the open daily note, or else from today. It creates no note. */
+/** Counts from the open daily or weekly note, or else from today. It creates no note. */
 export function openNeighborDay(
-  { layout, notices, router, store }: Services,
+  { bridge, layout, notices, router }: Services,
   side: 'before' | 'after',
 ): void {
-  const title = router.current()?.title ?? ''
-  const date = isDate(title) ? title : localTimeOf(new Date()).date
-  const note = neighborDay(store.get().byId.values(), date, side)
-  if (note === null) {
-    notices.notify(
-      side === 'before' ? t('There is no earlier daily note.') : t('There is no later daily note.'),
-    )
-    return
-  }
-  layout.showNotes('main')
-  router.openAt(note.id)
+  opening(notices, async () => {
+    const from = router.current()?.id ?? null
+    const today = localTimeOf(new Date()).date
+    const { id, period } = await bridge.call('daily/neighbor', { from, today, side })
+    if (id === null) notices.notify(noNeighbor[period][side])
+    else {
+      layout.showNotes('main')
+      router.openAt(id)
+    }
+    return null
+  })
+}
+
+const noNeighbor = {
+  day: { before: t('There is no earlier daily note.'), after: t('There is no later daily note.') },
+  week: {
+    before: t('There is no earlier weekly note.'),
+    after: t('There is no later weekly note.'),
+  },
 }
 
 /** Inserts the template at the cursor of the open note. */
@@ -134,9 +148,13 @@ async function filled(
   id: NoteId,
   note: Omit<TemplateValues, keyof LocalTime>,
 ): Promise<Filled> {
-  const text = await bridge.call('links/text', { id })
+  const [text, { day }] = await Promise.all([
+    bridge.call('links/text', { id }),
+    bridge.call('daily/settings', null),
+  ])
   if (text === null) throw new Error(t('This template was deleted.'))
-  return fillTemplate(text, { ...localTimeOf(new Date()), ...note })
+  const titleOfDay = (ms: number): string => new PeriodicNames(day).titleOf(dateAt(ms))
+  return fillTemplate(text, { ...localTimeOf(new Date()), ...note, weeks: day.weeks, titleOfDay })
 }
 
 /** Keys wait for the note that `open` opens. If it fails, the user is told why. */

@@ -1,6 +1,7 @@
 /** What Settings offers for daily notes. */
 
-import { isDailyTemplate } from '../../../src-shared/daily/templates.ts'
+import { usualNames } from '../../../src-shared/daily/templates.ts'
+import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { attempt } from '../../bridge/bridge.ts'
 import { keysWaitUntil } from '../../ui/held-keys/held-keys.ts'
 import { when } from '../../ui/store.ts'
@@ -20,18 +21,15 @@ export function openTodayIfEnabled(ports: DailyPorts): void {
 }
 
 /** Creates the template if there is none. It is found by its title and notebook, so they are not translated. */
-export async function openDailyTemplate(ports: DailyPorts): Promise<boolean> {
-  const { bridge, notices, store, router } = ports
-  // Of several, the device uses the one with the lowest id.
-  const [id] = [...store.get().byId.values()]
-    .filter(isDailyTemplate)
-    .map((note) => note.id)
-    .sort()
-  if (id !== undefined) {
+export async function openDailyTemplate(ports: DailyPorts, period: Period): Promise<boolean> {
+  const { bridge, notices, router } = ports
+  const id = await bridge.call('daily/template', { period })
+  if (id !== null) {
     router.openAt(id)
     return true
   }
-  const template = { title: 'Daily', notebook: 'Templates', body: '# {{date}}\n\n' }
+  const body = period === 'day' ? '# {{date}}\n\n' : '# {{title}}\n\n'
+  const template = { title: usualNames[period], notebook: 'Templates', body }
   const created = await attempt(bridge.call('notes/create', template))
   if (created.ok) router.openAt(created.value.id, { at: { offset: template.body.length } })
   else notices.notify(created.error)

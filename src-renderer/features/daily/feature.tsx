@@ -1,4 +1,6 @@
 import { flushSync } from 'react-dom'
+import type { Period } from '../../../src-shared/ipc/periodic.ts'
+import { errorMessage } from '../../bridge/bridge.ts'
 import { deferred } from '../../ui/deferred.tsx'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import type { Feature } from '../../workspace/feature.tsx'
@@ -7,22 +9,32 @@ import { openNeighborDay, openToday } from './daily-actions.ts'
 import { openDailyTemplate, openTodayIfEnabled } from './daily-settings.ts'
 
 const DailySection = deferred(async () => (await import('./daily-section.tsx')).DailySection)
+const VaultOffer = deferred(async () => (await import('./vault-offer.tsx')).VaultOffer)
 
 export function dailyFeature(services: Services): Feature {
-  const editTemplate = (leave: () => void) => (): void => {
-    flushSync(leave)
-    keysWaitFor(openDailyTemplate(services))
+  const editTemplate =
+    (leave: () => void) =>
+    (period: Period): void => {
+      flushSync(leave)
+      keysWaitFor(
+        openDailyTemplate(services, period).catch((error) =>
+          services.notices.report(errorMessage(error)),
+        ),
+      )
+    }
+  const openCurrent = (period: Period) => (): void => {
+    services.layout.showNotes('main')
+    openToday(services, period)
   }
   return {
     commands: {
       'go.day-before': () => openNeighborDay(services, 'before'),
       'go.day-after': () => openNeighborDay(services, 'after'),
-      'go.today': () => {
-        services.layout.showNotes('main')
-        openToday(services)
-      },
+      'go.today': openCurrent('day'),
+      'go.week': openCurrent('week'),
     },
     slots: {
+      vaultOffer: VaultOffer,
       editorSettings: ({ onLeave }) => <DailySection onEditTemplate={editTemplate(onLeave)} />,
     },
     start: () => openTodayIfEnabled(services),

@@ -1,4 +1,4 @@
-import { isLeftOut } from '../../../src-shared/notes/file-names.ts'
+import { isReadByImport } from '../../../src-shared/notes/file-names.ts'
 import type { PickedEntry } from '../../bridge/picked-files.ts'
 import type { Bytes, NamedBytes } from '../../bridge/upload.ts'
 
@@ -21,9 +21,6 @@ export const exportEndings = [
   '.textpack',
 ] as const
 
-/** Its presence tells a vault of Obsidian from an export that looks alike. */
-const vaultMark = /^\.obsidian\/(app\.json)?$/
-
 /** The name of each chosen folder becomes the source; paths are relative to that folder. */
 export function fromPicker(picked: readonly PickedEntry[]): readonly ChosenFile[] {
   return picked.flatMap(({ path, file }) => chosen(path, file))
@@ -45,7 +42,7 @@ async function filesIn(entry: FileSystemEntry, folder: string): Promise<readonly
   }
   // Excluded folders are not traversed: `.git` may hold a hundred thousand files.
   const below = `${belowSource(path)}/`
-  if (folder !== '' && isLeftOut(below) && !vaultMark.test(below)) return []
+  if (folder !== '' && !isReadByImport(below)) return []
   const inside: ChosenFile[] = []
   for (const child of await childrenOf(entry as FileSystemDirectoryEntry)) {
     inside.push(...(await filesIn(child, `${path}/`)))
@@ -69,7 +66,7 @@ async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemE
 /** Empty for excluded paths: the trash, settings and caches of other programs. */
 export function chosen(path: string, file: ChosenFile['file']): readonly ChosenFile[] {
   const below = belowSource(path)
-  if (isLeftOut(below) && !vaultMark.test(below)) return []
+  if (!isReadByImport(below)) return []
   return [{ source: path.slice(0, Math.max(0, path.length - below.length - 1)), path: below, file }]
 }
 

@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
-import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
+import type { ImportFormat, ImportReport } from '../../../src-shared/ipc/imports.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
+import { Slot } from '../../workspace/feature.tsx'
 import { Counted, FileList } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
 import { type ImportState, type Imports, useImports } from './imports.ts'
@@ -154,6 +155,8 @@ const summaries = {
 
 function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
   const lists = { ...report.files, refused: report.refused, warnings: report.warnings }
+  const formats: readonly ImportFormat[] = report.isCancelled ? [] : (report.formats ?? [])
+  const settings = formats.find((format) => format.settings)?.settings ?? []
   const undo =
     report.imported > 0 ? (
       <Button onClick={() => void imports.undo()}>{t('Undo import')}</Button>
@@ -172,6 +175,9 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
           summary={summaries[kind]}
           isOpen={kind === 'refused'}
         />
+      ))}
+      {settings.map((vault) => (
+        <Slot key={vault.period} name="vaultOffer" vault={vault} into={imports.destination.get()} />
       ))}
     </Result>
   )

@@ -10,6 +10,7 @@ import { anchorOf } from '../../../src-shared/links/note-links.ts'
 import { fileNameOf, joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
 import type { NoteLink } from '../../editor/preview/link-ports.ts'
 import { notebookProblem, titleProblem } from '../../notes/name-problems.ts'
@@ -54,7 +55,10 @@ export function createFollowing(
     if (path === null) return t('Couldn’t create the note: its path is outside your notebooks.')
     const problem = titleProblem(title) ?? notebookProblem(notebook)
     if (problem !== null) return t('Couldn’t create the note. {reason}', { reason: problem })
-    const created = await bridge.call('notes/create', { title, notebook })
+    const day = await bridge.call('daily/linked', { name: name.includes('/') ? path : title })
+    const created = await (day === null
+      ? bridge.call('notes/create', { title, notebook })
+      : bridge.call('daily/open', { ...day, time: localTimeOf(new Date()).time }))
     return created.ok ? created.value.id : errorText(created.error)
   }
   const idIn = (address: string): NoteId | null => {

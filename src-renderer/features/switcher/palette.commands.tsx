@@ -19,6 +19,7 @@ const notesMax = 8
 /** Other words that find a command. */
 const keywords: Partial<Record<CommandId, string>> = {
   'go.calendar': msg('month tomorrow daily note due'),
+  'go.week': msg('weekly note review'),
   'go.today': msg('daily note journal'),
   'look.appearance': msg('theme dark light mode font size accent color line width'),
 }

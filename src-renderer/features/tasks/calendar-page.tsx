@@ -1,14 +1,14 @@
 import { NotebookPen, Plus } from 'lucide-react'
-import { type MouseEvent, type ReactNode, useMemo, useState } from 'react'
+import { type MouseEvent, type ReactNode, useState } from 'react'
 import { pushTo } from '../../../src-shared/base/collections.ts'
-import { isDailyNote } from '../../../src-shared/daily/templates.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type ListedTask, tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
-import { useNoteStore } from '../../notes/notes-store.ts'
+import type { Period } from '../../../src-shared/ipc/periodic.ts'
+import { linksGapMs } from '../../bridge/queries.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { Button, classes, IconButton, ShowMore } from '../../ui/button.tsx'
 import { dayEntriesMax, MonthGrid, MoreInDay } from '../../ui/month-grid.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
-import { useStore } from '../../ui/store.ts'
 import { formatDay } from '../../ui/time.ts'
 import { useMonth } from '../../ui/use-month.ts'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
@@ -18,8 +18,8 @@ import { type Tasks, useTasks } from './use-tasks.ts'
 
 export interface CalendarPageProps {
   readonly before: ReactNode
-  /** Opens the day's note, and creates it if there is none. */
-  openDay(date: string, where: Where): void
+  /** Opens the note of the day or of its week, and creates it if there is none. */
+  openDay(date: string, where: Where, period?: Period): void
 }
 
 /** How many tasks of a day are listed at first, and added by "Show more". */
@@ -27,13 +27,11 @@ const pageSize = 100
 
 /** A month with its daily notes and its due tasks, and below it the chosen day. */
 export function CalendarPage({ before, openDay }: CalendarPageProps) {
-  const month = useMonth('daily notes')
+  const follows = { event: 'links', gapMs: linksGapMs } as const
+  const settings = useCall('daily/settings', null, { follows }).data
+  const month = useMonth('daily notes', settings?.weeks?.firstDay)
   const { days, selected, today } = month
-  const { byId } = useStore(useNoteStore())
-  const noted = useMemo(
-    () => new Set([...byId.values()].filter(isDailyNote).map(({ title }) => title)),
-    [byId],
-  )
+  const noted = new Set(useCall('daily/noted', { days }, { follows }).data)
   const tasks = useTasks({
     by: 'due',
     limit: tasksLimitMax,
@@ -90,7 +88,12 @@ export function CalendarPage({ before, openDay }: CalendarPageProps) {
         <section className="month-list">
           <div className="month-list-head">
             <h3>{formatDay(selected, 'fullDay')}</h3>
-            <Button onClick={opening(selected)}>{labelFor(selected)}</Button>
+            <div>
+              <Button onClick={(event) => openDay(selected, whereFor(event), 'week')}>
+                {t('Weekly note')}
+              </Button>
+              <Button onClick={opening(selected)}>{labelFor(selected)}</Button>
+            </div>
           </div>
           <DayTasks key={selected} rows={byDay.get(selected) ?? []} tasks={tasks} today={today} />
         </section>

@@ -18,6 +18,7 @@ import {
   servingPhones,
 } from '../../support/phones.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from '../support/devices.ts'
+import { run } from '../support/operations.ts'
 import { TestPhone } from './test-phone.ts'
 
 let house = new Household()
@@ -208,6 +209,22 @@ test('a phone lists the renames of its only computer, and never passes off a par
   allowed.delete('renames/read')
   onTestFinished(() => void allowed.add('renames/read'))
   expect((await feedWith(await restart('online'), 0)).device).not.toBe(device)
+})
+
+test('a phone names daily notes by the setting of its host, and can change it', async () => {
+  const { host, restart } = await paired()
+  const phone = await restart('online')
+  const { day } = await phone.call('daily/settings', null)
+  value(await run(host, 'daily/configure', { ...day, format: 'D.M.YYYY' }))
+  await until('the setting', async () => (await phone.call('daily/settings', null)).weeks !== null)
+  const { id } = value(await phone.call('daily/open', { date: '2026-05-04' }))
+  value(await phone.call('daily/configure', { ...day, notebook: 'Diary' }))
+  const { view } = await host.member()
+  await until('the note', async () => view.summary(id)?.title === '4.5.2026')
+  await until(
+    'the change',
+    async () => (await run(host, 'daily/settings', null)).day.notebook === 'Diary',
+  )
 })
 
 test('without a network a phone writes, organizes and searches, and its host gets all of it later', async () => {

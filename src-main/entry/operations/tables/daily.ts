@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { calendarDay, dailyNote } from '../../../../src-shared/ipc/daily.ts'
+import { period, weekRule } from '../../../../src-shared/ipc/periodic.ts'
 import { string } from '../../../../src-shared/ipc/public-schema.ts'
 import { isTimeOfDay } from '../../../../src-shared/time/local-time.ts'
 import { openDailyNote } from '../../../features/daily/daily-note.ts'
@@ -12,16 +13,18 @@ import { wait } from '../parameters.ts'
 const day = z.strictObject({
   date: calendarDay.optional(),
   time: string.refine(isTimeOfDay, 'expected a time as HH:mm').optional(),
+  period: period.optional(),
 })
+const dayInRegion = day.extend({ region: weekRule.optional() })
 
 export const dailyOperations = [
-  guest.fallible('daily/open', day, async (request, device, { wait }) => {
+  guest.fallible('daily/open', dayInRegion, async (request, device, { wait }) => {
     const opened = await openDailyNote(await device.member(), request, wait)
     if (!opened.ok) return opened
     const { written: _written, ...note } = opened.value
     return ok(note)
   }),
-  route('POST /v1/daily', 'Find or create the note of a day', {
+  route('POST /v1/daily', 'Find or create the note of a day or a week', {
     params: { wait },
     body: day,
     output: dailyNote,

@@ -2,7 +2,11 @@ import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import type { CodePageGuess } from '../../../../src-shared/ipc/imports.ts'
-import { isLeftOut, isNoteFile } from '../../../../src-shared/notes/file-names.ts'
+import {
+  isLeftOut,
+  isNoteFile,
+  vaultSettingsFiles,
+} from '../../../../src-shared/notes/file-names.ts'
 import {
   checkedName,
   exportName,
@@ -43,6 +47,8 @@ const holdsNotes = /\.(md|markdown|mdown|mkd|txt|html?|json|enex|csv|org)$/i
 export class Unpacking {
   readonly rejected: RejectedFile[] = []
   isVault = false
+  /** Obsidian's settings for daily notes, but not those of an archive within the upload. */
+  settings: readonly SourceEntry[] = []
   /** The folder that holds all files of the archive and stays in their paths; "" if there is none. */
   top = ''
   codePage: CodePageGuess | null = null
@@ -74,6 +80,7 @@ export class Unpacking {
           .map((entry) => ({ ...entry, path: entry.path.slice(folder.length) }))
       : listed
     if (!isInFolder) this.top = topFolderOf(listed.map(({ path }) => path))
+    this.settings = stripped.filter(isSettingsFile)
     const entries = await this.#expand(this.#accept(stripped), 1)
     this.#checkSizes(entries)
     return entries
@@ -81,6 +88,7 @@ export class Unpacking {
 
   /** The files of a folder. The user has chosen each of them, so only archives among them count against the limits. */
   async folder(files: readonly SourceEntry[]): Promise<SourceEntry[]> {
+    this.settings = files.filter(isSettingsFile)
     const chosen = this.#accept(files)
     const entries = await this.#expand(chosen, 0)
     const given = new Set(chosen)
@@ -221,6 +229,12 @@ export class Unpacking {
           ),
     )
   }
+}
+
+function isSettingsFile({ path, error }: ListedEntry): boolean {
+  const isAtEnd = (file: string) =>
+    `/${path}`.endsWith(`/${file}`) && !isLeftOut(path.slice(0, -file.length))
+  return error === undefined && Object.values(vaultSettingsFiles).some(isAtEnd)
 }
 
 const sampleFilesMax = 100

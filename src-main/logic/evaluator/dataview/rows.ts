@@ -2,6 +2,7 @@
 
 import { dayOf } from '../dates.ts'
 import { fileFields } from '../fields.ts'
+import { namedDay, namedDaySteps } from '../named-days.ts'
 import type { Scope } from '../scope.ts'
 import { finite, is, isList, type ObjectValue, type Value, type VaultFile } from '../values.ts'
 import { fieldsOfNote, fieldsOfTask, linkToFile } from './note-fields.ts'
@@ -62,14 +63,15 @@ function withParents(tag: string): string[] {
   return tag.split('/').map((_, at, parts) => `#${parts.slice(0, parts.length - at).join('/')}`)
 }
 
-function dayOfNote(file: VaultFile, { budget }: Scope): Value {
+function dayOfNote(file: VaultFile, { budget, vault }: Scope): Value {
   const fields = fieldsOfNote(file)
   budget.spend(fields.size)
   for (const [key, value] of fields) {
     const first = isList(value) ? (value[0] ?? null) : value
     if (/^(?:date|day)$/i.test(key) && is(first, 'date')) return first
   }
-  return dayInName(file.name)
+  if (vault.days) budget.spend(namedDaySteps)
+  return namedDay(file, vault) ?? dayInName(file.name)
 }
 
 const queryFileFields = new Map<string, FileField>([

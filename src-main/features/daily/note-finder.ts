@@ -1,0 +1,99 @@
+/** Finds daily or weekly notes, and their template. Each choice is the same on every device. */
+
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { PeriodicNotes, periodicNoteId } from '../../../src-shared/daily/periodic-notes.ts'
+import { recordsIn, type SettingRecord } from '../../../src-shared/daily/setting-records.ts'
+import { isLiveMarkdown, isTemplate, isUsualTemplate } from '../../../src-shared/daily/templates.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
+import { namesOf, pathOf } from '../../../src-shared/links/note-names.ts'
+import { presentId } from '../../../src-shared/notes/restored-id.ts'
+import { isInNotebook } from '../../../src-shared/notes/scope.ts'
+import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
+import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import type { Writes } from '../../core/notes/writes/writes.ts'
+
+/** What daily notes need of the current membership. */
+export interface DailyPorts {
+  readonly clock: Clock
+  readonly view: Pick<NotesView, 'all' | 'summary' | 'metadata'>
+  readonly documents: Pick<Documents, 'isGiven'>
+  readonly links: Pick<IndexedNotes, 'notes' | 'slices'>
+  writes(): Writes
+}
+
+/** Notes in Trash count too. */
+export function allRecords({ view, links }: DailyPorts): readonly SettingRecord[] {
+  return recordsIn(Array.from(links.notes.ids(), (id) => view.metadata(id)?.fields ?? {}))
+}
+
+export function periodicNotesOf(ports: DailyPorts, period: Period): PeriodicNotes {
+  return new PeriodicNotes(period, allRecords(ports))
+}
+
+/** The id that the note with this key has, or would get. */
+export function ownId({ view, documents }: DailyPorts, period: Period, key: string): NoteId {
+  for (let attempt = 0; ; attempt++) {
+    const id = periodicNoteId(period, key, attempt)
+    if (!documents.isGiven(id) || view.summary(id) !== null) return id
+  }
+}
+
+/** By which links find the note: an imported one has its file's name, whatever its title is. */
+export function linkPathOf({ view }: DailyPorts, { id, title }: NoteSummary): string {
+  const metadata = view.metadata(id)
+  return metadata === null ? title : pathOf(namesOf({ ...metadata, id, title }))
+}
+
+/** Null: the note is not named after a day, or a week. */
+export function keyOfNote(
+  ports: DailyPorts,
+  periodic: PeriodicNotes,
+  note: NoteSummary,
+): string | null {
+  if (!isLiveMarkdown(note)) return null
+  // A slash in a title nests nothing.
+  const titled = pathOf({ folder: note.notebook ?? '', name: note.title.replaceAll('/', '|') })
+  const linked = periodic.isSet && note.hasFileName ? linkPathOf(ports, note) : titled
+  const key =
+    periodic.keyIn(linked, note.id) ?? (linked === titled ? null : periodic.keyIn(titled, note.id))
+  return key === null || isTemplate(note) ? null : key
+}
+
+/** By key. Of several notes for one, that in the notebook of the setting goes first. */
+export async function namedNotes(
+  ports: DailyPorts,
+  periodic: PeriodicNotes,
+): Promise<ReadonlyMap<string, NoteSummary>> {
+  const found = new Map<string, NoteSummary>()
+  const order = preferring(periodic.setting.notebook)
+  const slice = ports.links.slices()
+  for (const id of ports.links.notes.ids()) {
+    const pause = slice()
+    if (pause !== null) await pause
+    const note = ports.view.summary(id)
+    const key = note && keyOfNote(ports, periodic, note)
+    if (note !== null && key !== null && order(note, found.get(key) ?? note) <= 0)
+      found.set(key, note)
+  }
+  return found
+}
+
+export function templateOf(
+  { view }: DailyPorts,
+  { period, notebook, template }: PeriodicSetting,
+): NoteSummary | null {
+  const chosen =
+    template === null ? null : view.summary(presentId(template, (id) => view.summary(id) !== null))
+  if (chosen !== null && isLiveMarkdown(chosen)) return chosen
+  const usual = view.all().filter((note) => isUsualTemplate(note, period))
+  return usual.sort(preferring(notebook))[0] ?? null
+}
+
+function preferring(home: string | null): (a: NoteSummary, b: NoteSummary) => number {
+  const rank = ({ notebook }: NoteSummary): number =>
+    Number(home === null ? notebook !== null : !isInNotebook(notebook, home))
+  return (a, b) => rank(a) - rank(b) || (a.id <= b.id ? -1 : 1)
+}

@@ -1,0 +1,37 @@
+/** Reads a vault's settings for daily and weekly notes. The window offers them after the import. */
+import { jsonIn } from '../../../src-shared/base/json.ts'
+import { readVaultSettings } from '../../../src-shared/daily/vault-settings.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { VaultSetting } from '../../../src-shared/ipc/periodic.ts'
+import { type ImportWarning, warning } from '../../core/note-files/reading/report-lines.ts'
+import type { SourceEntry } from './importer.ts'
+import { settingsBytesMax } from './limits.ts'
+import { quietly, readText } from './text/reading.ts'
+
+interface VaultSettings {
+  readonly settings: readonly VaultSetting[]
+  readonly warnings: readonly ImportWarning[]
+}
+
+/** Of several vaults, the outermost counts. */
+export async function vaultSettingsIn(
+  files: readonly SourceEntry[],
+  language: string,
+): Promise<VaultSettings> {
+  const rootOf = ({ path }: SourceEntry): string => path.slice(0, path.lastIndexOf('.obsidian/'))
+  const [root = ''] = files.map(rootOf).sort((a, b) => a.length - b.length)
+  const json = new Map<string, unknown>()
+  const warnings: ImportWarning[] = []
+  for (const file of files.filter((each) => rootOf(each) === root)) {
+    const text = file.size > settingsBytesMax ? null : await quietly(readText(file, { language }))
+    const content = jsonIn(text ?? '')
+    if (content === undefined) warnings.push(warning(file.path, unreadable))
+    json.set(file.path.slice(root.length), content)
+  }
+  return { settings: readVaultSettings(json, root, language), warnings }
+}
+
+const unreadable = message(
+  'import.unreadable-settings',
+  'These settings couldn’t be read. You can set up daily notes in Settings.',
+)
