@@ -43,7 +43,7 @@ test('a vault’s settings are offered, and everything that knows daily notes fo
   const device = await household(context).start('Laptop')
   const report = await importVault(device, vault, { notebook: 'Old' })
   const query = async (request: object) =>
-    value(await run(device, 'views/query', { offset: 0, limit: 9, ...request })).rows
+    (await run(device, 'views/query', { offset: 0, limit: 9, ...request })).rows
   const dated = { source: 'LIST WHERE file.day = date(2026-12-30)', language: 'dataview' }
   const linked = (name: string) => run(device, 'daily/linked', { name })
   const snow = await noteOn(device, 'Snow')
