@@ -82,14 +82,18 @@ export async function namedNotes(
 }
 
 export function templateOf(
-  { view }: DailyPorts,
+  ports: DailyPorts,
   { period, notebook, template }: PeriodicSetting,
 ): NoteSummary | null {
+  const { view } = ports
   const chosen =
     template === null ? null : view.summary(presentId(template, (id) => view.summary(id) !== null))
   if (chosen !== null && isLiveMarkdown(chosen)) return chosen
   const usual = view.all().filter((note) => isUsualTemplate(note, period))
-  return usual.sort(preferring(notebook))[0] ?? null
+  // The empty one that was made to hold the settings gives way to any other.
+  const holder = ownId(ports, period, 'template')
+  const others = usual.filter(({ id, preview }) => id !== holder || preview !== '')
+  return others.sort(preferring(notebook))[0] ?? usual[0] ?? null
 }
 
 function preferring(home: string | null): (a: NoteSummary, b: NoteSummary) => number {

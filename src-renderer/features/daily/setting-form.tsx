@@ -37,6 +37,10 @@ function cleaned(typed: PeriodicSetting): PeriodicSetting {
   return { ...typed, format, notebook: cleanPath(typed.notebook ?? '') || null }
 }
 
+function reveal(form: HTMLFormElement | null): void {
+  form?.scrollIntoView({ block: 'nearest' })
+}
+
 interface SettingFormProps {
   readonly label: string
   readonly saved: PeriodicSetting
@@ -70,7 +74,12 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
     .map(({ id, notebook, title }) => ({ id, path: cleanPath(`${notebook ?? ''}/${title}`) }))
     .sort((a, b) => byName(a.path, b.path))
   return (
-    <form className="periodic-form" aria-label={label} onSubmit={(event) => void save(event)}>
+    <form
+      ref={reveal}
+      className="periodic-form"
+      aria-label={label}
+      onSubmit={(event) => void save(event)}
+    >
       <label>
         {t('Name format')}
         <input
@@ -146,26 +155,32 @@ interface WeekFieldsProps {
 }
 
 function WeekFields({ weeks, isIso, onChange }: WeekFieldsProps) {
-  const select = (label: string, key: keyof WeekRule, first: number, options: Intl.DateTimeFormatOptions) => (
-<label>
-{label}
-<select
-      value={(isIso ? isoWeeks : weeks)[key]}
-      disabled={isIso}
-      onChange={({ target }) => onChange({ ...weeks, [key]: Number(target.value) })}
-    >
-      {Array.from({ length: 7 }, (_, at) => first + at).map((value) => (
-        <option key={value} value={value}>
-          {/* January 1, 2024 was a Monday. */}
-          {new Date(2024, 0, value).toLocaleDateString(currentLocale(), options)}
-        </option>
-      ))}
-</select></label>
+  const select = (
+    label: string,
+    key: keyof WeekRule,
+    first: number,
+    options: Intl.DateTimeFormatOptions,
+  ) => (
+    <label>
+      {label}
+      <select
+        value={(isIso ? isoWeeks : weeks)[key]}
+        disabled={isIso}
+        onChange={({ target }) => onChange({ ...weeks, [key]: Number(target.value) })}
+      >
+        {Array.from({ length: 7 }, (_, at) => first + at).map((value) => (
+          <option key={value} value={value}>
+            {/* January 1, 2024 was a Monday. */}
+            {new Date(2024, 0, value).toLocaleDateString(currentLocale(), options)}
+          </option>
+        ))}
+      </select>
+    </label>
   )
   return (
     <>
-{select(t('Weeks start on'), 'firstDay', 0, { weekday: 'long' })}
-{select(t('Week 1 contains'), 'januaryDay', 1, { month: 'long', day: 'numeric' })}
+      {select(t('Weeks start on'), 'firstDay', 0, { weekday: 'long' })}
+      {select(t('Week 1 contains'), 'januaryDay', 1, { month: 'long', day: 'numeric' })}
       <p>
         {t('ISO weeks start on Monday, and week 1 contains January 4. WW always counts that way.')}
       </p>

@@ -164,3 +164,12 @@ test('the first weekly note fixes the weeks, and keeps its week when they are ch
   })
   expect(await pathsOn(device)).toEqual(['Weekly/2026-W53'])
 })
+
+test('the empty template that holds the settings gives way to the user’s own', async (context) => {
+  const device = await household(context).start('Laptop')
+  value(await configure(device, { format: 'LL' }))
+  const template = { id: 'f'.repeat(32), title: 'Daily note', notebook: 'Templates', body: 'Plans' }
+  value(await run(device, 'notes/create', template))
+  await open(device, '2026-05-01')
+  expect((await noteOn(device, 'May 1, 2026')).text).toBe('Plans')
+})
