@@ -37,7 +37,14 @@ const groups = ['logic', 'consensus', 'storage', 'network', 'core', 'features', 
 
 /** The modules of src-main, from the bottom up. A module imports only from the layers below its own. */
 const layers = [
-  ['logic/scheduling', 'logic/replicated', 'logic/text', 'logic/matching', 'logic/evaluator'],
+  [
+    'logic/scheduling',
+    'logic/replicated',
+    'logic/text',
+    'logic/matching',
+    'logic/periodic',
+    'logic/evaluator',
+  ],
   ['logic/edits'],
   ['consensus/raft'],
   ['consensus/replica'],
@@ -246,7 +253,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/notes',
       'src-shared/time',
     ],
-    packages: ['zod'],
+    packages: [],
   },
   'src-shared/views/editing': {
     modules: ['src-shared/markdown', 'src-shared/ipc', 'src-shared/views'],
@@ -310,6 +317,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['@codemirror/state'],
   },
   'src-main/logic/text': { modules: ['src-shared'], packages: [] },
+  'src-main/logic/periodic': { modules: ['src-shared'], packages: ['zod'] },
   'src-main/logic/matching': { modules: ['src-shared'], packages: [] },
   'src-main/logic/evaluator': {
     modules: [

@@ -3,6 +3,7 @@ import type { Naming } from '../ipc/periodic.ts'
 import { notebookOfPath } from '../notes/file-names.ts'
 import { folded } from '../notes/scope.ts'
 import { formatToken, inLocalZone } from '../time/format-moment.ts'
+import { isDate } from '../time/local-time.ts'
 import { expandedParts, type FormatPart } from '../time/moment-tokens.ts'
 import { dayFromUnits, readUnits } from '../time/parse-moment.ts'
 import {
@@ -34,6 +35,7 @@ const sampleDate = '2021-11-17'
 export class PeriodicNames {
   readonly weeks: WeekRule
   readonly #isWeekly: boolean
+  readonly #isPlainDate: boolean
   readonly #parts: readonly FormatPart[]
   /** The title's parts, with as many notebooks before it as it takes to tell the date. */
   readonly #telling: readonly FormatPart[]
@@ -41,6 +43,7 @@ export class PeriodicNames {
   constructor(naming: Naming) {
     this.weeks = needsIsoWeeks(naming) ? isoWeeks : naming.weeks
     this.#isWeekly = naming.period === 'week'
+    this.#isPlainDate = !this.#isWeekly && naming.format === 'YYYY-MM-DD'
     const parts = expandedParts(naming.format).flatMap((part) =>
       part.isToken ? part : Array.from(part.text, (text) => ({ ...part, text })),
     )
@@ -71,7 +74,10 @@ export class PeriodicNames {
 
   /** The key of the day or week that the end of a note's path names. */
   keyIn(path: string): string | null {
-    return this.#read(path, this.#telling)
+    if (!this.#isPlainDate) return this.#read(path, this.#telling)
+    // Every note is tried in this format, so it has a short cut.
+    const title = path.slice(path.lastIndexOf('/') + 1)
+    return isDate(title) ? title : null
   }
 
   #write(date: string, parts: readonly FormatPart[]): string {

@@ -1,8 +1,12 @@
 /** Today's note and the task list through the local API of real devices. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { periodicNoteId } from '../../src-shared/daily/periodic-notes.ts'
+import { periodicNoteId } from '../../src-main/logic/periodic/periodic-notes.ts'
 import { tasksLimitMax } from '../../src-shared/ipc/daily.ts'
+import { value } from '../app/support/devices.ts'
+import { run } from '../app/support/operations.ts'
+import { household } from '../features/import/vault.ts'
 import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
+import { releaseOrSkip } from '../support/releases.ts'
 
 let group: Group
 let laptop: HeadlessDevice
@@ -178,4 +182,27 @@ test('a task repeats, and one in progress is listed, only on request', async () 
     nextKey: null,
   })
   expect((await read(laptop, id)).body).toBe(`Health\n- [ ] ${pills}\n${others}`)
+})
+
+test('a device of 0.5.0 and one with its own format open the same notes', async (context) => {
+  const mixed = await startGroup(['Old', 'New'], undefined, {
+    Old: await releaseOrSkip(context, '85a4073'),
+  })
+  context.onTestFinished(mixed.close)
+  const [old, current] = mixed.devices
+  await current.end('SIGTERM')
+  const house = household(context)
+  const opened = await house.start('New', current.dataDir)
+  const { day: usual } = await run(opened, 'daily/settings', null)
+  value(await run(opened, 'daily/configure', { ...usual, format: 'LL' }))
+  await house.stop(opened)
+  await current.start()
+  for (const [first, second, date, title] of [
+    [current, old, '2026-05-01', 'May 1, 2026'],
+    [old, current, '2026-05-02', '2026-05-02'],
+  ] as const) {
+    const { id } = (await day(first, { date })).body
+    await until('the note to arrive', async () => (await read(second, id)).title === title)
+    expect((await day(second, { date })).body).toEqual({ id, date, state: 'found' })
+  }
 })

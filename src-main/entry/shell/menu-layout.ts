@@ -244,7 +244,12 @@ function goMenu(): Submenu {
     tIn('menu', 'Go'),
     ['go.back', 'go.forward'],
     ['note.switch', 'link.follow'],
-    ['go.today', 'go.week', 'go.day-before', 'go.day-after', 'go.calendar'],
+    [
+      'go.today',
+      'go.week',
+      menu('daily', t('Daily notes'), ['go.day-before', 'go.day-after']),
+      'go.calendar',
+    ],
     ['show.all', 'show.pinned', 'show.archive', 'show.trash'],
     ['go.tasks', 'files.list', menu('graph', tIn('menu', 'Graph'), ['go.neighbours', 'go.graph'])],
   )

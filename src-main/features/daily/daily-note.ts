@@ -2,8 +2,6 @@
 
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { dateAt } from '../../../src-shared/daily/periodic-names.ts'
-import { PeriodicNotes } from '../../../src-shared/daily/periodic-notes.ts'
-import { recordOf } from '../../../src-shared/daily/setting-records.ts'
 import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'
 import type { DailyNote } from '../../../src-shared/ipc/daily.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
@@ -17,6 +15,8 @@ import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { templateMark } from '../../logic/edits/template-creation.ts'
+import { PeriodicNotes } from '../../logic/periodic/periodic-notes.ts'
+import { recordOf } from '../../logic/periodic/setting-records.ts'
 import {
   allRecords,
   type DailyPorts,

@@ -2,8 +2,6 @@
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { PeriodicNotes, periodicNoteId } from '../../../src-shared/daily/periodic-notes.ts'
-import { recordsIn, type SettingRecord } from '../../../src-shared/daily/setting-records.ts'
 import { isLiveMarkdown, isTemplate, isUsualTemplate } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
@@ -14,6 +12,8 @@ import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
+import { PeriodicNotes, periodicNoteId } from '../../logic/periodic/periodic-notes.ts'
+import { recordsIn, type SettingRecord } from '../../logic/periodic/setting-records.ts'
 
 /** What daily notes need of the current membership. */
 export interface DailyPorts {

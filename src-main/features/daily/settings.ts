@@ -3,9 +3,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
-import { PeriodicNotes } from '../../../src-shared/daily/periodic-notes.ts'
 import { settingProblem } from '../../../src-shared/daily/setting-problem.ts'
-import { recordOf, recordsIn } from '../../../src-shared/daily/setting-records.ts'
 import { usualNames } from '../../../src-shared/daily/templates.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
@@ -19,6 +17,8 @@ import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { templateMark } from '../../logic/edits/template-creation.ts'
+import { PeriodicNotes } from '../../logic/periodic/periodic-notes.ts'
+import { recordOf, recordsIn } from '../../logic/periodic/setting-records.ts'
 import {
   allRecords,
   type DailyPorts,

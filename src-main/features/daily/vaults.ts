@@ -4,10 +4,10 @@ import { ok } from '../../../src-shared/base/outcome.ts'
 import { cleanPath } from '../../../src-shared/daily/periodic-names.ts'
 import { settingProblem } from '../../../src-shared/daily/setting-problem.ts'
 import { isLiveMarkdown } from '../../../src-shared/daily/templates.ts'
-import { writeVaultSettings } from '../../../src-shared/daily/vault-settings.ts'
 import type { PeriodicSetting, VaultSetting } from '../../../src-shared/ipc/periodic.ts'
 import { hasName } from '../../../src-shared/notes/scope.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
+import { writeVaultSettings } from '../../logic/periodic/vault-settings.ts'
 import {
   type DailyPorts,
   linkPathOf,

@@ -1,9 +1,9 @@
 /** Reads a vault's settings for daily and weekly notes. The window offers them after the import. */
 import { jsonIn } from '../../../src-shared/base/json.ts'
-import { readVaultSettings } from '../../../src-shared/daily/vault-settings.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { VaultSetting } from '../../../src-shared/ipc/periodic.ts'
 import { type ImportWarning, warning } from '../../core/note-files/reading/report-lines.ts'
+import { readVaultSettings } from '../../logic/periodic/vault-settings.ts'
 import type { SourceEntry } from './importer.ts'
 import { settingsBytesMax } from './limits.ts'
 import { quietly, readText } from './text/reading.ts'
@@ -33,5 +33,5 @@ export async function vaultSettingsIn(
 
 const unreadable = message(
   'import.unreadable-settings',
-  'These settings couldn’t be read. You can set up daily notes in Settings.',
+  'These settings aren’t valid JSON, or are too large. You can set up daily notes in Settings.',
 )

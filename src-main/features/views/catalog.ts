@@ -4,8 +4,6 @@ import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
-import { PeriodicNotes } from '../../../src-shared/daily/periodic-notes.ts'
-import { hasRecords, recordsIn } from '../../../src-shared/daily/setting-records.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import {
   type FileNames,
@@ -23,6 +21,8 @@ import { notePaths } from '../../core/link-index/note-paths.ts'
 import { exportFiles } from '../../core/note-files/export-files.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { Link, Vault, VaultFile } from '../../logic/evaluator/values.ts'
+import { PeriodicNotes } from '../../logic/periodic/periodic-notes.ts'
+import { hasRecords, recordsIn } from '../../logic/periodic/setting-records.ts'
 import { CatalogFile, type LinkScope, targetOf } from './catalog-file.ts'
 
 export interface CatalogPorts extends IndexedNotes {

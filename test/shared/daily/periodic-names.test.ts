@@ -1,9 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { PeriodicNotes, periodicNoteId } from '../../../src-main/logic/periodic/periodic-notes.ts'
+import {
+  formatsMax,
+  recordOf,
+  recordsIn,
+} from '../../../src-main/logic/periodic/setting-records.ts'
 import { PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
-import { PeriodicNotes, periodicNoteId } from '../../../src-shared/daily/periodic-notes.ts'
 import { formatLengthMax, settingProblem } from '../../../src-shared/daily/setting-problem.ts'
-import { formatsMax, recordOf, recordsIn } from '../../../src-shared/daily/setting-records.ts'
 import { addDays } from '../../../src-shared/time/local-time.ts'
 import { isoWeeks, sundayWeeks } from '../../../src-shared/time/weeks.ts'
 

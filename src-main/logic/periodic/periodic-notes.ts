@@ -1,12 +1,12 @@
 /** Which note is that of a day or a week, by the settings in the notes' fields. */
-import type { NoteId } from '../base/ids.ts'
-import type { Period, PeriodicSetting } from '../ipc/periodic.ts'
-import { sha256Hex } from '../notes/replicated/sha256.ts'
-import { isInNotebook } from '../notes/scope.ts'
-import { sundayWeeks } from '../time/weeks.ts'
-import { cleanPath, PeriodicNames } from './periodic-names.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { cleanPath, PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
+import { usualFormats, usualNames } from '../../../src-shared/daily/templates.ts'
+import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
+import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
+import { isInNotebook } from '../../../src-shared/notes/scope.ts'
+import { sundayWeeks } from '../../../src-shared/time/weeks.ts'
 import { latestNamings, type SettingRecord } from './setting-records.ts'
-import { usualFormats, usualNames } from './templates.ts'
 
 /** Every device derives the same id, so this must never change. `attempt` counts the ids of that key that were purged. */
 export function periodicNoteId(period: Period, key: string, attempt: number): NoteId {

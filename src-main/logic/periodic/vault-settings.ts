@@ -1,11 +1,16 @@
 /** The files in which Obsidian, and its plug-ins Periodic Notes and Calendar, keep the settings of daily and weekly notes. */
-import { isFields } from '../base/json.ts'
-import { type Period, type VaultSetting, vaultSetting, weekRule } from '../ipc/periodic.ts'
-import { vaultSettingsFiles as files } from '../notes/file-names.ts'
-import { weekdayNames } from '../time/moment-tokens.ts'
-import { type WeekRule, weeksOfRegion } from '../time/weeks.ts'
-import { cleanPath } from './periodic-names.ts'
-import { usualFormats } from './templates.ts'
+import { isFields } from '../../../src-shared/base/json.ts'
+import { cleanPath } from '../../../src-shared/daily/periodic-names.ts'
+import { usualFormats } from '../../../src-shared/daily/templates.ts'
+import {
+  type Period,
+  type VaultSetting,
+  vaultSetting,
+  weekRule,
+} from '../../../src-shared/ipc/periodic.ts'
+import { vaultSettingsFiles as files } from '../../../src-shared/notes/file-names.ts'
+import { weekdayNames } from '../../../src-shared/time/moment-tokens.ts'
+import { type WeekRule, weeksOfRegion } from '../../../src-shared/time/weeks.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
