@@ -186,7 +186,9 @@ test('after a restart without a network, notes are made, found, linked, checked 
   phone,
 }) => {
   const fence = '```'
-  const weekend = await host.add({ body: 'Weekend\n\nCall [[Anna]] #home\n\n- [ ] buy milk' })
+  const weekend = await host.add({
+    body: 'Weekend\n\nCall [[Anna]] #home\n\n- [ ] buy milk\n- [ ] rake 🔁 every day',
+  })
   const anna = await host.add({ body: 'Anna\n\nLives by the lake.' })
   await host.add({
     body: `Table\n\n${fence}base\nviews:\n  - type: table\n    name: All\n${fence}\n\nend`,
@@ -220,6 +222,9 @@ test('after a restart without a network, notes are made, found, linked, checked 
   await phone.type('Rain, rain, rain')
   await goTo(/^All notes/)
   await phone.openNote('Weekend')
+  const rake = phone.text.getByRole('checkbox', { name: 'rake' })
+  await rake.tap()
+  await expect(rake).toHaveCount(2)
   await phone.text.getByText('Anna').tap()
   await expect(phone.text).toContainText('Lives by the lake.')
   await page.getByRole('button', { name: 'More actions' }).tap()
@@ -231,6 +236,7 @@ test('after a restart without a network, notes are made, found, linked, checked 
   await phone.goOnline()
   await expect(phone.syncLine).toHaveText('No unsent notes Connected to Laptop')
   await expect.poll(() => host.text(weekend)).toContain('- [x] buy milk')
+  await expect.poll(() => host.text(weekend)).toContain('- [x] rake 🔁 every day ✅')
   await expect.poll(async () => (await host.note(anna))?.trashed).toBe(true)
   await expect.poll(() => host.text(3)).toBe('Boat\nAsk Anna about the lake #home and the boat')
   await expect.poll(() => host.text(4)).toContain('Rain, rain, rain')
