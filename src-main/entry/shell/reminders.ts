@@ -44,7 +44,11 @@ export function startReminders({
   })
   const act = async (task: ListedTask, choice: ReminderChoice): Promise<void> => {
     const { noteId: id, key, offset } = task
-    if (choice === 'open') return windows.showNote(id, offset)
+    if (choice === 'open') {
+      // The reminder before this one may just have added a line above it.
+      const listed = (await list()).find((each) => each.noteId === id && each.key === key)
+      return windows.showNote(id, listed?.offset ?? offset)
+    }
     const written = await (choice === 'done'
       ? calls['tasks/tick']({ id, key, done: true, repeat: true }, caller)
       : calls['tasks/postpone']({ id, key, until: minutesAfter(new Date(), laterMinutes) }, caller))
@@ -60,11 +64,12 @@ export function startReminders({
     inProgress: true,
     dataNotes: true,
   }
+  const list = async () => (await calls['tasks/list'](request, caller)).tasks
   const schedule = new ReminderSchedule({
     clock: { after: systemClock.after, wall: wallInPresentZone },
     stored: reminderFile(profile),
     isOn,
-    list: async () => (await calls['tasks/list'](request, caller)).tasks,
+    list,
     show: (latest) =>
       notifications.show(latest(), (choice) => void act(latest(), choice).catch(reportUnchanged)),
     showSummary: (tasks) =>
