@@ -53,7 +53,11 @@ export class ReminderNotifications {
     }
     const actions = choices.map(([text]) => ({ type: 'button' as const, text }))
     const hint = this.#ports.platform === 'linux' ? `\n${t('Click for Open, Done or Later.')}` : ''
-    const notification = this.#notify({ title: titleOf(task), body: body + hint, actions }, ask, ask)
+    const notification = this.#notify(
+      { title: titleOf(task), body: body + hint, actions },
+      ask,
+      ask,
+    )
     // Older versions of Electron give the index only as the second argument.
     notification?.on('action', ({ actionIndex }, index) => {
       const choice = choices[actionIndex ?? index]?.[1]

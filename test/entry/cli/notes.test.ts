@@ -120,6 +120,9 @@ test('add, append, list, search, today and tasks work through the private channe
     stderr: expect.stringContaining('isn’t a valid regular expression'),
   })
   expect((await run(['tasks'])).lines[0]).toBe(`${id}\t\tEinkäufe 🛒\tmilk`)
+  await run(['append', id, '- [/] bread'])
+  expect(await json('tasks')).toHaveLength(2)
+  expect(await json('tasks', '--in-progress')).toHaveLength(3)
 
   await run(['today', '--date', '2026-02-28', 'Met Ada'])
   expect(await json('today', '--date', '2026-02-28')).toMatchObject({
