@@ -20,7 +20,7 @@ export interface TimeField extends Field {
   readonly endTime: string | null
 }
 
-export interface DateField extends TimeField {
+interface DateField extends TimeField {
   readonly date: string
 }
 
