@@ -1,13 +1,13 @@
 /** The print sheet: content that is printed instead of the window. */
-import { errorText } from '../../src-shared/i18n/fields.ts'
+import type { Outcome } from '../../src-shared/base/outcome.ts'
+import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Printed } from '../../src-shared/ipc/desktop.ts'
 import './print-sheet.css'
 
 export interface PrintJob {
   readonly title: string
   /** The desktop app's way to print; null in a browser. */
-  readonly print: ((title: string) => Promise<Printed>) | null
+  readonly print: ((title: string) => Promise<Outcome<'dialog' | 'viewer', CallError>>) | null
   notify(text: string): void
 }
 
