@@ -75,7 +75,7 @@ export function createFeatures(services: Services): readonly Feature[] {
     canvasFeature(cardPorts),
     outlineFeature,
     graphFeature,
-    tasksFeature((date, where, period) => openDay(services, date, where, period)),
+    tasksFeature(services, (date, where, period) => openDay(services, date, where, period)),
     dailyFeature(services),
     ...unlessPhone(() => [
       importFeature(services, attach),

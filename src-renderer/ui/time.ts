@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from 'react'
 import { currentLocale, t } from '../../src-shared/i18n/translate.ts'
+import { localTimeOf } from '../../src-shared/time/local-time.ts'
 
 const minute = 60_000
 const hour = 60 * minute
@@ -99,6 +100,7 @@ const dayStyles = {
   weekday: { ...styles.weekday, timeZone: 'UTC' },
   day: { ...styles.day, timeZone: 'UTC' },
   dayOfYear: { ...styles.dayOfYear, timeZone: 'UTC' },
+  dayOfWeek: { ...styles.weekday, ...styles.day, timeZone: 'UTC' },
   monthOfYear: { month: 'long', year: 'numeric', timeZone: 'UTC' },
   fullDay: { dateStyle: 'full', timeZone: 'UTC' },
 } as const satisfies Record<string, Intl.DateTimeFormatOptions>
@@ -120,6 +122,12 @@ function format(at: number, options: Intl.DateTimeFormatOptions): string {
 /** The current time in ms, rounded up to 20 seconds and updated as often. */
 export const useNow = clockHook(20_000, (now) => (Math.floor(now / 20_000) + 1) * 20_000)
 
+/** How late a new day may be noticed. A timer set for midnight would miss sleep, and changes of the clock or the zone. */
+export const dayPollMs = 20_000
+
+/** The current day, as YYYY-MM-DD. */
+export const useToday = clockHook(dayPollMs, (now) => localTimeOf(new Date(now)).date)
+
 /** The current time in ms, updated every second, for a countdown. */
 export const useSeconds = clockHook(250, (now) => Math.floor(now / 1000) * 1000)
 
@@ -133,11 +141,11 @@ export function useIsBefore(time: number): boolean {
   return useSyncExternalStore(subscribe, () => Date.now() < time)
 }
 
-function clockHook(pollMs: number, round: (now: number) => number): () => number {
+function clockHook<T>(pollMs: number, round: (now: number) => T): () => T {
   const subscribe = (listener: () => void): (() => void) => {
     const timer = setInterval(listener, pollMs)
     return () => clearInterval(timer)
   }
-  const get = (): number => round(Date.now())
+  const get = (): T => round(Date.now())
   return () => useSyncExternalStore(subscribe, get)
 }

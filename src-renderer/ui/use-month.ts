@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
-import { addDays, addMonths, localTimeOf, weekdayOf } from '../../src-shared/time/local-time.ts'
+import { addDays, addMonths, weekdayOf } from '../../src-shared/time/local-time.ts'
 import { weeksOfRegion } from '../../src-shared/time/weeks.ts'
-import { useNow } from './time.ts'
+import { useToday } from './time.ts'
 
 /** A month of a calendar, and the day that is chosen in it. All days are YYYY-MM-DD. */
 export interface Month {
@@ -15,6 +15,8 @@ export interface Month {
   select(day: string): void
   /** Turns to the day's month. */
   show(day: string): void
+  /** Likewise, for a day that was chosen elsewhere: it is not reported or remembered. */
+  follow(day: string): void
   step(months: number): void
 }
 
@@ -41,18 +43,30 @@ const lastDays = new Map<string, string>()
 const lastDaysMax = 500
 
 export function useMonth(memoryKey: string, firstDay?: number): Month {
-  const today = localTimeOf(new Date(useNow())).date
+  const remember = (day: string, today: string): void => {
+    if (lastDays.size >= lastDaysMax) lastDays.clear()
+    // A window that stays open overnight must come back to the new day.
+    if (day === today) lastDays.delete(memoryKey)
+    else lastDays.set(memoryKey, day)
+  }
+  return useMonthFrom(lastDays.get(memoryKey) ?? null, remember, firstDay)
+}
+
+/** Starts at the day `first`, or else today. */
+export function useMonthFrom(
+  first: string | null,
+  onSelect: (day: string, today: string) => void,
+  firstDay?: number,
+): Month {
+  const today = useToday()
   const [{ month, selected }, setPlace] = useState(() => {
-    const day = lastDays.get(memoryKey) ?? today
+    const day = first !== null && isInCalendar(first) ? first : today
     return { month: day.slice(0, 7), selected: day }
   })
   const days = useMemo(() => daysAround(month, firstDay ?? firstWeekday()), [month, firstDay])
   const go = (day: string, shown: string): void => {
     if (!isInCalendar(day)) return
-    if (lastDays.size >= lastDaysMax) lastDays.clear()
-    // A window that stays open overnight must come back to the new day.
-    if (day === today) lastDays.delete(memoryKey)
-    else lastDays.set(memoryKey, day)
+    onSelect(day, today)
     setPlace({ month: shown, selected: day })
   }
   const show = (day: string): void => go(day, day.slice(0, 7))
@@ -63,6 +77,7 @@ export function useMonth(memoryKey: string, firstDay?: number): Month {
     today,
     select: (day) => (days.includes(day) ? go(day, month) : show(day)),
     show,
+    follow: (day) => isInCalendar(day) && setPlace({ month: day.slice(0, 7), selected: day }),
     step: (months) =>
       show(addMonths(selected.startsWith(month) ? selected : `${month}-01`, months)),
   }

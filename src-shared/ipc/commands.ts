@@ -165,6 +165,7 @@ export const commands = [
   ofText('format', 'format.calendar-view', msg('Insert calendar view')),
   ofText('format', 'format.divider', msg('Divider')),
   ofText('format', 'format.task', msg('Toggle checkbox'), 'CmdOrCtrl+Enter', { keys: 'editor' }),
+  ofText('format', 'task.date', msg('Set due date or reminder…')),
   ofNote('format', 'link.follow', msg('Open the link at the cursor'), 'Alt+Enter', {
     keys: 'editor',
   }),

@@ -170,6 +170,10 @@ test('tasks are grouped, ticked in place by keys and clicks, and open at their l
   })
   const box = (name: string) => page.getByRole('checkbox', { name })
   await button(page, 'Tasks').click()
+  await expect(page.locator('.tasks')).toBeFocused()
+  await button(page, 'By note').click()
+  await expect(page.locator('.task').first()).toHaveText('Paint')
+  await page.locator('.tasks').focus()
   await expect(page.getByText('3 open tasks')).toBeVisible()
   for (const key of ['ArrowDown', 'Space']) await page.keyboard.press(key)
   await expect(page.getByText('2 open tasks')).toBeVisible()
@@ -181,7 +185,7 @@ test('tasks are grouped, ticked in place by keys and clicks, and open at their l
   await expect(page.getByText('3 open tasks')).toBeVisible()
   await expect.poll(() => bodyOf(id)).toContain('- [ ] Paint')
 
-  await button(page, 'By due date').click()
+  await button(page, 'Agenda').click()
   await expect(page.locator('.tasks h3')).toHaveText(['Overdue', 'Later', 'No date'])
   await api('PUT', `/notes/${id}`, {
     body: (await bodyOf(id)).replace('- [ ] Paint', '- [ ] Ask\n- [ ] Paint'),

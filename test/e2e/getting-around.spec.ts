@@ -37,7 +37,7 @@ test('an archived note leaves Tasks and is marked in the switcher; the palette a
   await expect(page.locator('.task')).toHaveCount(2)
   await page.getByRole('button', { name: 'Show the list' }).click()
   await option(page, 'Flat').dragTo(row(page, 'Archive'))
-  await expect(page.locator('.task')).toHaveText(['Sweep'])
+  await expect(page.locator('.task-text > span')).toHaveText(['Sweep'])
   await page.keyboard.press('ControlOrMeta+p')
   await expect(page.getByRole('dialog').getByRole('option', { name: 'Flat' })).toContainText(
     'Archived · Home',

@@ -1,5 +1,6 @@
 /** The pictures of the manual. Each state becomes `docs/NAME.png`. */
 import type { Page } from '@playwright/test'
+import { addDays, localTimeOf } from '../../src-shared/time/local-time.ts'
 import { zipOf } from '../features/import/exports.ts'
 import type { BrowserPhone } from './phone/support/browser-phone.ts'
 import { fill, openNote, type State } from './state-actions.ts'
@@ -63,6 +64,16 @@ We take the **early ferry**, and ==the cabin is ours from noon==. See [[Packing 
 If it rains on Sunday, we go to the aquarium`,
 }
 
+const dayIn = (days: number): string => addDays(localTimeOf(new Date()).date, days)
+
+const chores: SampleNote = {
+  body: `# House and garden
+
+- [ ] Paint the fence due: ${dayIn(-3)}
+- [ ] Water the quince due: ${dayIn(5)} 09:00
+`,
+}
+
 const books: readonly SampleNote[] = [
   ['Piranesi', 'Susanna Clarke', 2020, 'Planned', 'Fantasy'],
   ['Middlemarch', 'George Eliot', 1871, 'Planned', 'Classic'],
@@ -109,6 +120,16 @@ export const pictures: readonly Picture[] = [
       await click(page, '2 backlinks')
       await click(page, 'Graph of this note')
       await page.locator('canvas').waitFor()
+    },
+  },
+  {
+    name: 'tasks',
+    isAlone: true,
+    part: main,
+    set: (device) => device.addAll([chores]),
+    go: async (page) => {
+      await page.locator('.task-chip').last().click()
+      await page.getByLabel('Repeat').selectOption('Every week')
     },
   },
   { ...designed('switcher'), name: 'organizing', set: fillAnd(orchard) },

@@ -65,7 +65,7 @@ test('the slash menu inserts blocks, and leaves paths alone', async ({ page, not
     await press(page, 'Enter')
   }
   await page.keyboard.type('/')
-  await expect(menu.getByRole('option')).toHaveCount(23)
+  await expect(menu.getByRole('option')).toHaveCount(24)
   await expectAccessible(page)
   await choose('h2', 'Heading 2')
   await page.keyboard.type('Jobs\nsee /usr and/tab\n')

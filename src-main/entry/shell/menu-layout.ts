@@ -179,7 +179,7 @@ function formatMenu(): Submenu {
     marks,
     [
       menu('heading', tIn('menu', 'Heading'), headings, ['heading.rename']),
-      menu('list', tIn('menu', 'List'), lists, ['format.task']),
+      menu('list', tIn('menu', 'List'), lists, ['format.task', 'task.date']),
       ...blocks,
     ],
     [

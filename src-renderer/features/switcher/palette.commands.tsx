@@ -22,6 +22,7 @@ const keywords: Partial<Record<CommandId, string>> = {
   'go.week': msg('weekly note review'),
   'go.today': msg('daily note journal'),
   'look.appearance': msg('theme dark light mode font size accent color line width'),
+  'task.date': msg('task time repeat recurring deadline remind me'),
 }
 
 export function commands({ dialogs }: Services): CommandTable {

@@ -1,19 +1,22 @@
 import { NotebookPen, Plus } from 'lucide-react'
-import { type MouseEvent, type ReactNode, useState } from 'react'
+import { type MouseEvent, type PointerEvent, type ReactNode, useRef, useState } from 'react'
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { type ListedTask, tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
+import { tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button, classes, IconButton, ShowMore } from '../../ui/button.tsx'
+import { dragToDay } from '../../ui/drag-to-day.ts'
 import { dayEntriesMax, MonthGrid, MoreInDay } from '../../ui/month-grid.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { formatDay } from '../../ui/time.ts'
 import { useMonth } from '../../ui/use-month.ts'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
-import { taskId } from './task-groups.ts'
 import { TaskRow } from './task-row.tsx'
+import type { Row } from './task-rows.ts'
+import { TaskWords } from './task-words.tsx'
+import { useRowFocus } from './use-row-focus.ts'
 import { type Tasks, useTasks } from './use-tasks.ts'
 
 export interface CalendarPageProps {
@@ -21,6 +24,8 @@ export interface CalendarPageProps {
   /** Opens the note of the day or of its week, and creates it if there is none. */
   openDay(date: string, where: Where, period?: Period): void
 }
+
+type DragTask = (task: Row, press: PointerEvent<HTMLElement>) => void
 
 /** How many tasks of a day are listed at first, and added by "Show more". */
 const pageSize = 100
@@ -38,11 +43,21 @@ export function CalendarPage({ before, openDay }: CalendarPageProps) {
     withoutArchived: true,
     days: { first: days[0] ?? today, last: days.at(-1) ?? today },
   })
-  const byDay = new Map<string | null, ListedTask[]>()
+  const byDay = new Map<string | null, Row[]>()
   for (const task of tasks.rows ?? []) pushTo(byDay, task.due, task)
   const openOn = (day: string) => byDay.get(day)?.filter((task) => !tasks.isDone(task)) ?? []
   const labelFor = (day: string) => (noted.has(day) ? t('Open daily note') : t('Create daily note'))
   const opening = (day: string) => (event: MouseEvent) => openDay(day, whereFor(event))
+  const page = useRef<HTMLDivElement>(null)
+  useRowFocus(page)
+  const drag: DragTask = (task, press) => {
+    // The row's menu lies within it.
+    if (tasks.isDone(task) || (press.target as Element).closest('.task-box, .menu')) return
+    dragToDay(press, {
+      calendar: page.current,
+      drop: (day) => day !== task.due && void tasks.reschedule(task, { day }),
+    })
+  }
   const describe = (day: string): readonly string[] => {
     const count = openOn(day).length
     return [
@@ -61,7 +76,7 @@ export function CalendarPage({ before, openDay }: CalendarPageProps) {
           <span>{t('Daily notes and due tasks')}</span>
         </div>
       </header>
-      <div className="page-scroll calendar">
+      <div ref={page} className="page-scroll calendar">
         <MonthGrid
           month={month}
           describe={describe}
@@ -81,7 +96,7 @@ export function CalendarPage({ before, openDay }: CalendarPageProps) {
                   <Plus size={14} aria-hidden />
                 )}
               </IconButton>
-              <DayEntries tasks={openOn(day)} isLate={day < today} />
+              <DayEntries tasks={openOn(day)} isLate={day < today} drag={drag} />
             </>
           )}
         </MonthGrid>
@@ -95,7 +110,13 @@ export function CalendarPage({ before, openDay }: CalendarPageProps) {
               <Button onClick={opening(selected)}>{labelFor(selected)}</Button>
             </div>
           </div>
-          <DayTasks key={selected} rows={byDay.get(selected) ?? []} tasks={tasks} today={today} />
+          <DayTasks
+            key={selected}
+            rows={byDay.get(selected) ?? []}
+            tasks={tasks}
+            today={today}
+            drag={drag}
+          />
         </section>
       </div>
     </>
@@ -105,21 +126,24 @@ export function CalendarPage({ before, openDay }: CalendarPageProps) {
 function DayEntries({
   tasks,
   isLate,
+  drag,
 }: {
-  readonly tasks: readonly ListedTask[]
+  readonly tasks: readonly Row[]
   readonly isLate: boolean
+  readonly drag: DragTask
 }) {
   const shown = tasks.slice(0, tasks.length > dayEntriesMax ? dayEntriesMax - 1 : dayEntriesMax)
   return (
     <>
       {shown.map((task) => (
         <span
-          key={taskId(task)}
-          className={classes('month-entry', isLate && 'is-late')}
-          title={escapeBidi(task.text)}
+          key={task.id}
+          className={classes('month-entry task-entry', isLate && 'is-late')}
+          title={escapeBidi(task.words)}
+          onPointerDown={(press) => drag(task, press)}
         >
           {task.dueTime === null ? null : <time>{task.dueTime} </time>}
-          {escapeBidi(task.text)}
+          <TaskWords task={task} />
         </span>
       ))}
       <MoreInDay count={tasks.length - shown.length} />
@@ -128,12 +152,13 @@ function DayEntries({
 }
 
 interface DayTasksProps {
-  readonly rows: readonly ListedTask[]
+  readonly rows: readonly Row[]
   readonly tasks: Tasks
   readonly today: string
+  readonly drag: DragTask
 }
 
-function DayTasks({ rows, tasks, today }: DayTasksProps) {
+function DayTasks({ rows, tasks, today, drag }: DayTasksProps) {
   const [limit, setLimit] = useState(pageSize)
   if (rows.length === 0)
     return tasks.rows === null ? null : (
@@ -143,7 +168,14 @@ function DayTasks({ rows, tasks, today }: DayTasksProps) {
     <>
       <ul>
         {rows.slice(0, limit).map((task) => (
-          <TaskRow key={taskId(task)} task={task} tasks={tasks} today={today} namesNote />
+          <TaskRow
+            key={task.id}
+            task={task}
+            tasks={tasks}
+            today={today}
+            namesNote
+            onPointerDown={(press) => drag(task, press)}
+          />
         ))}
       </ul>
       <ShowMore count={rows.length - limit} onClick={() => setLimit(limit + pageSize)} />

@@ -1,56 +1,49 @@
-import { AlarmClock } from 'lucide-react'
-import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
-import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
+import { AlarmClock, CalendarPlus } from 'lucide-react'
+import type { MouseEvent, PointerEvent } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useNotices } from '../../ui/announce.ts'
-import { classes } from '../../ui/button.tsx'
+import { Button, classes, IconButton } from '../../ui/button.tsx'
+import { useDialogs } from '../../ui/dialogs.tsx'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 import { whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
+import { openPicker } from './dates/open-picker.tsx'
+import { formatDue, formatMinute } from './due-labels.ts'
 import { laterTimes } from './later-times.ts'
-import { type Period, periodOf, taskId } from './task-groups.ts'
+import { TaskDetails } from './task-details.tsx'
+import type { Row } from './task-rows.ts'
+import { TaskWords } from './task-words.tsx'
 import type { Tasks } from './use-tasks.ts'
 
-export const periodLabels: Readonly<Record<Period, string>> = {
-  overdue: t('Overdue'),
-  today: t('Today'),
-  tomorrow: t('Tomorrow'),
-  week: t('Next 7 days'),
-  later: t('Later'),
-  none: t('No date'),
-}
-
-const dateLocale = currentLocale() === 'en' ? 'en-GB' : currentLocale()
-const dayFormat = new Intl.DateTimeFormat(dateLocale, {
-  weekday: 'short',
-  day: 'numeric',
-  month: 'short',
-})
-const yearFormat = new Intl.DateTimeFormat(dateLocale, { dateStyle: 'medium' })
-
 interface TaskRowProps {
-  readonly task: ListedTask
+  readonly task: Row
   readonly tasks: Tasks
   readonly today: string
   readonly namesNote: boolean
+  readonly onPointerDown?: (event: PointerEvent<HTMLElement>) => void
 }
 
-export function TaskRow({ task, tasks, today, namesNote }: TaskRowProps) {
+export function TaskRow(props: TaskRowProps) {
+  const { task, tasks, today, namesNote, onPointerDown } = props
   const readOnlyReason = useReadOnlyReason()
   const notices = useNotices()
   const router = useRouter()
-  const { noteId, text, due, dueTime, remindAt } = task
+  const { noteId, words, remindAt } = task
   const isDone = tasks.isDone(task)
   const at = { offset: task.offset }
-  const isLate = !isDone && periodOf(due, today) === 'overdue'
   return (
-    <li className={classes('task', isDone && 'is-done')} data-entry={taskId(task)}>
+    <li
+      className={classes('task', isDone && 'is-done')}
+      data-entry={task.id}
+      onPointerDown={onPointerDown}
+    >
       <label className="task-box">
         <input
           type="checkbox"
-          aria-label={escapeBidi(text)}
+          aria-label={escapeBidi(words)}
           checked={isDone}
           onChange={() => notices.report(readOnlyReason) && void tasks.tick(task, !isDone)}
           onKeyDown={(event) => {
@@ -61,16 +54,12 @@ export function TaskRow({ task, tasks, today, namesNote }: TaskRowProps) {
         />
       </label>
       <OpenButton id={noteId} at={at} className="task-text">
-        <span>{escapeBidi(text)}</span>
-        {namesNote ? <small>{displayTitle(task.noteTitle)}</small> : null}
+        <TaskWords task={task} />
+        <small>
+          {namesNote ? <span>{displayTitle(task.noteTitle)}</span> : null}
+          <TaskDetails task={task} today={today} />
+        </small>
       </OpenButton>
-      {due === null ? null : (
-        <time className={classes('task-due', isLate && 'is-late')} dateTime={due} title={due}>
-          {isLate && !namesNote
-            ? t('Overdue, {date}', { date: formatDue(due, dueTime, today) })
-            : formatDue(due, dueTime, today)}
-        </time>
-      )}
       {remindAt === null || isDone ? null : (
         <MenuButton
           label={t('Remind me later')}
@@ -86,21 +75,47 @@ export function TaskRow({ task, tasks, today, namesNote }: TaskRowProps) {
           <AlarmClock size={15} aria-hidden />
         </MenuButton>
       )}
+      <DueButton {...props} />
     </li>
   )
 }
 
-function formatDue(date: string, time: string | null, today: string): string {
-  return time === null ? formatDate(date, today) : `${formatDate(date, today)} ${time}`
-}
-
-function formatMinute(minute: string, today: string): string {
-  return formatDue(minute.slice(0, 10), minute.slice(11), today)
-}
-
-function formatDate(date: string, today: string): string {
-  const period = periodOf(date, today)
-  if (period === 'today' || period === 'tomorrow') return periodLabels[period]
-  const isThisYear = date.slice(0, 4) === today.slice(0, 4)
-  return (isThisYear ? dayFormat : yearFormat).format(new Date(`${date}T12:00`))
+/** Shows when the task is due, and opens the picker. */
+function DueButton({ task, tasks, today, namesNote }: TaskRowProps) {
+  const services = { dialogs: useDialogs(), notices: useNotices() }
+  const blocked = useReadOnlyReason()
+  const { due, dueTime, rule } = task
+  const pick = ({ currentTarget }: MouseEvent): void =>
+    openPicker(services, {
+      at: currentTarget.getBoundingClientRect(),
+      schedule: { day: due, time: dueTime, rule },
+      save: (change) => void tasks.reschedule(task, change),
+    })
+  const label = t('Set due date or reminder…')
+  if (due === null)
+    return tasks.isDone(task) ? null : (
+      <IconButton label={label} blocked={blocked} aria-haspopup="dialog" onClick={pick}>
+        <CalendarPlus size={15} aria-hidden />
+      </IconButton>
+    )
+  const date = formatDue(due, dueTime, today)
+  if (tasks.isDone(task))
+    return (
+      <time className="task-due" dateTime={due}>
+        {date}
+      </time>
+    )
+  const isLate = due < today
+  return (
+    <Button
+      variant="quiet"
+      className={classes('task-due', isLate && 'is-late')}
+      title={blocked ?? label}
+      blocked={blocked}
+      aria-haspopup="dialog"
+      onClick={pick}
+    >
+      <time dateTime={due}>{isLate && !namesNote ? t('Overdue, {date}', { date }) : date}</time>
+    </Button>
+  )
 }

@@ -1,44 +1,54 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
-import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { ShowMore } from '../../ui/button.tsx'
 import { useFocusIn, useHeldEntries } from '../../ui/held-entries.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored.ts'
-import { useNow } from '../../ui/time.ts'
+import { useToday } from '../../ui/time.ts'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
-import { groupTasks, type Period, taskId } from './task-groups.ts'
-import { periodLabels, TaskRow } from './task-row.tsx'
+import { groupTasks, type Period } from './task-groups.ts'
+import { TaskRow } from './task-row.tsx'
+import type { Row } from './task-rows.ts'
+import { useRowFocus } from './use-row-focus.ts'
 import { useTasks } from './use-tasks.ts'
 import './tasks.css'
 
 /** How many tasks are listed at first, and added by "Show more". */
 const pageSize = 300
-const grouping = createStoredChoice('quire.tasks-by', ['note', 'due'])
+const grouping = createStoredChoice('quire.tasks-by', ['due', 'note'])
+
+const periodLabels: Readonly<Record<Period, string>> = {
+  overdue: t('Overdue'),
+  today: t('Today'),
+  week: t('Next 7 days'),
+  later: t('Later'),
+  none: t('No date'),
+}
 
 /** The open tasks of all notes that are not archived. Up and Down go from task to task, Space ticks, Enter opens the note. */
 export function TasksPage({ before }: { readonly before: ReactNode }) {
   const by = useStore(grouping)
   const [limit, setLimit] = useState(pageSize)
   const tasks = useTasks({ by, limit, withoutArchived: true })
-  const today = localTimeOf(new Date(useNow())).date
+  const today = useToday()
   const { rows, total, more } = tasks
   const list = useRef<HTMLDivElement>(null)
   const [focused, setFocused] = useState<string | null>(null)
-  const grouped = (some: readonly ListedTask[]) => groupTasks(some, by, today)
-  const { entries } = useHeldEntries(
+  const grouped = (some: readonly Row[]) => groupTasks(some, by, today)
+  const { entries, order } = useHeldEntries(
     grouped(rows ?? []).flatMap((group) => group.tasks),
     {
       list,
-      asked: `${by} ${limit}`,
-      keyOf: taskId,
+      asked: `${by} ${limit} ${tasks.ownChanges}`,
+      keyOf: ({ id }) => id,
       headingsAbove: (all, index) => grouped(all.slice(0, index + 1)).length,
       cursor: useFocusIn(list) ? focused : null,
     },
   )
+  const latest = new Map(entries.map((task) => [task.id, task]))
+  useRowFocus(list)
   return (
     <>
       <header className="pane-bar page-bar">
@@ -53,7 +63,7 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
         </div>
         <Segments
           label={t('Group tasks')}
-          options={{ note: t('By note'), due: t('By due date') }}
+          options={{ due: t('Agenda'), note: t('By note') }}
           value={by}
           onChange={grouping.set}
         />
@@ -68,7 +78,7 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
         onFocus={({ target }) => setFocused(target.closest('li')?.dataset.entry ?? null)}
       >
         {rows !== null && entries.length === 0 ? <NoTasks /> : null}
-        {grouped(entries).map(({ key, tasks: groupedTasks }) => (
+        {grouped(order).map(({ key, tasks: groupedTasks }) => (
           <section key={key}>
             <h3>
               {by === 'due' ? (
@@ -82,8 +92,8 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
             <ul>
               {groupedTasks.map((task) => (
                 <TaskRow
-                  key={taskId(task)}
-                  task={task}
+                  key={task.id}
+                  task={latest.get(task.id) ?? task}
                   tasks={tasks}
                   today={today}
                   namesNote={by === 'due'}
@@ -99,6 +109,7 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
 }
 
 function moveByKey(event: KeyboardEvent<HTMLElement>): void {
+  if (event.defaultPrevented) return
   const boxes = [...event.currentTarget.querySelectorAll('input')]
   const row = (event.target as Element).closest('.tasks li, .tasks section')
   const at = boxes.findIndex((box) => row?.contains(box))

@@ -1,73 +1,138 @@
-import { useMemo, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily.ts'
-import { type ErrorMessage, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
+import type { Calls } from '../../../src-shared/ipc/calls.ts'
+import type { ChangedTask, TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import type { ScheduleChange } from '../../../src-shared/tasks/schedule.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
+import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { sidebarCountsOf } from '../../notes/browse.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { undoAction, useNotices } from '../../ui/announce.ts'
 import { useSelected } from '../../ui/store.ts'
-import { taskId, withKeptRows } from './task-groups.ts'
+import { formatDay } from '../../ui/time.ts'
+import { nextRows, type Row } from './task-rows.ts'
 
 export interface Tasks {
   /** Null while loading. A task that was ticked here keeps its row, so that nothing jumps and the tick can be taken back. */
-  readonly rows: readonly ListedTask[] | null
+  readonly rows: readonly Row[] | null
   readonly total: number
   /** Open tasks beyond the limit. */
   readonly more: number
-  isDone(task: ListedTask): boolean
-  tick(task: ListedTask, done: boolean): Promise<void>
+  /** Changes when `rows` come to show a change that was made here. */
+  readonly ownChanges: number
+  isDone(task: Row): boolean
+  tick(task: Row, done: boolean): Promise<void>
   /** `shown`: `until` in words. */
-  postpone(task: ListedTask, until: string, shown: string): Promise<void>
+  postpone(task: Row, until: string, shown: string): Promise<void>
+  reschedule(task: Row, change: ScheduleChange): Promise<void>
 }
+
+/** Makes a call for the task, which has this key by then. */
+type Send = (task: { id: string; key: string }) => Promise<Calls['tasks/undo']['result']>
 
 export function useTasks(request: TasksRequest): Tasks {
   const bridge = useBridge()
   const notices = useNotices()
-  // Archiving changes no text, so no event for links tells of it.
-  const archived = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).archive)
-  const withCards = { ...request, dataNotes: true }
-  const { data } = useCall('tasks/list', withCards, {
-    follows: { event: 'links', gapMs: linksGapMs },
-    version: archived,
-  })
-  const { refresh } = useQueries()
-  /** The ticks that the list does not reflect yet. */
-  const [pending, setPending] = useState<ReadonlyMap<string, { readonly done: boolean }>>(new Map())
-  const ticked = useRef(new Set<string>())
-  const visible = useRef<readonly ListedTask[]>([])
-  const open = useMemo(() => new Set(data?.tasks.map(taskId)), [data])
-  const stays = (id: string): boolean => pending.has(id) || ticked.current.has(id)
-  visible.current = withKeptRows(data?.tasks ?? [], visible.current, stays)
-  const write = async (task: ListedTask, done: boolean): Promise<ErrorMessage> => {
-    const id = taskId(task)
-    const change = { done }
-    setPending((old) => new Map(old).set(id, change))
-    const tick = { id: task.noteId, key: task.key, done }
-    const error = await errorMessageOf(bridge.call('tasks/tick', tick))
-    if (error === null && done) ticked.current.add(id)
-    else if (error === null) ticked.current.delete(id)
-    void refresh('tasks/list').then(() =>
-      setPending((old) => new Map([...old].filter(([, each]) => each !== change))),
-    )
-    return error
+  const { write, ...list } = useRows(request)
+  /** `done`: the change checks or unchecks the task. */
+  const change = async (task: Row, notice: string, send: Send, done?: boolean): Promise<void> => {
+    const written = await write(task, done ?? false, send)
+    if (!written.ok) return notices.notify(written.error, null, [task.noteId])
+    if (written.value === null) return
+    const { undo } = written.value
+    const takeBack = async (): Promise<string | null> => {
+      const undone = await write(task, done === false, ({ id }) =>
+        bridge.call('tasks/undo', { id, undo }),
+      )
+      return undone.ok ? null : undone.error
+    }
+    notices.notify(notice, undoAction(takeBack), [task.noteId])
   }
   return {
-    rows: data === null ? null : visible.current,
+    ...list,
+    tick: (task, done) => {
+      const today = localTimeOf(new Date()).date
+      const notice = done ? t('Checked a task.') : t('Unchecked a task.')
+      return change(
+        task,
+        notice,
+        (named) => bridge.call('tasks/tick', { ...named, done, repeat: true, today }),
+        done,
+      )
+    },
+    postpone: (task, until, shown) =>
+      change(task, t('Reminder: {time}', { time: shown }), (named) =>
+        bridge.call('tasks/postpone', { ...named, until }),
+      ),
+    reschedule: (task, parts) => {
+      const notice = parts.day
+        ? t('Moved a task to {date}.', { date: formatDay(parts.day, 'dayOfYear') })
+        : t('Changed a task.')
+      return change(task, notice, (named) =>
+        bridge.call('tasks/reschedule', { ...named, ...parts }),
+      )
+    },
+  }
+}
+
+/** A write that the list does not reflect yet. */
+interface Pending {
+  readonly id: string
+  readonly isDone: boolean
+}
+
+function useRows(request: TasksRequest) {
+  // Archiving changes no text, so no event for links tells of it.
+  const archived = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).archive)
+  const { data } = useCall(
+    'tasks/list',
+    { ...request, dataNotes: true, inProgress: true },
+    {
+      follows: { event: 'links', gapMs: linksGapMs },
+      version: archived,
+    },
+  )
+  const { refresh } = useQueries()
+  const [pending, setPending] = useState<readonly Pending[]>([])
+  const ticked = useRef(new Set<string>())
+  const rows = useRef<readonly Row[]>([])
+  const shown = useRef({ data: null as typeof data, pending, ownChanges: 0 })
+  const queue = useRef<Promise<unknown>>(Promise.resolve())
+  const hasWritten = shown.current.pending !== pending
+  // During a write, a response may have the task's old key or its new one.
+  if (pending.length === 0 && (hasWritten || shown.current.data !== data)) {
+    rows.current = nextRows(data?.tasks ?? [], rows.current, (id) => ticked.current.has(id))
+    shown.current = { data, pending, ownChanges: shown.current.ownChanges + Number(hasWritten) }
+  }
+  const open = new Set(rows.current.filter(({ isListed }) => isListed).map(({ id }) => id))
+  const record = ({ id, isDone }: Pending, { key }: ChangedTask): void => {
+    rows.current = rows.current.map((row) => (row.id === id ? { ...row, key } : row))
+    if (isDone) ticked.current.add(id)
+    else ticked.current.delete(id)
+  }
+  /** Writes take turns, because each may change the key for the next. */
+  const write = (task: Row, isDone: boolean, send: Send) => {
+    const change = { id: task.id, isDone }
+    setPending((old) => [...old, change])
+    const written = queue.current.then(async () => {
+      const { key } = rows.current.find(({ id }) => id === task.id) ?? task
+      const outcome = await attempt(send({ id: task.noteId, key }))
+      if (outcome.ok && outcome.value !== null) record(change, outcome.value)
+      void refresh('tasks/list').then(() => setPending((old) => (old.at(-1) === change ? [] : old)))
+      return outcome
+    })
+    queue.current = written
+    return written
+  }
+  return {
+    rows: data === null ? null : rows.current,
     total: data?.total ?? 0,
     more: data === null ? 0 : data.total - data.tasks.length,
-    isDone: (task) => pending.get(taskId(task))?.done ?? !open.has(taskId(task)),
-    postpone: async ({ noteId: id, key }, until, shown) => {
-      const error = await errorMessageOf(bridge.call('tasks/postpone', { id, key, until }))
-      if (!notices.report(error, [id])) return
-      notices.notify(t('Reminder: {time}', { time: shown }))
-      await refresh('tasks/list')
-    },
-    tick: async (task, done) => {
-      if (!notices.report(await write(task, done), [task.noteId])) return
-      const undo = undoAction(() => write(task, !done))
-      notices.notify(done ? t('Checked a task.') : t('Unchecked a task.'), undo, [task.noteId])
-    },
+    ownChanges: shown.current.ownChanges,
+    isDone: ({ id }: Row) =>
+      pending.findLast((change) => change.id === id)?.isDone ?? !open.has(id),
+    write,
   }
 }

@@ -3,6 +3,7 @@ import { type Command, EditorView } from '@codemirror/view'
 import {
   Bold,
   Brackets,
+  CalendarClock,
   Camera,
   Code,
   Heading2,
@@ -76,6 +77,7 @@ export function KeyboardBar({ attach }: KeyboardBarProps) {
       {button(t('Decrease indent'), IndentDecrease, inText(outdent))}
       {button(t('Add a photo'), Image, () => library.current?.click())}
       {button(t('Link to a note'), Brackets, inText(linkToNote))}
+      {command('task.date', CalendarClock)}
       {button(t('Take a photo'), Camera, () => camera.current?.click())}
       {command('format.italic', Italic)}
       {command('format.h2', Heading2)}

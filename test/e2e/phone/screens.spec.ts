@@ -147,3 +147,35 @@ test('a composed word starts a new line in today’s note, and another device’
   await page.keyboard.insertText('Rain')
   await expect(phone.text).toHaveText('Notes of the dayRain')
 })
+
+test('at 360 px and offline, a task gets its date from the bar, from its chip and in the agenda', async ({
+  host,
+  phone,
+}) => {
+  const { page } = phone
+  const id = await host.add({ body: '# Skerry\n\n- [ ] Book the ferry\n' })
+  await page.setViewportSize({ width: 360, height: 740 })
+  await phone.pair()
+  await phone.row('Skerry').waitFor()
+  await phone.goOffline()
+  await phone.row('Skerry').tap()
+  await phone.text.getByText('Book the ferry').tap()
+  await button(page, 'Set due date or reminder…').tap()
+  await page.getByLabel('Date in words').fill('3 June 2097')
+  await expectFitForPhone(page, 'picker')
+  await button(page, 'Save').tap()
+  await page.locator('.task-chip').tap()
+  await expect(page.getByRole('dialog', { name: 'Due date' })).toBeFocused()
+  await systemBack(page, 2)
+  await systemBack(page, 1)
+
+  await button(page, 'Show the sidebar').tap()
+  await button(page, 'Tasks').tap()
+  await page.locator('.task-due').waitFor()
+  await expectFitForPhone(page, 'agenda')
+  await page.locator('.task-due').tap()
+  await page.locator('[data-day="2097-06-12"]').tap()
+  await button(page, 'Save').tap()
+  await phone.goOnline()
+  await expect.poll(() => host.text(id)).toContain('ferry 📅 2097-06-12\n')
+})

@@ -3,14 +3,13 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { addDays, isDate } from '../../../../src-shared/time/local-time.ts'
 import { nameDialog } from '../../../notes/name-dialog.tsx'
+import { dragToDay } from '../../../ui/drag-to-day.ts'
 import { arrowDays } from '../../../ui/month-grid.tsx'
 import { isInCalendar, type Month } from '../../../ui/use-month.ts'
 import { whereFor } from '../../../workspace/open-options.ts'
 import { useCellPorts } from '../cells/cell-ports.ts'
 import { openRowDialog } from '../overlays.tsx'
 import type { View } from '../use-view.ts'
-import { liftCard } from './card-drag.ts'
-import { dragFrom } from './drag.ts'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
 import { type CalendarModel, noDay } from './use-calendar.ts'
 import { useNoteItems } from './use-note-items.tsx'
@@ -57,7 +56,12 @@ export function useCardInput(view: View, month: Month, calendar: CalendarModel) 
       showMenu(event.currentTarget, row, day, event)
     },
     onPointerDown: (event: PointerEvent<HTMLElement>): void => {
-      if (calendar.isMovable(row)) dragToDay(event, view, (to) => void calendar.moveCard(row, to))
+      if (!calendar.isMovable(row)) return
+      dragToDay(event, {
+        calendar: event.currentTarget.closest('.rows-calendar'),
+        hold: () => view.hold(),
+        drop: (to) => void calendar.moveCard(row, to),
+      })
     },
     onKeyDown: (event: KeyboardEvent): void => {
       const step = event.shiftKey && day !== noDay ? arrowDays[event.key] : undefined
@@ -70,49 +74,4 @@ export function useCardInput(view: View, month: Month, calendar: CalendarModel) 
       event.stopPropagation()
     },
   })
-}
-
-/** The day under the pointer is marked. */
-function dragToDay(
-  press: PointerEvent<HTMLElement>,
-  view: View,
-  drop: (day: string) => void,
-): void {
-  const card = press.currentTarget
-  const calendar = card.closest('.rows-calendar')
-  // A finger scrolls, and has the menu.
-  if (press.pointerType === 'touch') return
-  dragFrom(press, () => {
-    const release = view.hold()
-    const lifted = liftCard(card, press)
-    let target: HTMLElement | null = null
-    const mark = (day: HTMLElement | null): void => {
-      target?.removeAttribute('data-target')
-      target = calendar?.contains(day) ? day : null
-      target?.setAttribute('data-target', '')
-    }
-    return {
-      move: (x, y) => {
-        lifted.move(x, y)
-        mark(document.elementFromPoint(x, y)?.closest<HTMLElement>('[data-day]') ?? null)
-        if (calendar !== null) scrollNearTop(calendar, y)
-      },
-      end: (isDropped) => {
-        if (isDropped && target?.dataset.day !== undefined) drop(target.dataset.day)
-        mark(null)
-        lifted.end()
-        release()
-      },
-    }
-  })
-}
-
-const scrollEdge = 48
-
-/** A card from the lists below the month must be able to reach its first weeks. */
-function scrollNearTop(calendar: Element, y: number): void {
-  const box =
-    calendar.closest('.is-embedded') === null ? calendar : calendar.closest('.cm-scroller')
-  const depth = (box?.getBoundingClientRect().top ?? 0) + scrollEdge - y
-  if (box !== null && depth > 0) box.scrollTop -= Math.min(scrollEdge, depth) / 4
 }

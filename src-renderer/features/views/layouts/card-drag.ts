@@ -1,5 +1,5 @@
 import type { PointerEvent } from 'react'
-import { dragFrom, scrollNearEdge } from './drag.ts'
+import { dragFrom, liftCard, scrollNearEdge } from '../../../ui/drag.ts'
 
 interface CardDrag {
   readonly board: HTMLElement
@@ -8,26 +8,6 @@ interface CardDrag {
   hold(): () => void
   accepts(lane: number): boolean
   drop(lane: number): void
-}
-
-/** Makes a copy of the card, which follows the pointer. */
-export function liftCard(card: HTMLElement, press: PointerEvent) {
-  const { left, top, width } = card.getBoundingClientRect()
-  const copy = card.cloneNode(true) as HTMLElement
-  copy.classList.add('is-dragged')
-  copy.inert = true
-  copy.style.width = `${width}px`
-  document.body.append(copy)
-  card.dataset.lifted = ''
-  return {
-    move: (x: number, y: number): void => {
-      copy.style.translate = `${left + x - press.clientX}px ${top + y - press.clientY}px`
-    },
-    end: (): void => {
-      copy.remove()
-      delete card.dataset.lifted
-    },
-  }
 }
 
 /** A copy of the card, or of a lane's heading, follows the pointer, and the lane under it is marked. */

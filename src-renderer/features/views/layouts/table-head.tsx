@@ -16,8 +16,8 @@ import {
 import { type PointerEvent, useState } from 'react'
 import type { ValueType, ViewColumn, ViewResult } from '../../../../src-shared/ipc/views.ts'
 import { classes } from '../../../ui/button.tsx'
+import { dragFrom, scrollNearEdge } from '../../../ui/drag.ts'
 import { clampWidth } from './column-widths.ts'
-import { dragFrom, scrollNearEdge } from './drag.ts'
 import type { Grid } from './use-grid.ts'
 import type { ViewActions } from './view-actions.ts'
 

@@ -1,4 +1,5 @@
 import type { PointerEvent as ReactPointerEvent } from 'react'
+import './drag.css'
 
 export interface Drag {
   /** Called on every frame, so that a box can scroll under a pointer that rests. */
@@ -63,6 +64,26 @@ export function dragFrom(press: ReactPointerEvent, begin: () => Drag): void {
     },
     options,
   )
+}
+
+/** Makes a copy of the card, which follows the pointer. */
+export function liftCard(card: HTMLElement, press: ReactPointerEvent) {
+  const { left, top, width } = card.getBoundingClientRect()
+  const copy = card.cloneNode(true) as HTMLElement
+  copy.classList.add('is-dragged')
+  copy.inert = true
+  copy.style.width = `${width}px`
+  document.body.append(copy)
+  card.dataset.lifted = ''
+  return {
+    move: (x: number, y: number): void => {
+      copy.style.translate = `${left + x - press.clientX}px ${top + y - press.clientY}px`
+    },
+    end: (): void => {
+      copy.remove()
+      delete card.dataset.lifted
+    },
+  }
 }
 
 /** Scrolls a box sideways by one frame's step, if the pointer is near its edge. */

@@ -1,0 +1,97 @@
+/** Offers the words behind `due:` or 📅 as a date. */
+import type { CompletionResult, CompletionSource } from '@codemirror/autocomplete'
+import { isolateHistory } from '@codemirror/commands'
+import { EditorState, type Extension } from '@codemirror/state'
+import { Calendar } from 'lucide-react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
+import { rescheduled } from '../../../../src-shared/tasks/schedule.ts'
+import { editBetween, replaced } from '../../../../src-shared/tasks/writing.ts'
+import { addDays, localTimeOf } from '../../../../src-shared/time/local-time.ts'
+import type { IconCompletion } from '../../../editor/completion.tsx'
+import { acceptingEarly } from '../../../editor/early-accept.ts'
+import { isWithin, literalNodes } from '../../../editor/formatting/context.ts'
+import { formatDue } from '../due-labels.ts'
+import type { DateReader } from './date-words.ts'
+import { taskOn } from './task-lines.ts'
+
+/** How far before the cursor `due:` may start. UTF-16 units. */
+export const dueDistanceMax = 60
+
+const afterSign = /(?:\bdue::?|[📅📆🗓]\uFE0F?) {0,4}(.*)$/iu
+
+/** Null unless the position is behind the sign of a task that has no date there yet. */
+function typedWords(state: EditorState, at: number): string | null {
+  const line = state.doc.lineAt(at)
+  const words = afterSign.exec(state.sliceDoc(Math.max(line.from, at - dueDistanceMax), at))?.[1]
+  if (words === undefined || /[\p{L}\d]/u.test(state.sliceDoc(at, at + 1))) return null
+  const task = taskOn(state, line)
+  if (task === null || isWithin(state, at, literalNodes)) return null
+  // The grammar says whether a date would count here.
+  const span = { from: at - words.length - line.from, to: at - line.from }
+  const wouldCount = fieldsIn(replaced(line.text, span, '2000-01-01')).due?.value.from === span.from
+  return wouldCount && task.fields.due?.value.from !== span.from ? words : null
+}
+
+function optionFor(day: string, time: string | null, today: string): IconCompletion {
+  return {
+    label: formatDue(day, time, today),
+    detail: day,
+    icon: Calendar,
+    apply: (view, _option, from, to) => {
+      const line = view.state.doc.lineAt(from)
+      const dated = replaced(line.text, { from: from - line.from, to: to - line.from }, day)
+      const text = time === null ? dated : rescheduled(dated, { time })
+      view.dispatch({
+        changes: editBetween(line.text, text, line.from),
+        selection: { anchor: line.from + (fieldsIn(text).due?.value.to ?? text.length) },
+        userEvent: 'input.complete',
+        annotations: isolateHistory.of('full'),
+      })
+    },
+  }
+}
+
+/** Words that are a date come alone. Until then, the days that they begin are only guesses. */
+function optionsFor(words: string, read: DateReader | null): readonly IconCompletion[] {
+  const now = new Date()
+  const today = localTimeOf(now).date
+  const found = read?.(words, now)
+  if (found) return [optionFor(found.day, found.time, today)]
+  const usual = [
+    { label: t('Today'), days: 0 },
+    { label: t('Tomorrow'), days: 1 },
+    { label: t('In a week'), days: 7 },
+  ]
+  return usual
+    .filter(({ label }) => label.toLowerCase().startsWith(words.toLowerCase()))
+    .map(({ label, days }) => ({
+      ...optionFor(addDays(today, days), null, today),
+      label,
+      isGuess: true,
+    }))
+}
+
+let reader: DateReader | null = null
+
+async function loadReader(): Promise<void> {
+  reader = await (await import('./date-words.ts')).loadDateReader()
+}
+
+export const completeDate: CompletionSource = ({ state, pos }) => {
+  const words = typedWords(state, pos)
+  if (words === null) return null
+  const result = (): CompletionResult | null => {
+    const options = optionsFor(words, reader)
+    return options.length === 0 ? null : { from: pos - words.length, options, filter: false }
+  }
+  return reader === null ? loadReader().then(result, result) : result()
+}
+
+const data = [{ autocomplete: completeDate }]
+
+export const dateCompletion: Extension = [
+  // A source that is always there would cost every key a second update.
+  EditorState.languageData.of((state, at) => (typedWords(state, at) === null ? [] : data)),
+  acceptingEarly(completeDate),
+]

@@ -1,0 +1,168 @@
+import { X } from 'lucide-react'
+import { type SubmitEvent, useRef, useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import { isRuleUnderstood } from '../../../../src-shared/tasks/recurrence.ts'
+import type { Schedule, ScheduleChange } from '../../../../src-shared/tasks/schedule.ts'
+import { Button, classes, IconButton } from '../../../ui/button.tsx'
+import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { MonthGrid } from '../../../ui/month-grid.tsx'
+import { Popup, PopupCancel } from '../../../ui/popup.tsx'
+import { formatDay } from '../../../ui/time.ts'
+import { isTouch } from '../../../ui/touch.ts'
+import { isInCalendar, useMonthFrom } from '../../../ui/use-month.ts'
+import type { DateReader } from './date-words.ts'
+import { RuleField } from './rule-field.tsx'
+import './date-picker.css'
+
+export interface PickerRequest {
+  readonly at: DOMRectInit
+  readonly schedule: Schedule
+  readonly isDayOnly?: boolean
+  /** Gets only the parts that the user has changed. */
+  save(change: ScheduleChange): void
+  /** Called when it closes, saved or not. */
+  onEnd?(): void
+}
+
+type DatePickerProps = PickerRequest & DialogProps & { readonly read: DateReader }
+
+/** A task's day, time and repetition. */
+export function DatePicker({
+  at,
+  schedule,
+  isDayOnly,
+  read,
+  save,
+  onEnd,
+  onClose,
+}: DatePickerProps) {
+  const form = useRef<HTMLFormElement>(null)
+  const { month, words, isUnread, day, time, type, setTime } = useDayAndTime(schedule, read)
+  const [typedRule, setRule] = useState(schedule.rule ?? '')
+  const rule = typedRule.trim() || null
+  const isRuleRefused = rule !== null && rule !== schedule.rule && !isRuleUnderstood(rule, day)
+  const unread = isUnread ? t('This isn’t understood as a date.') : null
+  const problem = unread ?? (isRuleRefused ? t('This rule isn’t understood.') : null)
+  const close = (): void => {
+    onEnd?.()
+    onClose()
+  }
+  const finish = (chosen: Schedule): void => {
+    const changed = Object.entries(chosen).filter(
+      ([part, value]) => value !== schedule[part as keyof Schedule],
+    )
+    if (changed.length > 0) save(Object.fromEntries(changed))
+    close()
+  }
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault()
+    if (problem === null) finish({ day, time, rule })
+  }
+  return (
+    <Popup label={isDayOnly ? t('Date') : t('Due date')} at={at} onClose={close}>
+      <form
+        ref={form}
+        className={classes('date-picker', day === null && 'is-undated')}
+        onSubmit={submit}
+      >
+        <div className="date-picker-body">
+          <input
+            data-first={isTouch() ? undefined : ''}
+            aria-label={t('Date in words')}
+            aria-invalid={isUnread}
+            placeholder={t('Type a date, such as “tomorrow 3pm”')}
+            autoComplete="off"
+            value={words}
+            onChange={({ target }) => type(target.value)}
+            onKeyDown={(event) => {
+              if (event.key !== 'ArrowDown') return
+              event.preventDefault()
+              form.current?.querySelector<HTMLElement>('[aria-selected="true"]')?.focus()
+            }}
+          />
+          <p role="status">{unread ?? (day === null ? t('No date') : formatDay(day, 'fullDay'))}</p>
+          <MonthGrid
+            month={month}
+            describe={() => []}
+            onActivate={() => form.current?.requestSubmit()}
+          >
+            {() => null}
+          </MonthGrid>
+          {isDayOnly ? null : (
+            <>
+              <div className="date-picker-row">
+                <label>
+                  <span>{t('Time')}</span>
+                  <input
+                    type="time"
+                    value={time ?? ''}
+                    onChange={({ target }) => setTime(target.value || null)}
+                  />
+                </label>
+                {time === null ? null : (
+                  <IconButton
+                    label={t('Remove the time')}
+                    onClick={() => {
+                      form.current?.querySelector<HTMLElement>('[type="submit"]')?.focus()
+                      setTime(null)
+                    }}
+                  >
+                    <X size={15} aria-hidden />
+                  </IconButton>
+                )}
+              </div>
+              <RuleField rule={typedRule} day={day} today={month.today} onChange={setRule} />
+            </>
+          )}
+        </div>
+        <DialogActions>
+          {schedule.day === null ? null : (
+            <Button variant="quiet" onClick={() => finish({ day: null, time: null, rule: null })}>
+              {t('Remove')}
+            </Button>
+          )}
+          <PopupCancel />
+          <Button variant="main" type="submit" blocked={problem}>
+            {t('Save')}
+          </Button>
+        </DialogActions>
+      </form>
+    </Popup>
+  )
+}
+
+/** Typed words stand in for what was picked, until they are deleted or something else is picked. */
+function useDayAndTime(schedule: Schedule, read: DateReader) {
+  const [words, setWords] = useState('')
+  const [picked, setPicked] = useState({ day: schedule.day, time: schedule.time })
+  const withWords = (typed: string) => {
+    const found = read(typed, new Date())
+    if (found === null || !isInCalendar(found.day)) return null
+    return {
+      day: (found.isTimeOnly ? picked.day : null) ?? found.day,
+      time: found.time ?? picked.time,
+    }
+  }
+  const worded = withWords(words)
+  const current = worded ?? picked
+  const pick = (part: Partial<typeof picked>): void => {
+    setPicked({ ...current, ...part })
+    setWords('')
+  }
+  const month = useMonthFrom(schedule.day, (day) => pick({ day }))
+  // A task that repeats or reminds without being due gets a date only if one is picked.
+  const needsDay = schedule.time === null && (schedule.rule === null || current.time !== null)
+  return {
+    month,
+    words,
+    isUnread: worded === null && words.trim() !== '',
+    day: current.day ?? (needsDay ? month.today : null),
+    time: current.time,
+    setTime: (time: string | null) => pick({ time }),
+    type: (typed: string): void => {
+      setWords(typed)
+      const shown = typed.trim() === '' ? picked : withWords(typed)
+      if (shown !== null) month.follow(shown.day ?? month.today)
+    },
+  }
+}

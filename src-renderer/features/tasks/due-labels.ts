@@ -1,0 +1,31 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { addDays } from '../../../src-shared/time/local-time.ts'
+import { formatDay } from '../../ui/time.ts'
+
+/** "Today" or "Tomorrow". */
+export function nameOfDay(day: string, today: string): string | null {
+  if (day === today) return t('Today')
+  return day === addDays(today, 1) ? t('Tomorrow') : null
+}
+
+/** "Tomorrow 09:30", "Fri 21 May", "3 Jan 2028". */
+export function formatDue(day: string, time: string | null, today: string): string {
+  const isThisYear = day.slice(0, 4) === today.slice(0, 4)
+  const name = nameOfDay(day, today) ?? formatDay(day, isThisYear ? 'dayOfWeek' : 'dayOfYear')
+  return time === null ? name : `${name} ${time}`
+}
+
+/** The same for YYYY-MM-DDTHH:mm. */
+export function formatMinute(minute: string, today: string): string {
+  return formatDue(minute.slice(0, 10), minute.slice(11), today)
+}
+
+/** The rules that the picker offers, as they are written and as they are shown. */
+export const usualRules: ReadonlyMap<string, string> = new Map([
+  ['every day', t('Every day')],
+  ['every weekday', t('Every weekday')],
+  ['every week', t('Every week')],
+  ['every 2 weeks', t('Every 2 weeks')],
+  ['every month', t('Every month')],
+  ['every year', t('Every year')],
+])

@@ -1,0 +1,46 @@
+import { Repeat } from 'lucide-react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
+import type { Priority } from '../../../src-shared/tasks/fields.ts'
+import { classes } from '../../ui/button.tsx'
+import { formatDue, formatMinute, usualRules } from './due-labels.ts'
+
+const priorityLabels: Readonly<Record<Priority, string>> = {
+  highest: t('Highest priority'),
+  high: t('High priority'),
+  medium: t('Medium priority'),
+  low: t('Low priority'),
+  lowest: t('Lowest priority'),
+}
+
+interface TaskDetailsProps {
+  readonly task: ListedTask
+  readonly today: string
+}
+
+/** What a task's line says besides its words and when it is due. */
+export function TaskDetails({ task, today }: TaskDetailsProps) {
+  const { status, priority, start, scheduled, due, dueTime, remindAt, rule, ruleUnderstood } = task
+  const remindsApart = remindAt !== null && remindAt !== `${due}T${dueTime}`
+  return (
+    <>
+      {status === 'inProgress' && <span className="task-started">{t('In progress')}</span>}
+      {priority && <span>{priorityLabels[priority]}</span>}
+      {start && <span>{t('Starts: {date}', { date: formatDue(start, null, today) })}</span>}
+      {scheduled && (
+        <span>{t('Scheduled: {date}', { date: formatDue(scheduled, null, today) })}</span>
+      )}
+      {remindsApart && (
+        <span>{t('Reminder: {time}', { time: formatMinute(remindAt, today) })}</span>
+      )}
+      {rule && (
+        <span className={classes('task-rule', !ruleUnderstood && 'is-unknown')}>
+          <Repeat size={12} aria-hidden />
+          {ruleUnderstood
+            ? (usualRules.get(rule) ?? rule)
+            : t('Won’t repeat: “{rule}” isn’t understood', { rule })}
+        </span>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,53 @@
+/** Follows the rows of a list of tasks from one response to the next. */
+import { pushTo } from '../../../src-shared/base/collections.ts'
+import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
+
+export interface Row extends ListedTask {
+  /** Unlike the key, it stays when the task gets another date. */
+  readonly id: string
+  /** False for a row that only stays because it was checked here. */
+  readonly isListed: boolean
+}
+
+const keyOf = ({ noteId, key }: ListedTask): string => `${noteId} ${key}`
+const wordsOf = ({ noteId, markdown }: ListedTask): string => `${noteId} ${markdown}`
+
+let lastId = 0
+
+/** The rows for `open`, plus those of `before` for which `stays` holds, each after the row that it followed. */
+export function nextRows(
+  open: readonly ListedTask[],
+  before: readonly Row[],
+  stays: (id: string) => boolean,
+): readonly Row[] {
+  const rows = withIds(open, before, stays)
+  const listed = new Set(rows.map(({ id }) => id))
+  const behind = new Map<string, Row[]>()
+  let anchor = ''
+  for (const row of before) {
+    if (listed.has(row.id)) anchor = row.id
+    else if (stays(row.id)) pushTo(behind, anchor, { ...row, isListed: false })
+  }
+  return [...(behind.get('') ?? []), ...rows.flatMap((row) => [row, ...(behind.get(row.id) ?? [])])]
+}
+
+/** A task with a new key takes over the row of one that is gone, if only these two have their words. */
+function withIds(
+  open: readonly ListedTask[],
+  before: readonly Row[],
+  stays: (id: string) => boolean,
+): readonly Row[] {
+  const known = new Map(before.map((row) => [keyOf(row), row]))
+  const keys = new Set(open.map(keyOf))
+  const gone = new Map<string, Row[]>()
+  const added = new Map<string, ListedTask[]>()
+  for (const row of before)
+    if (!keys.has(keyOf(row)) && !stays(row.id)) pushTo(gone, wordsOf(row), row)
+  for (const task of open) if (!known.has(keyOf(task))) pushTo(added, wordsOf(task), task)
+  return open.map((task) => {
+    const former = gone.get(wordsOf(task))
+    const isSame = former?.length === 1 && added.get(wordsOf(task))?.length === 1
+    const row = known.get(keyOf(task)) ?? (isSame ? former[0] : undefined)
+    return { ...task, id: row?.id ?? String(++lastId), isListed: true }
+  })
+}

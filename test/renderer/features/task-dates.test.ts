@@ -1,0 +1,160 @@
+import { CompletionContext } from '@codemirror/autocomplete'
+import { EditorState, Text, type TransactionSpec } from '@codemirror/state'
+import fc from 'fast-check'
+import { afterEach, describe, expect, test, vi } from 'vitest'
+import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
+import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
+import { chipsOf } from '../../../src-renderer/features/tasks/dates/chips.ts'
+import {
+  completeDate,
+  dueDistanceMax,
+} from '../../../src-renderer/features/tasks/dates/completion.ts'
+import { followLine } from '../../../src-renderer/features/tasks/dates/task-lines.ts'
+import { nextRows } from '../../../src-renderer/features/tasks/task-rows.ts'
+import { difference } from '../../../src-renderer/session/difference.ts'
+
+test.each([
+  ['- [ ] Pay 📅 2027-05-13', ['Overdue']],
+  ['> 1. [/] Pay [due:: 2027-05-13]', ['Overdue']],
+  ['- [ ] Pay ⏰ 2027-05-15 09:00', ['Tomorrow']],
+  ['- [ ] Pay ⏰ 09:00 🔁 every day 📅 2027-05-21', ['Fri', undefined, undefined]],
+  ['- [x] Pay 📅 2027-05-13', [undefined]],
+  ['- [-] Pay 📅 2027-05-13', [undefined]],
+  ['- [ ] Pay 📅 2027-02-30', []],
+  ['- Pay 📅 2027-05-13', []],
+])('the chips of “%s” say %j', (line, hints) => {
+  expect(
+    chipsOf(line, '2027-05-14').map(({ value }) => value.spec.attributes['data-hint']),
+  ).toEqual(hints)
+})
+
+describe('completion', () => {
+  afterEach(() => {
+    vi.useRealTimers()
+    vi.unstubAllGlobals()
+  })
+
+  /** Takes the first option at `‸`. Null: there is none. */
+  async function completed(text: string): Promise<string | null> {
+    vi.setSystemTime('2027-05-14T20:00')
+    vi.stubGlobal('navigator', { language: 'en-GB' })
+    const at = text.indexOf('‸')
+    let state = EditorState.create({ doc: text.replace('‸', ''), extensions: boundedMarkdown() })
+    const found = await completeDate(new CompletionContext(state, at, false))
+    const option = found?.options[0]
+    if (!found || typeof option?.apply !== 'function') return null
+    const dispatch = (spec: TransactionSpec): void => {
+      state = state.update(spec).state
+    }
+    option.apply({ state, dispatch } as never, option, found.from, at)
+    return state.update(state.replaceSelection('‸')).newDoc.toString()
+  }
+
+  test.each([
+    ['- [ ] Pay due: tomorrow 3pm‸ #home', '- [ ] Pay due: 2027-05-15 15:00‸ #home'],
+    ['- [ ] Pay 📅 next friday 9am‸', '- [ ] Pay ⏰ 09:00 📅 2027-05-21‸'],
+    ['- [ ] Pay [due:: sunday‸]', '- [ ] Pay [due:: 2027-05-16‸]'],
+    ['- [ ] Pay due: tom‸', '- [ ] Pay due: 2027-05-15‸'],
+    ['- [ ] Pay due: 2027-05-15‸', null],
+    ['- [ ] Pay due: ‸2027-05-15', null],
+    ['- [ ] Pay due: mon‸ey', null],
+    ['- [ ] Pay overdue: friday‸', null],
+    ['- [ ] Pay `due: friday‸`', null],
+    ['Pay due: friday‸', null],
+    ['```\n- [ ] Pay due: friday‸\n```', null],
+  ])('%j becomes %j', async (text, expected) => {
+    expect(await completed(text)).toBe(expected)
+  })
+
+  test('the sign counts up to a distance', async () => {
+    const typed = (length: number) => completed(`- [ ] Pay ${'due: friday'.padEnd(length)}‸`)
+    expect(await typed(dueDistanceMax)).not.toBeNull()
+    expect(await typed(dueDistanceMax + 1)).toBeNull()
+  })
+})
+
+describe('the picker’s line', () => {
+  /** The index in `after` of a line of `before`, when the change arrives as a diff. */
+  function followed(
+    before: readonly string[],
+    index: number,
+    after: readonly string[],
+  ): number | null {
+    const state = EditorState.create({ doc: Text.of(before) })
+    const now = Text.of(after)
+    const line = followLine(
+      state.doc.line(index + 1),
+      state.doc,
+      state.changes(difference(state.doc, now)),
+      now,
+    )
+    return line && line.number - 1
+  }
+
+  const milk = '- [ ] Buy milk for Anna'
+  const eggs = '- [ ] Buy eggs for Anna'
+  const pills = (box: string, day: number) => `- [${box}] Pills 🔁 every day 📅 2027-03-0${day}`
+
+  test.each([
+    ['moved', [milk, eggs], 0, [eggs, milk], 1],
+    ['reworded', [milk, eggs], 0, [`${milk} and Tom`, eggs], 0],
+    ['one of two twins', [milk, milk], 1, ['Shop', milk, milk], 2],
+    ['deleted beside a similar one', [milk, eggs], 0, [eggs], null],
+    ['a twin of a deleted one', [milk, milk], 0, [milk], null],
+    ['replaced', [milk], 0, ['- [ ] Call Tom'], null],
+    ['checked and repeated', [pills(' ', 1)], 0, [pills(' ', 2), pills('x', 1)], null],
+  ])('is followed or given up when it is %s', (_, before, index, after, expected) => {
+    expect(followed(before, index, after)).toBe(expected)
+  })
+
+  test('is never another task, however lines are moved, repeated and deleted', () => {
+    const all = [
+      milk,
+      eggs,
+      `${milk} 2`,
+      `${milk} 3`,
+      pills(' ', 1),
+      pills(' ', 2),
+      pills('x', 1),
+      '',
+    ]
+    const before = fc.shuffledSubarray(all, { minLength: all.length })
+    const after = fc.array(fc.constantFrom(...all), { minLength: 1 })
+    fc.assert(
+      fc.property(before, after, fc.nat(all.length - 1), (old, fresh, index) => {
+        const found = followed(old, index, fresh)
+        if (found !== null) expect(fresh[found]).toBe(old[index])
+        else expect(fresh.filter((line) => line === old[index])).not.toHaveLength(1)
+      }),
+      { numRuns: 500 },
+    )
+  })
+})
+
+describe('the rows of Tasks', () => {
+  const listed = (...days: number[]) =>
+    openTasksOf(days.map((day) => `- [ ] Call due: 2027-05-0${day} 09:00`).join('\n')).map(
+      (task) => ({ ...task, noteId: 'home', noteTitle: 'Home', ruleUnderstood: null }),
+    )
+  const before = nextRows(listed(1, 2), [], () => false)
+  const [first, second] = before.map(({ id }) => id)
+
+  test('a task that is postponed, on any device, keeps its row and stays open', () => {
+    expect(nextRows(listed(2, 3), before, () => false)).toMatchObject([
+      { id: second },
+      { id: first, due: '2027-05-03', isListed: true },
+    ])
+  })
+
+  test('a checked row stays beside its next occurrence', () => {
+    expect(nextRows(listed(2, 3), before, (id) => id === first)).toMatchObject([
+      { id: first, isListed: false },
+      { id: second },
+      { due: '2027-05-03' },
+    ])
+  })
+
+  test('no row is taken over if two tasks could be meant', () => {
+    expect([first, second]).not.toContain(nextRows(listed(3), before, () => false)[0]?.id)
+  })
+})
