@@ -309,6 +309,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/markdown',
       'src-shared/members',
       'src-shared/ipc/steps.ts',
+      'src-shared/tasks/fields.ts',
     ],
     packages: [],
   },

@@ -112,7 +112,7 @@ export function receiveUpdates(
       const merged = mergeOnce(text, waiting.changes, over, kind)
       const { local, remote } = merged ?? mapOnce(waiting.changes, over)
       const conflict =
-        kind !== null && merged?.hasConflict && waiting.conflict === undefined
+        merged?.needsReview && waiting.conflict === undefined
           ? { base: start.toString(), ours: changes.apply(state.doc).toString() }
           : waiting.conflict
       text = waiting.changes.apply(text)

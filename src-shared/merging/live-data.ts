@@ -1,12 +1,19 @@
-/** Live edits of a scene or a data note are merged like offline ones: mapping by characters would mix two numbers, or two compressed scenes. */
+/**
+ * Live edits of a scene, a data note or a repeating task are merged like offline ones: mapping by characters would mix two numbers or
+ * two compressed scenes, or add the next occurrence twice.
+ */
 
 import type { DataKind } from '../base/data-kind.ts'
 import { isDrawing, layoutOf, type Part } from '../drawings/layout.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
 import { type Changes, insertedBy, splice } from '../notes/replicated/splice.ts'
+import { mayRepeat } from '../tasks/fields.ts'
 import { diff } from './diff.ts'
 import { merge } from './merge.ts'
 import type { MergedText } from './merged-text.ts'
+import { lineStart } from './outline.ts'
+import { stateOf } from './repeating/line-state.ts'
+import { occurrencesIn } from './repeating/occurrences.ts'
 import type { Three } from './three.ts'
 
 /** Whether one change of a drawing reaches into its scene, and the other into the scene or the sections. */
@@ -17,6 +24,18 @@ export function sharesScene(text: string, one: Changes, other: Changes): boolean
   return (
     (touches(one, scene) && touches(other, data)) || (touches(one, data) && touches(other, scene))
   )
+}
+
+/** Whether both changes reach a repeating task's line, and one does more than reword it. */
+export function sharesRepeatingTask(text: string, one: Changes, other: Changes): boolean {
+  const reachesRule = ({ from, to }: Edit) =>
+    mayRepeat(text.slice(lineStart(text, from), text.indexOf('\n', to) + 1 || text.length))
+  const sides = [one, other]
+  if (!mayRepeat(text) || !sides.every((side) => editsOf(side).some(reachesRule))) return false
+  const statesIn = (whole: string) =>
+    JSON.stringify(occurrencesIn(whole).map((line) => stateOf(line.text)))
+  const before = statesIn(text)
+  return sides.some((side) => statesIn(splice(text, side)) !== before)
 }
 
 function touches(changes: Changes, { from, to }: Part): boolean {
@@ -49,7 +68,8 @@ export function mergeLiveData(
   foreign: Changes,
   kind: DataKind | null,
 ): { readonly local: Changes; readonly foreign: Changes; readonly hasConflict: boolean } | null {
-  if (!kind && !sharesScene(text, local, foreign)) return null
+  if (!kind && !sharesScene(text, local, foreign) && !sharesRepeatingTask(text, local, foreign))
+    return null
   const ours = splice(text, local)
   const theirs = splice(text, foreign)
   const { text: merged, conflicts } = mergeLive([text, theirs, ours], kind)

@@ -17,6 +17,7 @@ import type { MergedText } from './merged-text.ts'
 import { type Outline, outlineOf } from './outline.ts'
 import { mergePlain } from './plain/merge-plain.ts'
 import { withProperties } from './properties.ts'
+import { withRepeatingTasks } from './repeating/merge-repeating.ts'
 import { withBases, withLists, withTables } from './structures/by-structure.ts'
 import { areAllDifferent, changed, mapThree, type Three } from './three.ts'
 
@@ -51,6 +52,11 @@ export function mergeCanvas(base: string, theirs: string, ours: string): string 
 }
 
 function mergeMarkdown(texts: Three<string>): MergedText {
+  if (!areAllDifferent(texts)) return { text: changed(texts), conflicts: [] }
+  return withRepeatingTasks(texts, mergeSettled)
+}
+
+function mergeSettled(texts: Three<string>): MergedText {
   if (!areAllDifferent(texts)) return { text: changed(texts), conflicts: [] }
   return withProperties(texts, (bodies) => withHalfTyped(bodies, mergeBody))
 }

@@ -3,6 +3,7 @@
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
+import { withSettledTasks } from '../../../src-shared/merging/repeating/merge-repeating.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../logic/edits/map-range.ts'
 import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
@@ -33,7 +34,8 @@ export function remerged(
   result: string,
   rewrites: readonly Rewrite[],
 ): Remerged {
-  const texts = followingRewrites([base, first, splice(base, changes)], rewrites, null)
+  const given = followingRewrites([base, first, splice(base, changes)], rewrites, null)
+  const texts = withSettledTasks(given)
   const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts, null)
   const toResult = diff(text, result)

@@ -2,7 +2,7 @@
 
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { sharesScene } from '../../../src-shared/merging/live-data.ts'
+import { sharesRepeatingTask, sharesScene } from '../../../src-shared/merging/live-data.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import {
@@ -44,7 +44,12 @@ export function reverted(
   const now = splice(after, since)
   const texts = isShared ? withConcurrentEdits({ before, after }, now, kind) : { before, after }
   const isOverlapping = texts.before !== before || overlap(after, undoing, kept)
-  if (kind || isOverlapping || sharesScene(after, back, since)) {
+  if (
+    kind ||
+    isOverlapping ||
+    sharesScene(after, back, since) ||
+    sharesRepeatingTask(after, back, since)
+  ) {
     // Today's text is `ours`, whose value of a property wins.
     return { changes: diff(now, merge(texts.after, texts.before, now, kind).text), isOverlapping }
   }

@@ -8,6 +8,7 @@ import {
   type WordCounts,
   wordsOf,
 } from '../../logic/matching/words.ts'
+import { addsChecks, hasAllChecks, withoutOccurrences } from './shared-checks.ts'
 
 export interface SeenText {
   readonly text: string
@@ -43,7 +44,7 @@ export function chooseBase(
   const [savedPart = '', ...parts] = withoutSharedLines([saved, ...texts.map(({ text }) => text)])
   const save = featuresOf(savedPart)
   const counts = parts.map(featuresOf)
-  const floor = newestSeen(texts, counts, save)
+  const floor = newestSeen(texts, counts, save, saved)
   const isBegun = ({ text }: SeenText) => text !== saved && saved.startsWith(text)
   // A file that was read while it was still being written.
   const partial = texts.findLastIndex((text) => text.isRead && isBegun(text))
@@ -123,6 +124,7 @@ function newestSeen(
   texts: readonly SeenText[],
   counts: readonly Features[],
   save: Features,
+  saved: string,
 ): ChosenBase {
   const most = new Map<string, number>()
   let seen: ChosenBase = { index: 0, isUnsure: false }
@@ -139,18 +141,36 @@ function newestSeen(
       ...newPairs.filter((pair) => pair.split(' ').some((word) => newWords.has(word))),
     ]
     const share = added.filter(isSaved).length / added.length
-    const { isRead = false, hasGap = false } = texts[index] ?? {}
-    const isMaybeSeen = share >= maybeSeenShare && [...newWords].some(isSaved)
+    const { text = '', isRead = false, hasGap = false } = texts[index] ?? {}
+    const before = texts[index - 1]?.text ?? text
+    const beside =
+      !isRead && addsChecks(before, text) ? seenBesideChecks(before, text, saved) : null
+    const isMaybeSeen =
+      beside?.index !== 0 && share >= maybeSeenShare && [...newWords].some(isSaved)
     if (index > 0 && isMaybeSeen) {
       const isSure = hasGap ? [...newWords].every(isSaved) : isRead || share > seenShare
       // Both sides may have made the same change, if the save has it but not the one before.
       const mayBeChance = !isRead && lacking.some((word) => words.has(word))
-      if (isSure || !hasGap) seen = { index, isUnsure: !isSure || mayBeChance }
+      if (isSure || !hasGap)
+        seen = { index, isUnsure: !isSure || mayBeChance || beside?.isUnsure === true }
     }
     if (index > 0 && newWords.size > 0) lacking = isMaybeSeen ? [] : [...newWords]
     for (const [key, count] of [...words, ...pairs]) if (isNew([key, count])) most.set(key, count)
   })
   return seen
+}
+
+/** Chooses between two texts, of which the second checks a repeating task. Its other new words decide, if it has any. */
+function seenBesideChecks(before: string, after: string, saved: string): ChosenBase {
+  const [old = '', now = '', rest = ''] = [before, after, saved].map(withoutOccurrences)
+  if (surplus(countWords(now), countWords(old)) === 0)
+    return { index: hasAllChecks(before, after, saved) ? 1 : 0, isUnsure: false }
+  return newestSeen(
+    [{ text: old }, { text: now }],
+    [old, now].map(featuresOf),
+    featuresOf(rest),
+    rest,
+  )
 }
 
 /** The closest text that has no word which came after `floor` and is not in the save. In doubt the older one. */

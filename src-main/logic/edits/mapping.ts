@@ -23,7 +23,8 @@ export interface Mapped {
 /**
  * Maps by characters. If both insert at one position, the local insertion comes first, because it continues text typed here,
  * unless that would join a new line to the other's words.
- * Identical replacements are applied once: two users who tick the same box get one tick. Two edits of a scene or a data note are merged.
+ * Identical replacements are applied once: two users who tick the same box get one tick. Two edits of a scene, a data note or a
+ * repeating task are merged.
  */
 export function mapBoth(
   text: string,

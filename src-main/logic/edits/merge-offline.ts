@@ -2,7 +2,11 @@
 
 import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { mergeLive, sharesScene } from '../../../src-shared/merging/live-data.ts'
+import {
+  mergeLive,
+  sharesRepeatingTask,
+  sharesScene,
+} from '../../../src-shared/merging/live-data.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedText } from '../../../src-shared/merging/merged-text.ts'
 import type {
@@ -103,7 +107,7 @@ export function rebaseOnRemote(
   return { commands: rebased, foreign, offlineMerges }
 }
 
-/** Mapping a live edit by characters would garble a data note, a view, a scene or two restorations, or leave a rewritten name in the place of a deleted link. */
+/** Mapping a live edit by characters would garble a data note, a view, a scene, a repeating task or two restorations, or leave a rewritten name in the place of a deleted link. */
 function needsMerge(
   commands: readonly NoteCommand[],
   { text, foreign, offlineUpTo, rewrites, note }: RemoteChange,
@@ -117,6 +121,7 @@ function needsMerge(
   if (own.some((each) => concurrentWith(each, restorations).length > 0)) return true
   const local = composeAll([first, ...rest])
   if (sharesScene(text, local, foreign) || garblesBase(text, local, foreign)) return true
+  if (sharesRepeatingTask(text, local, foreign)) return true
   if (rewrites.length === 0 || !collide(local, foreign)) return false
   const texts: Texts = [text, splice(text, foreign), splice(text, local)]
   return followingRewrites(texts, rewrites, null) !== texts

@@ -3,11 +3,12 @@
 import { firstWhere } from '../../../src-shared/base/collections.ts'
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { editsOf, mergeLive } from '../../../src-shared/merging/live-data.ts'
+import { editsOf, mergeLive, sharesRepeatingTask } from '../../../src-shared/merging/live-data.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { importChangesLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { type Changes, splice, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
+import { mayRepeat } from '../../../src-shared/tasks/fields.ts'
 import { mapBoth } from './mapping.ts'
 import { trimConflictRecord } from './merge-offline.ts'
 import { followingRewrites, type Texts } from './rewrites/follow.ts'
@@ -58,6 +59,7 @@ export function rebased(screen: string, edit: string | Changes, since: SinceBase
   const isMerged =
     Boolean(dataKind) ||
     kind === 'apart' ||
+    (mayRepeat(base) && sharesRepeatingTask(base, composeAll(since.changes), changes)) ||
     (kind === 'live' && typeof edit === 'string' && writesInRemoved(changes, diff(base, screen)))
   if (!isMerged && rewrites.length === 0) return mapped()
   const given: Texts = [base, screen, splice(base, changes)]

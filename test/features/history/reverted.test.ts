@@ -115,3 +115,12 @@ test('what was written after the change is neither lost nor doubled, wherever it
     { numRuns: Number(process.env.RUNS ?? 300) },
   )
 })
+
+test('[M6] undoing an old check of a repeating task leaves one open occurrence', () => {
+  const open = (day: number) => `- [ ] Pills 🔁 every day 📅 2027-03-0${day}\n`
+  const done = (day: number) => `- [x] Pills 🔁 every day 📅 2027-03-0${day} ✅ 2027-03-0${day}\n`
+  const checked = [open(1), open(2) + done(1)]
+  expect(undone(...checked, open(3) + done(2) + done(1))[0]).toBe(open(3) + done(2))
+  const reworded = (text: string) => text.replace('Pills', 'Drops')
+  expect(undone(...checked, reworded(checked[1]))[0]).toBe(reworded(open(1)))
+})

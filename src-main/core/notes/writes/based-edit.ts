@@ -20,6 +20,7 @@ import {
   replacing,
   weightOf,
 } from '../../../../src-shared/notes/replicated/splice.ts'
+import { mayRepeat } from '../../../../src-shared/tasks/fields.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { revAfter } from '../../../logic/edits/queue.ts'
 import { type Rebased, rebased, type SinceBase } from '../../../logic/edits/rebase.ts'
@@ -88,7 +89,8 @@ export function planChanges(
     (since.kind === 'apart' ||
       since.dataKind !== null ||
       since.rewrites.length > 0 ||
-      isDrawing(base))
+      isDrawing(base) ||
+      mayRepeat(base))
   const length = isMerged ? weight + base.length : weight
   return ok({ work: rebased, args: [document.text, changes, since], length, finish: pushed })
 }
@@ -137,8 +139,8 @@ function sinceBase(
   const isOffline = committed.some((each) => each.client !== client && !isLive(each.rev))
   const isLocal = committed.length === 0 && pending.commands.length > 0
   const dataKind = dataKindOfDocument(document)
-  // A data note is merged with pending edits too.
-  const lastRev = dataKind === null ? (note?.rev ?? 0) : revAfter(pending)
+  // A data note or a repeating task is merged with pending edits too.
+  const lastRev = dataKind === null && !mayRepeat(base) ? (note?.rev ?? 0) : revAfter(pending)
   return {
     base,
     dataKind,

@@ -187,3 +187,17 @@ test('either choice in a conflict of order gives that side’s order and keeps t
   expect(mine).toBe(added)
   expect(theirs).toBe(moved.replace('- copper', '- elm\n- copper'))
 })
+
+test('[M6] choosing a wording of a repeating task keeps its check and its next date', async () => {
+  const open = (mg: number, day: number) => `- [ ] Take ${mg} mg 🔁 every day 📅 2027-03-0${day}\n`
+  const done = '- [x] Take 15 mg 🔁 every day 📅 2027-03-01 ✅ 2027-03-01\n'
+  expect(await outcomes([open(5, 1), open(50, 1), open(15, 2) + done])).toMatchObject({
+    mine: open(50, 2) + done,
+    theirs: open(15, 2) + done,
+  })
+  expect(await outcomes(['- Tea\n', `- Tea\n${open(5, 1)}`, `- Tea\n${open(5, 2)}`])).toMatchObject(
+    {
+      places: [{ mine: open(5, 1).trim(), theirs: open(5, 2).trim() }],
+    },
+  )
+})

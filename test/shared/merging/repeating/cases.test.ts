@@ -1,0 +1,219 @@
+/** [M6] What two edits of a repeating task give. */
+import { describe, expect, test } from 'vitest'
+import { diff } from '../../../../src-shared/merging/diff.ts'
+import { mergeLiveData } from '../../../../src-shared/merging/live-data.ts'
+import { merge } from '../../../../src-shared/merging/merge.ts'
+import { withSettledTasks } from '../../../../src-shared/merging/repeating/merge-repeating.ts'
+import { taskPairsMax } from '../../../../src-shared/merging/repeating/successors.ts'
+import { canvasText, card, nodeValues } from '../../../support/canvases.ts'
+import { check, march, postpone } from './routines.ts'
+
+const pills = 'Pills ⏰ 09:00 🔁 every day'
+const open = (day: number, task = pills) => `- [ ] ${task} 📅 ${march(day)}\n`
+const done = (day: number, on = day, task = pills) =>
+  `- [x] ${task} 📅 ${march(day)} ✅ ${march(on)}\n`
+const base = open(1)
+const once = open(2) + done(1)
+const twice = open(3) + done(2) + done(1)
+const thrice = open(4) + done(3) + done(2) + done(1)
+const worded = (text: string, words = 'Vitamins') => text.replaceAll('Pills', words)
+const ticked = (text: string) => text.replace('[ ]', '[x]')
+const withId = (text: string) => text.replace(/\n$/, ' ^dose\n')
+
+type Case = readonly [base: string, one: string, other: string, merged: string]
+/** One side checks, and the other makes a change that reaches both lines. */
+const against = (change: (text: string) => string): Case => [base, once, change(base), change(once)]
+/** Both check, on the 1st and on the 2nd. */
+const bothCheck = (text: string): Case => [text, check(text), check(text, 2), check(text)]
+
+const mow = 'Mow 🔁 every week when done'
+const gym = (day: number) => open(day, 'Gym 🔁 every week')
+const undated = '- [ ] Stretch 🔁 every day\n'
+const fleeting = open(1, `${pills} 🏁 delete`)
+const family = (anna: string, ben: string) => `# Anna\n${anna}# Ben\n${ben}`
+
+const clean: Record<string, Case> = {
+  'checks on different days': bothCheck(base),
+  'checks in Dataview’s spelling': bothCheck('- [ ] Run [repeat:: every day] [due:: 2027-03-01]\n'),
+  'checks with ids and more dates': bothCheck(
+    withId(open(3, 'Rent 🆔 r1 🔁 every month ➕ 2027-01-01 🛫 2027-03-01')),
+  ),
+  'checks under an outer bullet': bothCheck(`- ${base}`),
+  'checks without a date': bothCheck(undated),
+  'two checks without a date, and one': [
+    undated,
+    check(check(undated, 2), 3),
+    check(undated),
+    check(check(undated), 3),
+  ],
+  'checks that delete the done line': [
+    fleeting,
+    check(check(fleeting)),
+    check(fleeting),
+    check(check(fleeting)),
+  ],
+  '`when done`': [
+    open(1, mow),
+    check(open(1, mow)),
+    check(open(1, mow), 3),
+    open(10, mow) + done(1, 1, mow),
+  ],
+  '`when done`, checked early, and a rewording': [
+    open(20, mow),
+    check(open(20, mow)),
+    open(20, `Now ${mow}`),
+    check(open(20, `Now ${mow}`)),
+  ],
+  'three checks and one': [base, thrice, check(base, 2), thrice],
+  'the next occurrence below': [
+    base,
+    done(1, 2) + done(2) + open(3),
+    done(1) + open(2),
+    done(1) + done(2) + open(3),
+  ],
+  'a check and a bare tick': [base, once, ticked(base), once],
+  'a bare tick of the next occurrence': [base, once, ticked(check(base, 2)), ticked(once)],
+  'a check and a start': [base, once, base.replace('[ ]', '[/]'), once],
+  'a check and a postponement': [
+    base,
+    once,
+    postpone(base, '10:00'),
+    check(postpone(base, '10:00')),
+  ],
+  'a postponement of the next one': [
+    base,
+    once,
+    postpone(check(base, 2), '10:00'),
+    postpone(once, '10:00'),
+  ],
+  'two postponements': [
+    base,
+    postpone(base, '10:00'),
+    postpone(base, '11:00'),
+    postpone(base, '11:00'),
+  ],
+  'a check and a later day': [base, once, open(5), open(5) + done(1)],
+  'a check and a day before the next one': [gym(1), check(gym(1)), gym(3), check(gym(1))],
+  'an earlier day and a rewording': [open(5), base, worded(open(5)), worded(base)],
+  'a check and a rewording': against(worded),
+  'a check and a tag': [
+    base,
+    once,
+    base.replace('\n', ' #am\n'),
+    check(base.replace('\n', ' #am\n')),
+  ],
+  'a check and another time': against((text) => text.replaceAll('09:00', '08:00')),
+  'a check and another rule': against((text) => text.replaceAll('day', 'week')),
+  'a check and a new block id': against(withId),
+  'a check and a new subtask': against((text) => `${text}  - [ ] Refill\n`),
+  'a check and a new parent': against((text) => `- Health\n${text.replace(/^-/gm, '  -')}`),
+  'a rewording after a check': [
+    base,
+    twice,
+    worded(open(2)) + done(1),
+    worded(open(3) + done(2)) + done(1),
+  ],
+  'a remark on the done line': [
+    base,
+    once,
+    open(2) + worded(done(1, 2), 'Pills, half'),
+    open(2) + worded(done(1), 'Pills, half'),
+  ],
+  'a check and a move': [
+    family(base, '- Tea\n'),
+    family(once, '- Tea\n'),
+    family('', `- Tea\n${base}`),
+    family('', `- Tea\n${once}`),
+  ],
+  'a done line that is filed away': [
+    family(base, '- Tea\n'),
+    family(once, '- Tea\n'),
+    family(open(2), `- Tea\n${done(1, 2)}`),
+    family(open(2), `- Tea\n${done(1)}`),
+  ],
+  'equal tasks under two headings': [
+    family(base, base),
+    family(once, base),
+    family(base, twice),
+    family(once, twice),
+  ],
+  'equal tasks on two days of the week': [
+    gym(1) + gym(4),
+    check(gym(1)) + check(gym(4), 5),
+    gym(1) + check(gym(4), 4),
+    check(gym(1)) + check(gym(4), 4),
+  ],
+  'a bare tick beside a new task': [base, once, ticked(base) + worded(base), once + worded(base)],
+  'a check taken back, and the next check': [once, base, twice, open(3) + done(2)],
+  'a check taken back, and a rewording': [once, base, worded(open(2)) + done(1), worded(base)],
+  'a check taken back, and an earlier done date': [check(base, 2), base, once, base],
+  'a check taken back, and a remark on it': [
+    once,
+    base,
+    open(2) + worded(done(1), 'Pills, half'),
+    base + worded(done(1), 'Pills, half'),
+  ],
+  'an uncheck that left the next line': [base, open(2) + base, thrice, thrice],
+  'two earlier done dates': [check(base, 3), check(base, 2), once, once],
+}
+
+const listed: Record<string, readonly [base: string, one: string, other: string, kept: RegExp]> = {
+  'two rewordings': [base, worded(once), worded(base, 'Drops'), /\[ \] Drops.*03-02/],
+  'a check and the end of the rule': [base, once, open(1, 'Pills ⏰ 09:00'), /\[ \].*03-02/],
+  'a check and a cancellation': [base, once, base.replace('[ ]', '[-]'), /\[ \].*03-02/],
+  'a block id on a day that is passed over': [gym(1), check(gym(1)), withId(gym(3)), /\^dose/],
+  'a task that both have added': ['- Tea\n', `- Tea\n${once}`, `- Tea\n${twice}`, /\[ \].*03-03/],
+}
+
+describe.each([
+  ['LF', (text: string) => text],
+  ['CRLF, and no last line end', (text: string) => text.trimEnd().replaceAll('\n', '\r\n')],
+])('with %s', (_, written) => {
+  test.each(Object.entries(clean))('%s', (_, texts) => {
+    const [start, one, other, text] = texts.map(written)
+    expect(merge(start, one, other, null)).toEqual({ text, conflicts: [] })
+    expect(merge(start, other, one, null)).toEqual({ text, conflicts: [] })
+  })
+
+  test.each(Object.entries(listed))('%s: a conflict', (_, [start, one, other, kept]) => {
+    for (const sides of [
+      [one, other],
+      [other, one],
+    ]) {
+      const { text, conflicts } = merge(...[start, ...sides].map(written), null)
+      expect(text).toMatch(kept)
+      expect(conflicts, text).not.toEqual([])
+    }
+  })
+})
+
+test('a check wins over a deletion', () => {
+  expect(merge(`- Tea\n${base}`, '- Tea\n', `- Tea\n${once}`, null).text).toBe(`- Tea\n${once}`)
+})
+
+test('a card of a canvas follows the rule', () => {
+  const texts = [base, twice, check(base, 2)].map((text) => canvasText([card('a', { text })]))
+  const { text, conflicts } = merge(...texts, 'canvas')
+  expect([nodeValues(text, 'text'), conflicts]).toEqual([[twice], []])
+})
+
+test.each([
+  ['in code', [base, once, twice].map((text) => `\`\`\`\n${text}\`\`\`\n`)],
+  ['in a comment', [base, once, twice].map((text) => `%%\n${text}%%\n`)],
+  ['without a rule', [base, once, twice].map((text) => text.replaceAll('🔁', ''))],
+  ['that are only reworded', [base, worded(base, 'Pills a'), worded(base, 'Pills b')]],
+])('lines %s are left to the merge by lines, and live to the mapping', (_, texts) => {
+  const [start, one, other] = texts
+  expect(withSettledTasks(texts)).toEqual(texts)
+  expect(mergeLiveData(start, diff(start, one), diff(start, other), null)).toBeNull()
+})
+
+test('tasks are compared up to `taskPairsMax` pairs', () => {
+  const isSettled = (count: number) => {
+    const texts = [base, once, check(base, 2)].map((text) =>
+      Array.from({ length: count }, (_, at) => worded(text, `Bed ${at}`)).join(''),
+    )
+    return withSettledTasks(texts)[2] === texts[1]
+  }
+  expect([0, 1].map((more) => isSettled(Math.sqrt(taskPairsMax) + more))).toEqual([true, false])
+})

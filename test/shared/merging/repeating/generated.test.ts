@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest'
+import { merge } from '../../../../src-shared/merging/merge.ts'
+import { kinds, routineOf, seeds } from './routines.ts'
+
+test.each(kinds)('[M6] two or three devices %s apart', (kind) => {
+  const chosen = seeds(450).filter((seed) => kinds[seed % kinds.length] === kind)
+  const faults = []
+  let listed = 0
+  for (const seed of chosen) {
+    const { base, sides, faultIn } = routineOf(seed, 2 + (seed % 2))
+    let text = base
+    let conflicts = 0
+    for (const side of sides) {
+      const merged = merge(base, text, side, null)
+      text = merged.text
+      conflicts += merged.conflicts.length
+    }
+    const fault = faultIn(text, conflicts)
+    if (fault !== null) faults.push({ seed, fault, base, sides, text })
+    if (conflicts > 0) listed++
+  }
+  if (process.env.RUNS) console.info(`${kind}: ${listed} of ${chosen.length} list a conflict`)
+  expect(faults.slice(0, 3), `${faults.length} faults`).toEqual([])
+})
