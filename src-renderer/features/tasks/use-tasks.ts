@@ -64,7 +64,7 @@ export function useTasks(request: TasksRequest): Tasks {
     },
     postpone: (task, until, shown) =>
       change(task, t('Reminder: {time}', { time: shown }), (named) =>
-        bridge.call('tasks/postpone', { ...named, until }),
+        bridge.call('tasks/postpone', { ...named, until, withKeys: true }),
       ),
     reschedule: (task, parts) => {
       const notice = parts.day

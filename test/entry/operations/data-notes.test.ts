@@ -248,7 +248,8 @@ test('postponing and checking a task, and linking a mention, change only that ca
   const id = ids['Plan.canvas']
   const task = async () => (await api('tasks?by=due&dataNotes=true')).tasks[0]
   expect(await task()).toMatchObject({ noteId: id, dataKind: 'canvas', text: 'Buy rope' })
-  value(await call('tasks/postpone', { id, key: (await task()).key, until: '2031-05-02T10:00' }))
+  const later = { id, key: (await task()).key, until: '2031-05-02T10:00' }
+  expect(value(await call('tasks/postpone', later))).toBeNull()
   value(await call('tasks/tick', { id, key: (await task()).key, done: true }))
   for (const [target, note] of [
     [ids.Diary, id],
