@@ -3,6 +3,7 @@ import { type SubmitEvent, useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { isRuleUnderstood } from '../../../../src-shared/tasks/recurrence.ts'
 import type { Schedule, ScheduleChange } from '../../../../src-shared/tasks/schedule.ts'
+import { useCall } from '../../../bridge/use-call.ts'
 import { Button, classes, IconButton } from '../../../ui/button.tsx'
 import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
 import { MonthGrid } from '../../../ui/month-grid.tsx'
@@ -149,7 +150,8 @@ function useDayAndTime(schedule: Schedule, read: DateReader) {
     setPicked({ ...current, ...part })
     setWords('')
   }
-  const month = useMonthFrom(schedule.day, (day) => pick({ day }))
+  const weeks = useCall('daily/settings', null).data?.weeks
+  const month = useMonthFrom(schedule.day, (day) => pick({ day }), weeks?.firstDay)
   // A task that repeats or reminds without being due gets a date only if one is picked.
   const needsDay = schedule.time === null && (schedule.rule === null || current.time !== null)
   return {
