@@ -11,6 +11,7 @@ import { forwardSignals } from './forward-signals.ts'
 import { headlessProgram, startHeadless } from './headless.ts'
 import { createPrinter } from './print.ts'
 import { readText } from './read-text.ts'
+import { diagnoseStart } from './start-advice.ts'
 
 const require = createRequire(import.meta.url)
 const { env } = process
@@ -57,6 +58,8 @@ function openDesktop(executable: string): void {
     const isUnable = signal !== null || code === 127 || (code !== 0 && !hasScreen())
     if (!isUnable || wasSignaled()) process.exit(code ?? 1)
     print(`Electron cannot run here (${signal ?? `code ${code}`}).`)
+    const advice = diagnoseStart(executable, process.argv.slice(2))
+    if (advice !== null) print(advice)
     void openInBrowser()
   })
 }

@@ -3,13 +3,14 @@ import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
 
 const start = resolve(import.meta.dirname, '../../../src-main/entry/launch/start.ts')
 
 test.each([
   ['is not there', null],
-  ['cannot run here', '#!/bin/sh\nkill -TRAP $$\n'],
+  ['cannot run here', '#!/bin/sh\necho Running as root >&2\nkill -TRAP $$\n'],
 ])(
   'where Electron’s runtime %s, npm start opens the app in the browser, and shuts down cleanly',
   async (_reason, runtime) => {
@@ -29,8 +30,9 @@ test.each([
         DISPLAY: ':9',
         ELECTRON_OVERRIDE_DIST_PATH: folder,
       },
-      stdio: ['ignore', 'ignore', 'inherit'],
+      stdio: ['ignore', 'pipe', 'inherit'],
     })
+    const printed = text(npmStart.stdout)
     await expect.poll(() => existsSync(opened), { timeout: 100_000 }).toBe(true)
     const led = await fetch(readFileSync(opened, 'utf8').trim(), { redirect: 'manual' })
     const page = await fetch(led.headers.get('location') ?? '')
@@ -38,6 +40,8 @@ test.each([
     npmStart.kill('SIGINT')
     expect((await once(npmStart, 'exit'))[0]).toBe(0)
     expect(existsSync(join(notes, 'lock'))).toBe(false)
+    const isAdvised = runtime !== null && process.platform === 'linux'
+    expect((await printed).includes('npm start -- --no-sandbox')).toBe(isAdvised)
     rmSync(folder, { recursive: true })
   },
 )
