@@ -30,6 +30,7 @@ import { FirstRun } from './first-run.tsx'
 import { Panes } from './layout.tsx'
 import { followNativeMenus } from './native-menus.ts'
 import { NoticeNote } from './notice-note.tsx'
+import { ReminderNotices } from './reminder-notices.tsx'
 import { Sidebar } from './sidebar.tsx'
 import { UndeliveredKeys, UndeliveredNotice } from './undelivered-keys.tsx'
 
@@ -106,6 +107,7 @@ function Frame(services: Services) {
       <OpenDialog dialogs={dialogs} />
       <UndeliveredKeys />
       <NoticeBar Subject={NoticeNote}>
+        <ReminderNotices />
         <RenameProgress />
         <UndeliveredNotice />
         <DraftOffer ports={services} />

@@ -16,6 +16,7 @@ import type {
   DesktopBridge,
   DesktopMenus,
   DesktopPreferences,
+  DesktopReminders,
   OutsideFile,
   PickRequest,
   Printed,
@@ -48,6 +49,8 @@ export interface WindowBridge extends Bridge {
   readonly desktop: DesktopPreferences | null
   /** Null in a browser. */
   readonly menus: DesktopMenus | null
+  /** Only the desktop app has them. */
+  readonly reminders?: DesktopReminders
   readonly connection: Readable<Connection>
   retryNow(): void
   /** Accepts a pasted address or token. Returns an error message, or null on success. */
@@ -124,6 +127,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     shell: 'desktop',
     desktop: desktop.preferences,
     menus: desktop.menus,
+    reminders: desktop.reminders,
     connection,
     call: (name, request) => desktop.call(name, request),
     subscribe: (name, listener) => desktop.subscribe(name, listener),

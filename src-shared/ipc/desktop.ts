@@ -73,6 +73,21 @@ export interface DesktopMenus {
   onContextMenu(listener: () => ContextOffer): void
 }
 
+/** A reminder for which the system shows no notification. Its texts are translated. */
+export interface ReminderNotice {
+  readonly id: number
+  readonly message: string
+  readonly detail: string
+  readonly buttons: readonly string[]
+}
+
+export interface DesktopReminders {
+  /** The listener gets all that are to be shown. Returns a function that unsubscribes. */
+  subscribe(listener: (notices: readonly ReminderNotice[]) => void): () => void
+  /** `button` is an index; null dismisses the notice. */
+  answer(id: number, button: number | null): Promise<void>
+}
+
 export const pickPurposes = ['attach', 'picture', 'import-files', 'import-folder'] as const
 
 export interface PickRequest {
@@ -107,6 +122,7 @@ interface PickedPart {
 export interface DesktopBridge extends Bridge {
   readonly preferences: DesktopPreferences
   readonly menus: DesktopMenus
+  readonly reminders: DesktopReminders
   /**
    * Shows a save dialog and writes these notes (null: all) as a zip of Markdown, which it names by `title`. Returns the file name,
    * or null if canceled.

@@ -33,6 +33,7 @@ export const quick = [
   'entry/shell/desktop-settings.test.ts',
   'entry/shell/file-dialogs.test.ts',
   'entry/shell/key-ring.test.ts',
+  'entry/shell/linux-waits.test.ts',
   'entry/shell/login-item.test.ts',
   'entry/shell/menu-rules.test.ts',
   'entry/shell/menu.test.ts',

@@ -35,6 +35,8 @@ export const channels = {
   language: 'desktop/language',
   shortcuts: 'desktop/shortcuts',
   pauseShortcuts: 'desktop/pause-shortcuts',
+  reminders: 'desktop/reminders',
+  answerReminder: 'desktop/answer-reminder',
   ping: 'desktop/ping',
   ready: 'desktop/ready',
   dismiss: 'desktop/dismiss',

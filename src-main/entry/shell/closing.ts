@@ -2,12 +2,13 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { DesktopSettings } from './desktop-settings.ts'
 import type { Question } from './question.ts'
 
-/** `hide`: the window closes and Quire keeps running in the tray. `minimise`: used instead if there is no tray. */
+/** `hide`: the window closes and Quire keeps running. `minimise`: used instead if there is no tray, where that is possible. */
 export type Closing = 'hide' | 'minimise' | 'quit' | 'stay'
 
 export interface ClosingState {
   readonly keepsRunning: DesktopSettings['keepsRunning']
   readonly hasTray: boolean
+  readonly canMinimize: boolean
   /** Other devices of the group. */
   readonly others: number
   /** The global shortcut for quick notes is enabled. It works only while Quire runs. */
@@ -31,18 +32,20 @@ export function shouldAskToKeepRunning(state: ClosingState): boolean {
 
 /** What closing the last window does, or the question to ask the user while the window is still open. */
 export function closingOf(state: ClosingState): Closing | Question<Closing> {
-  const { keepsRunning, hasTray, unsent, unsentDetail } = state
-  const away = hasTray ? 'hide' : 'minimise'
+  const { keepsRunning, hasTray, canMinimize, unsent, unsentDetail } = state
+  const away = hasTray || !canMinimize ? 'hide' : 'minimise'
   if (keepsRunning === 'yes') return away
   if (!shouldAskToKeepRunning(state)) return unsent === 0 ? 'quit' : quitQuestion(state)
-  const reason = reasonToRun(state)
+  const paragraphs = [reasonToRun(state)]
+  if (unsent > 0) paragraphs.unshift(unsentDetail)
+  if (away === 'hide' && !hasTray) paragraphs.push(t('To get the window back, open Quire again.'))
   return {
     message: unsent === 0 ? t('Keep Quire running when its window is closed?') : unsentText(unsent),
-    detail: unsent === 0 ? reason : `${unsentDetail}\n\n${reason}`,
+    detail: paragraphs.join('\n\n'),
     choices: [
       [t('Quit'), 'quit'],
       [t('Cancel'), 'stay'],
-      [hasTray ? t('Keep running') : t('Minimize and keep running'), away],
+      [away === 'hide' ? t('Keep running') : t('Minimize and keep running'), away],
     ],
     usual: away,
     cancel: 'stay',

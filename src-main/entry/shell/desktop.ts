@@ -7,12 +7,14 @@ import type { SettingsFile } from './desktop-settings.ts'
 import type { DeviceLink } from './device-link.ts'
 import { Flushing, lossQuestion } from './flushing.ts'
 import { serveIpc, servePreferences, windowName } from './ipc.ts'
+import { canMinimize, isTrayVisible } from './linux-session.ts'
 import { isOpenedAtLogin } from './login-item.ts'
 import { prepareSession } from './pages.ts'
 import { Preferences } from './preferences.ts'
 import { showQuestion } from './question.ts'
+import { ReminderNotices } from './reminder-notices.ts'
 import type { ReminderSchedule } from './reminder-schedule.ts'
-import { isTrayVisible, TrayIcon } from './tray.ts'
+import { TrayIcon } from './tray.ts'
 import { Windows } from './windows.ts'
 
 export interface DesktopPorts {
@@ -42,6 +44,10 @@ export class DesktopApp {
   readonly #preferences: Preferences
   #tray: TrayIcon | null = null
   #reminders: ReminderSchedule | null = null
+  readonly #notices = new ReminderNotices({
+    windows: () => this.#windows.lasting,
+    showBalloon: (title, content) => this.#tray?.showBalloon(title, content),
+  })
   #link: DeviceLink | null = null
   #linked: (link: DeviceLink) => void = () => undefined
   readonly #flushing = new Flushing()
@@ -89,7 +95,11 @@ export class DesktopApp {
     const handlers = link.then((attached) => attached.handlers)
     serveIpc(handlers, {
       openNote: (note) => this.#windows.openNote(note),
-      ready: (contentsId) => this.#windows.pageReady(contentsId),
+      ready: (contentsId) => {
+        this.#windows.pageReady(contentsId)
+        this.#notices.publish()
+      },
+      answerReminder: (id, button) => this.#notices.answer(id, button),
       dismiss: (contentsId) => this.#windows.closeQuick(contentsId),
       left: (contentsId, unconfirmed) => this.#flushing.left(contentsId, unconfirmed),
     })
@@ -144,6 +154,7 @@ export class DesktopApp {
     this.#reminders = startReminders({
       device: link.device,
       windows: this.#windows,
+      notices: this.#notices,
       isOn: () => this.#ports.settings.get().reminders,
       profile: this.#ports.settings.folder,
       icon: join(this.#ports.built, 'icons/icon.png'),
@@ -153,7 +164,7 @@ export class DesktopApp {
   async #openWindows(request: StartRequest): Promise<void> {
     if (request.isQuickNote) return this.#windows.openQuick({ isStart: true })
     const isBackground = request.isBackground || isOpenedAtLogin(platform)
-    if (isBackground && (await isTrayVisible(platform))) return
+    if (isBackground && (!canMinimize() || (await isTrayVisible(platform)))) return
     this.#windows.open({ note: request.note, isMinimized: isBackground })
   }
 
@@ -242,9 +253,16 @@ export class DesktopApp {
   async #mayCloseLast(window: BrowserWindow): Promise<boolean> {
     if (platform === 'darwin') return true
     const { keepsRunning, quickNoteKeys: hasKeys } = this.#ports.settings.get()
-    const hasTray = await isTrayVisible(platform)
+    const hasTray = await (this.#tray?.show() ?? isTrayVisible(platform))
     const hasReminders = keepsRunning === 'ask' && (await this.#reminders?.hasUpcoming()) === true
-    const state = { ...(await this.#groupState()), keepsRunning, hasKeys, hasTray, hasReminders }
+    const state = {
+      ...(await this.#groupState()),
+      keepsRunning,
+      hasKeys,
+      hasTray,
+      hasReminders,
+      canMinimize: canMinimize(),
+    }
     const closing = closingOf(state)
     const choice = typeof closing === 'string' ? closing : await showQuestion(closing, window)
     if (choice === 'stay') return false

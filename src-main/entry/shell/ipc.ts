@@ -36,6 +36,7 @@ export interface ShellActions {
   ready(contentsId: number): void
   /** Escape was pressed in a quick note, and the page had no use for it. */
   dismiss(contentsId: number): void
+  answerReminder(id: number, button: number | null): void
   /** A page's reply to the request to flush its edits before closing. */
   left(contentsId: number, unconfirmed: Unconfirmed): void
 }
@@ -53,6 +54,9 @@ export function serveIpc(device: Promise<DeviceHandlers>, actions: ShellActions)
   })
   guarded(channels.ready, async (event) => actions.ready(event.sender.id))
   guarded(channels.dismiss, async (event) => actions.dismiss(event.sender.id))
+  guarded(channels.answerReminder, async (_event, id, button) =>
+    actions.answerReminder(z.int().parse(id), z.int().nullable().parse(button)),
+  )
   guarded(channels.left, async (event, unconfirmed) =>
     actions.left(event.sender.id, parseUnconfirmed(unconfirmed)),
   )

@@ -12,6 +12,8 @@ type Item = MenuItemConstructorOptions
 export interface MenuState {
   readonly options: DesktopOptions
   readonly shortcuts: ChangedShortcuts
+  /** Default: true. */
+  readonly canMinimize?: boolean
 }
 
 export interface MenuActions extends ShellItemActions {
@@ -44,7 +46,10 @@ export function menuTemplate(platform: string, state: MenuState, actions: MenuAc
   const menus = itemsOf(menuBar(isMac), {
     platform,
     shortcuts: state.shortcuts,
-    shellItems: shellItems(isMac, state.options, actions),
+    shellItems: {
+      ...shellItems(isMac, state.options, actions),
+      ...(state.canMinimize === false && { minimize: null }),
+    },
     run: actions.run,
   })
   return withMnemonics(menus, platform)

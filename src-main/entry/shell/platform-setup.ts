@@ -8,8 +8,8 @@ import { needsSecretService } from './key-ring.ts'
 export function preparePlatform(colors: Colors = 'system'): void {
   if (process.platform === 'linux') prepareLinux(colors)
   if (process.platform === 'win32') {
-    // The taskbar identifies the app by the id in the installer's shortcut.
-    app.setAppUserModelId(appId)
+    // The taskbar identifies the app by the id in the installer's shortcut. Bare Electron must not pass for the installed app.
+    app.setAppUserModelId(app.isPackaged ? appId : `${appId}.Source`)
     // On other platforms the package registers the link scheme.
     if (app.isPackaged) app.setAsDefaultProtocolClient(noteScheme)
     // Elsewhere Electron itself turns Ctrl-C into an orderly quit.

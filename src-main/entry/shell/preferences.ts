@@ -12,6 +12,7 @@ import { appVersion } from '../../app/version.ts'
 import { channels } from './channels.ts'
 import type { Colors, SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
+import { canMinimize, hasGlobalShortcuts, isWayland } from './linux-session.ts'
 import { isLoginItemStale, openAtLogin, opensAtLogin } from './login-item.ts'
 import { menuTemplate } from './menu.ts'
 import { openPath } from './outside.ts'
@@ -104,7 +105,9 @@ export class Preferences {
         break
       case 'quickNoteKeys':
         globalShortcut.unregister(quickNote.accelerator)
-        settings.change({ quickNoteKeys: on && this.#registerShortcut() })
+        settings.change({
+          quickNoteKeys: on && (await hasGlobalShortcuts()) && this.#registerShortcut(),
+        })
         if (on && !settings.get().quickNoteKeys)
           await showQuestion(shortcutUnavailable(), windows.front)
         break
@@ -146,7 +149,11 @@ export class Preferences {
       iconPath: app.isPackaged ? besideArchive('icon.png') : join(built, 'icons/icon.png'),
     })
     const licenses = app.isPackaged ? besideArchive('licences.txt') : join(built, 'licences.txt')
-    const state = { options: this.options, shortcuts: settings.get().shortcuts }
+    const state = {
+      options: this.options,
+      shortcuts: settings.get().shortcuts,
+      canMinimize: canMinimize(),
+    }
     const template = menuTemplate(platform, state, {
       run: (id) => windows.run(id),
       turn: (name, on) => void this.turn(name, on),
@@ -180,11 +187,17 @@ function dictionariesQuestion(): Question<'download' | 'no'> {
 }
 
 function shortcutUnavailable(): Question<'ok'> {
+  const command = 'quire --quick-note'
   return notice(
     t('Couldn’t set the quick note shortcut'),
-    t(
-      'Another app may be using it. You can assign your own shortcut in the system settings, with this command: {command}',
-      { command: 'quire --quick-note' },
-    ),
+    isWayland()
+      ? t(
+          'On this desktop, assign a shortcut in the system settings, with this command: {command}',
+          { command },
+        )
+      : t(
+          'Another app may be using it. You can assign your own shortcut in the system settings, with this command: {command}',
+          { command },
+        ),
   )
 }

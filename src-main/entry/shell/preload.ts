@@ -5,6 +5,7 @@ import type {
   ContextOffer,
   DesktopBridge,
   DesktopOptions,
+  ReminderNotice,
   Unconfirmed,
 } from '../../../src-shared/ipc/desktop.ts'
 import { callChannel, channels, eventChannel, inlineFilesUrl, isEventName } from './channels.ts'
@@ -32,6 +33,12 @@ listen(channels.contextWanted, () => {
   void ipcRenderer.invoke(channels.contextOffer, { items: rows, isNoteText })
 })
 listen(channels.contextChosen, (chosen) => offered.find(({ id }) => id === chosen)?.run())
+
+/** They may arrive before the page listens. */
+let reminders: readonly ReminderNotice[] = []
+listen(channels.reminders, (notices) => {
+  reminders = notices as readonly ReminderNotice[]
+})
 
 /** The whole API exposed to the page. It contains no Electron objects. */
 const desktop: DesktopBridge = {
@@ -64,6 +71,13 @@ const desktop: DesktopBridge = {
     onContextMenu: (listener) => {
       describeClick = listener
     },
+  },
+  reminders: {
+    subscribe: (listener) => {
+      if (reminders.length > 0) listener(reminders)
+      return listen(channels.reminders, () => listener(reminders))
+    },
+    answer: (id, button) => ipcRenderer.invoke(channels.answerReminder, id, button),
   },
   openFile: (file) => ipcRenderer.invoke(channels.openFile, file),
   export: (ids, title) => ipcRenderer.invoke(channels.export, ids, title),

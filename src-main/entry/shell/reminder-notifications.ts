@@ -7,11 +7,19 @@ import type { Question } from './question.ts'
 
 export type ReminderChoice = 'open' | 'done' | 'later'
 
+type Ask = <Choice extends string>(
+  question: Question<Choice>,
+  signal: AbortSignal,
+) => Promise<Choice>
+
 export interface NotificationPorts {
   readonly platform: string
+  readonly isPackaged: boolean
   /** For Linux; other systems show the app's own. */
   icon(): NativeImage
-  ask<Choice extends string>(question: Question<Choice>, signal?: AbortSignal): Promise<Choice>
+  /** A dialog takes the keyboard, so only a click may open one. */
+  readonly ask: Ask
+  readonly askInPage: Ask
 }
 
 /** How many tasks a summary names. */
@@ -19,8 +27,8 @@ const namedTasksMax = 3
 
 export class ReminderNotifications {
   readonly #ports: NotificationPorts
-  /** A notification that is collected as garbage reports no click. */
-  #summary: Notification | null = null
+  /** It also keeps the notification alive: one that is collected as garbage reports no click. */
+  #withdrawSummary: () => void = () => undefined
 
   constructor(ports: NotificationPorts) {
     this.#ports = ports
@@ -35,19 +43,19 @@ export class ReminderNotifications {
     ] as const
     const body = [timeText(task), task.noteTitle].filter(Boolean).join(' · ')
     const withdrawn = new AbortController()
+    const question: Question<ReminderChoice | 'close'> = {
+      type: 'info',
+      message: titleOf(task),
+      detail: body,
+      choices: [...choices, [t('Close'), 'close']],
+      usual: 'open',
+      cancel: 'close',
+    }
     let isAsking = false
-    const ask = async (): Promise<void> => {
+    const askWith = async (ask: Ask, detail: string): Promise<void> => {
       if (isAsking || withdrawn.signal.aborted) return
       isAsking = true
-      const question: Question<ReminderChoice | 'close'> = {
-        type: 'info',
-        message: titleOf(task),
-        detail: `${body}\n\n${t('“Later” reminds you again in an hour.')}`,
-        choices: [...choices, [t('Close'), 'close']],
-        usual: 'open',
-        cancel: 'close',
-      }
-      const choice = await this.#ports.ask(question, withdrawn.signal)
+      const choice = await ask({ ...question, detail }, withdrawn.signal)
       isAsking = false
       if (choice !== 'close') chosen(choice)
     }
@@ -55,8 +63,8 @@ export class ReminderNotifications {
     const hint = this.#ports.platform === 'linux' ? `\n${t('Click for Open, Done or Later.')}` : ''
     const notification = this.#notify(
       { title: titleOf(task), body: body + hint, actions },
-      ask,
-      ask,
+      () => askWith(this.#ports.ask, `${body}\n\n${t('“Later” reminds you again in an hour.')}`),
+      () => askWith(this.#ports.askInPage, body),
     )
     // Older versions of Electron give the index only as the second argument.
     notification?.on('action', ({ actionIndex }, index) => {
@@ -77,8 +85,9 @@ export class ReminderNotifications {
     const body = [...named, t('{count, number} more', { count: tasks.length - named.length })].join(
       '\n',
     )
+    const withdrawn = new AbortController()
     const ask = async (): Promise<void> => {
-      const choice = await this.#ports.ask({
+      const question: Question<'open' | 'close'> = {
         type: 'info',
         message: title,
         detail: body,
@@ -88,11 +97,15 @@ export class ReminderNotifications {
         ],
         usual: 'open',
         cancel: 'close',
-      })
-      if (choice === 'open') open()
+      }
+      if ((await this.#ports.askInPage(question, withdrawn.signal)) === 'open') open()
     }
-    this.#summary?.close()
-    this.#summary = this.#notify({ title, body }, open, ask)
+    this.#withdrawSummary()
+    const notification = this.#notify({ title, body }, open, ask)
+    this.#withdrawSummary = () => {
+      withdrawn.abort()
+      notification?.close()
+    }
   }
 
   /** `instead` is called if the system shows no notification. */
@@ -101,11 +114,12 @@ export class ReminderNotifications {
     clicked: () => void,
     instead: () => void,
   ): Notification | null {
-    if (!Notification.isSupported()) {
+    const { platform, isPackaged, icon } = this.#ports
+    // On Windows even `isSupported` writes a Start menu entry for the executable, which from source is bare Electron.
+    if ((platform === 'win32' && !isPackaged) || !Notification.isSupported()) {
       instead()
       return null
     }
-    const { platform, icon } = this.#ports
     const own = platform === 'linux' ? { icon: icon(), body: withoutMarkup(body) } : { body }
     const notification = new Notification({ ...content, ...own, timeoutType: 'never' })
     notification.on('click', () => {

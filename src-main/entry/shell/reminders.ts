@@ -1,5 +1,5 @@
 /** Connects the reminders' schedule with the device, the notifications and the windows. They run in the main process, so they need no window. */
-import { nativeImage, powerMonitor } from 'electron'
+import { app, nativeImage, powerMonitor } from 'electron'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type ListedTask, tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
@@ -9,6 +9,7 @@ import { systemClock } from '../../storage/host/system-clock.ts'
 import { handlers } from '../operations/window-handlers.ts'
 import { notice, showQuestion } from './question.ts'
 import { reminderFile } from './reminder-file.ts'
+import type { ReminderNotices } from './reminder-notices.ts'
 import { type ReminderChoice, ReminderNotifications } from './reminder-notifications.ts'
 import { ReminderSchedule } from './reminder-schedule.ts'
 import type { Windows } from './windows.ts'
@@ -16,6 +17,7 @@ import type { Windows } from './windows.ts'
 export interface RemindersPorts {
   readonly device: Device
   readonly windows: Windows
+  readonly notices: ReminderNotices
   /** The folder of Chromium's profile. */
   readonly profile: string
   readonly icon: string
@@ -31,6 +33,7 @@ const caller = 'reminders'
 export function startReminders({
   device,
   windows,
+  notices,
   profile,
   icon,
   isOn,
@@ -38,9 +41,11 @@ export function startReminders({
   const calls = handlers(device)
   const notifications = new ReminderNotifications({
     platform: process.platform,
+    isPackaged: app.isPackaged,
     icon: () => nativeImage.createFromPath(icon).resize({ width: iconPixels }),
     // Without a parent, a question does not block the note that is being written.
     ask: (question, signal) => showQuestion(question, null, signal),
+    askInPage: (question, signal) => notices.ask(question, signal),
   })
   const act = async (task: ListedTask, choice: ReminderChoice): Promise<void> => {
     const { noteId: id, key, offset } = task

@@ -1,9 +1,9 @@
-import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { Menu, type MenuItemConstructorOptions, Tray } from 'electron'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import { isTrayVisible } from './linux-session.ts'
 
 export interface TrayActions {
   open(): void
@@ -23,18 +23,56 @@ function trayTemplate(sentence: string, actions: TrayActions): MenuItemConstruct
   ]
 }
 
+/** At login the panel may start after Quire. These are the pauses between the looks for it, in ms. */
+export const panelWaitsMs = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000] as const
+
 export class TrayIcon {
-  readonly #tray: Tray
+  readonly #image: string
+  readonly #platform: string
   readonly #actions: TrayActions
+  #tray: Tray | null = null
+  /** A panel was there when the icon was made. Otherwise Electron never offers it to one. */
+  #isHosted = false
+  #isRemoved = false
   #status: Status | null = null
 
   constructor(built: string, platform: string, actions: TrayActions) {
-    const file = platform === 'darwin' ? 'trayTemplate.png' : 'tray.png'
-    this.#tray = new Tray(join(built, 'icons', file))
-    this.#tray.setToolTip('Quire')
+    this.#image = join(built, 'icons', platform === 'darwin' ? 'trayTemplate.png' : 'tray.png')
+    this.#platform = platform
     this.#actions = actions
+    void this.#waitForPanel(0)
+  }
+
+  async #waitForPanel(looks: number): Promise<void> {
+    if (this.#isRemoved || (await this.show())) return
+    const ms = panelWaitsMs[looks]
+    if (ms !== undefined) setTimeout(() => void this.#waitForPanel(looks + 1), ms).unref()
+  }
+
+  /** False: no panel is known to show the icon. An older kind of tray still may. */
+  async show(): Promise<boolean> {
+    const hasPanel = await isTrayVisible(this.#platform)
+    if (this.#isRemoved) return false
+    if (this.#tray === null || (hasPanel && !this.#isHosted)) {
+      this.#isHosted = hasPanel
+      this.#create()
+    }
+    return hasPanel
+  }
+
+  #create(): void {
+    this.#tray?.destroy()
+    this.#tray = new Tray(this.#image)
+    this.#tray.setToolTip('Quire')
     // Some Linux desktops never send 'click', so the menu has the same action.
-    if (platform !== 'darwin') this.#tray.on('click', () => actions.open())
+    if (this.#platform !== 'darwin') this.#tray.on('click', () => this.#actions.open())
+    this.#tray.on('balloon-click', () => this.#actions.open())
+    this.redraw()
+  }
+
+  /** Only Windows has balloons. Unlike its notifications, they need no entry in the Start menu. */
+  showBalloon(title: string, content: string): void {
+    if (this.#platform === 'win32') this.#tray?.displayBalloon({ title, content })
   }
 
   setStatus(status: Status): void {
@@ -45,59 +83,14 @@ export class TrayIcon {
 
   /** Linux shows a changed menu only when it is set again. */
   redraw(): void {
-    if (this.#status === null || this.#tray.isDestroyed()) return
+    if (this.#status === null || this.#tray === null) return
     const template = trayTemplate(fieldText(this.#status, 'sentence'), this.#actions)
     this.#tray.setContextMenu(Menu.buildFromTemplate(template))
   }
 
   remove(): void {
-    this.#tray.destroy()
+    this.#isRemoved = true
+    this.#tray?.destroy()
+    this.#tray = null
   }
-}
-
-const watcher = 'org.kde.StatusNotifierWatcher'
-const property = 'IsStatusNotifierHostRegistered'
-const requestTimeoutMs = 1_000
-
-/**
- * Whether tray icons are visible. Windows and macOS always show them; plain GNOME never does, and Electron does not report that.
- * So on Linux this asks the D-Bus session bus, and assumes no tray if it gets no answer.
- */
-export async function isTrayVisible(platform: string): Promise<boolean> {
-  if (platform !== 'linux') return true
-  const path = '/StatusNotifierWatcher'
-  const get = 'org.freedesktop.DBus.Properties.Get'
-  const responses = [
-    await output('gdbus', [
-      'call',
-      '--session',
-      '--dest',
-      watcher,
-      '--object-path',
-      path,
-      '--method',
-      get,
-      watcher,
-      property,
-    ]),
-    await output('dbus-send', [
-      '--session',
-      '--print-reply',
-      `--dest=${watcher}`,
-      path,
-      get,
-      `string:${watcher}`,
-      `string:${property}`,
-    ]),
-  ]
-  return responses.some((response) => /\btrue\b/.test(response))
-}
-
-/** Empty if the command is missing or fails. */
-function output(command: string, args: readonly string[]): Promise<string> {
-  return new Promise((resolve) => {
-    execFile(command, args, { timeout: requestTimeoutMs }, (error, stdout) => {
-      resolve(error === null ? stdout : '')
-    })
-  })
 }

@@ -1,11 +1,13 @@
 import { once } from 'node:events'
-import { app, BrowserWindow, nativeTheme, screen } from 'electron'
+import { BrowserWindow, nativeTheme, screen } from 'electron'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
-import { appId, channels } from './channels.ts'
+import { channels } from './channels.ts'
+import { createWindow } from './create-window.ts'
 import { passEarlyKeys } from './early-keys.ts'
-import { addressOf, mayNavigate, noteAt, quickNoteAddress } from './navigation.ts'
+import { addressOf, noteAt, quickNoteAddress } from './navigation.ts'
+import { bringToFront, showNew } from './window-focus.ts'
 import { boundsOn, noteSize, type Placement, quickSize, windowOptions } from './window-options.ts'
 
 export interface WindowsPorts {
@@ -71,19 +73,19 @@ export class Windows {
   }
 
   /** All windows except the quick note, which is never restored. */
-  get #lasting(): readonly BrowserWindow[] {
+  get lasting(): readonly BrowserWindow[] {
     return this.all.filter((window) => window !== this.#quick)
   }
 
   get #main(): BrowserWindow | null {
     const { front } = this
-    return front === this.#quick ? (this.#lasting.at(-1) ?? null) : front
+    return front === this.#quick ? (this.lasting.at(-1) ?? null) : front
   }
 
   #remember(): void {
     // During closeAll, each closing window would overwrite the saved list with a shorter one.
     if (this.#isOver) return
-    const placements = this.#lasting.filter((window) => !window.isDestroyed()).map(placementOf)
+    const placements = this.lasting.filter((window) => !window.isDestroyed()).map(placementOf)
     if (placements.length > 0) this.#ports.changed(placements)
   }
 
@@ -215,12 +217,13 @@ export class Windows {
     const window = createWindow({
       ...windowOptions(this.#ports.preload, bounds, dark),
       icon: this.#ports.icon,
+      // Removing the menu would remove its shortcuts too.
+      autoHideMenuBar: address === quickNoteAddress,
     })
     const { id } = window.webContents
     this.#all.add(window)
-    fence(window)
     this.#reopenAfterDeath(window)
-    this.#unshown.set(id, () => show(window, isMinimized))
+    this.#unshown.set(id, () => showNew(window, isMinimized))
     window.webContents.once('did-finish-load', () => {
       setTimeout(() => this.pageReady(id), readyMsMax).unref()
     })
@@ -265,7 +268,7 @@ export class Windows {
   /** A quick note that was opened from the background does not count as the last window. */
   #isLast(window: BrowserWindow): boolean {
     if (window === this.#quick) return this.#all.size === 1 && !this.#isQuickGuest
-    return this.#lasting.length === 1
+    return this.lasting.length === 1
   }
 
   /** Reloads a crashed page. The main process owns the text, so all edits that the old page had sent are kept. */
@@ -287,28 +290,6 @@ export class Windows {
   }
 }
 
-/**
- * On Linux a window's class must be the `StartupWMClass` of the menu entry. Newer versions of Electron take it from the entry's
- * name, older ones from the app's name at this moment. That name also selects the keyring's item, so it is put back.
- */
-function createWindow(options: Electron.BrowserWindowConstructorOptions): BrowserWindow {
-  if (process.platform !== 'linux') return new BrowserWindow(options)
-  const name = app.getName()
-  app.setName(appId)
-  try {
-    return new BrowserWindow(options)
-  } finally {
-    app.setName(name)
-  }
-}
-
-function show(window: BrowserWindow, isMinimized: boolean): void {
-  if (window.isVisible() || window.isMinimized()) return
-  if (!isMinimized) return window.show()
-  window.showInactive() // a window must be shown before it can be minimised
-  window.minimize()
-}
-
 function placementOf(window: BrowserWindow): Placement {
   return {
     bounds: window.getNormalBounds(),
@@ -316,20 +297,4 @@ function placementOf(window: BrowserWindow): Placement {
     fullScreen: window.isFullScreen(),
     note: noteAt(window.webContents.getURL()),
   }
-}
-
-function bringToFront(window: BrowserWindow): void {
-  if (window.isMinimized()) window.restore()
-  window.show()
-  window.focus()
-}
-
-/** Blocks navigation, new windows and webviews (Electron's security checklist, 12-14). */
-function fence({ webContents }: BrowserWindow): void {
-  webContents.on('will-navigate', (event) => {
-    if (!mayNavigate(event.url)) event.preventDefault()
-  })
-  webContents.on('will-redirect', (event) => event.preventDefault())
-  webContents.on('will-attach-webview', (event) => event.preventDefault())
-  webContents.setWindowOpenHandler(() => ({ action: 'deny' }))
 }

@@ -63,7 +63,7 @@ test('started at login Quire runs without a window, and a quick note leaves it s
   await listed(await shell.opened(), 'in passing')
 })
 
-test('started at login without a tray, the window is minimized, and a prompt still shows', async ({
+test('started at login without a tray, the window is minimized, takes keys when it returns, and a prompt still shows', async ({
   machine,
 }) => {
   const { display } = machine
@@ -71,6 +71,17 @@ test('started at login without a tray, the window is minimized, and a prompt sti
   const page = await shell.opened()
   const window = await display.window('Quire')
   await expect.poll(() => display.property(window, 'WM_STATE')).toContain('Iconic')
+  for (const [keys, title] of [
+    ['Back', 'Back'],
+    [' again', 'Back again'],
+  ]) {
+    await display.focus(window)
+    await shell.until('the keyboard', ({ windows }) => windows()[0].webContents.isFocused())
+    await display.type(keys)
+    await display.window(`${title} · Quire`)
+    await display.xdotool('windowminimize', window.id)
+    await shell.until('the window is minimized', ({ windows }) => windows()[0].isMinimized())
+  }
   await holdNotes(page, 1)
   await shell.choose('tray', 'Quit Quire')
   expect(await shell.answer('Discard changes')).toBe('A note isn’t saved yet')

@@ -4,6 +4,7 @@ import { type ClosingState, closingOf } from '../../../src-main/entry/shell/clos
 const usual: ClosingState = {
   keepsRunning: 'ask',
   hasTray: true,
+  canMinimize: true,
   hasKeys: false,
   hasReminders: false,
   others: 1,
@@ -26,11 +27,20 @@ test('a lone device quits with its last window, and a group member asks once whe
   expect(choices({ keepsRunning: 'no' })).toBe('quit')
 })
 
-test('without a tray the only window is never hidden', () => {
+test('without a tray the only window is minimized, not hidden', () => {
   const withoutTray = (['ask', 'yes', 'no'] as const).map((keepsRunning) =>
     choices({ keepsRunning, hasTray: false }),
   )
   expect(withoutTray).toEqual([['quit', 'stay', 'minimise'], 'minimise', 'quit'])
+})
+
+test('where a window cannot be minimized it closes, and the question names the way back', () => {
+  const bare = { ...usual, hasTray: false, canMinimize: false }
+  expect(choices({ ...bare, keepsRunning: 'yes' })).toBe('hide')
+  expect(closingOf(bare)).toMatchObject({
+    usual: 'hide',
+    detail: expect.stringContaining('open Quire again'),
+  })
 })
 
 test('quitting with unsynced edits prompts and can be canceled', () => {

@@ -130,6 +130,17 @@ test('on Windows Ctrl-C quits cleanly', () => {
   expect(app.quit).toHaveBeenCalledOnce()
 })
 
+test('on Windows only the installed app has the installer’s id', () => {
+  runOn('win32')
+  const once = vi.spyOn(process, 'once').mockReturnValue(process)
+  onTestFinished(() => once.mockRestore())
+  for (const isPackaged of [true, false]) {
+    Object.assign(app, { isPackaged, setAsDefaultProtocolClient: vi.fn() })
+    preparePlatform()
+    expect(app.setAppUserModelId.mock.lastCall?.[0] === builder.appId).toBe(isPackaged)
+  }
+})
+
 test('the packaged app takes its About icon from outside the archive', () => {
   app.isPackaged = true
   Object.assign(process, { resourcesPath: '/opt/Quire/resources' })
@@ -170,6 +181,7 @@ test('every text of the dialogs comes from the catalog', () => {
   const questions = [
     closingOf({ ...closing, hasTray: true, others: 1, unsent: 2 }),
     closingOf({ ...closing, hasTray: false, others: 0, unsent: 0 }),
+    closingOf({ ...closing, hasTray: false, canMinimize: true, others: 0, unsent: 0 }),
     quitQuestion({ ...closing, unsent: 1 }),
     lossQuestion({ notes: 2, why: '⟦why⟧' }),
     failureQuestion(new Error('⟦why⟧'), true),

@@ -19,6 +19,12 @@ test('the quick note takes keys from the moment it shows, and Escape closes what
   await display.focus(quick)
   await display.type('Call the plumber about the sink\nSee [[Sho')
   const page = await app.page(1)
+  // It has no menu bar, but the keys that only the menu knows work.
+  const pageHeight = () => page.evaluate(() => innerHeight)
+  const { height } = await display.bounds(quick)
+  expect(await pageHeight()).toBe(height)
+  await display.keys('ctrl+minus')
+  await expect.poll(pageHeight).toBeGreaterThan(height)
   const closeWithEscape = async (selector: string): Promise<void> => {
     await expect(page.locator(selector)).toBeVisible()
     await display.keys('Escape')

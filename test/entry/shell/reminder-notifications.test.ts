@@ -1,18 +1,20 @@
 /** What a reminder offers on macOS and Windows, where the real app has not run. */
 import type { EventEmitter } from 'node:events'
-import { expect, test, vi } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import { ReminderNotifications } from '../../../src-main/entry/shell/reminder-notifications.ts'
+import { ReminderNotices, shownNoticesMax } from '../../../src-main/entry/shell/reminder-notices.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 
 const system = vi.hoisted(() => ({
-  isSupported: true,
+  isSupported: vi.fn(() => true),
+  dock: { bounce: vi.fn(() => 7), cancelBounce: vi.fn() },
   shown: [] as (EventEmitter & { options: Electron.NotificationConstructorOptions })[],
 }))
 
 vi.mock('electron', async () => {
   const { EventEmitter } = await import('node:events')
   class Notification extends EventEmitter {
-    static isSupported = () => system.isSupported
+    static isSupported = system.isSupported
     readonly options: object
     constructor(options: object) {
       super()
@@ -21,24 +23,32 @@ vi.mock('electron', async () => {
     close = vi.fn()
     show = () => system.shown.push(this)
   }
-  return { Notification }
+  return { Notification, app: { dock: system.dock } }
 })
 
 const task = { words: 'Call Mira', noteTitle: 'R&D', remindAt: '2021-05-01T09:30' } as ListedTask
 
-function remind(platform: string) {
+beforeEach(() => void vi.resetAllMocks())
+
+function remind(platform: string, isPackaged = true) {
+  const send = vi.fn()
+  const showBalloon = vi.fn()
+  const notices = new ReminderNotices({ windows: () => [{ webContents: { send } }], showBalloon })
+  const inPage = () => send.mock.lastCall?.[1] ?? []
   const chosen: string[] = []
   const asked: string[][] = []
   const notifications = new ReminderNotifications({
     platform,
+    isPackaged,
+    askInPage: (question, signal) => notices.ask(question, signal),
     icon: vi.fn(),
     ask: async ({ choices }) => {
       asked.push(choices.map(([label]) => label))
       return choices[1][1]
     },
   })
-  notifications.show(task, (choice) => chosen.push(choice))
-  return { chosen, asked, notification: system.shown.pop() }
+  const withdraw = notifications.show(task, (choice) => chosen.push(choice))
+  return { chosen, asked, notifications, notices, inPage, showBalloon, withdraw, notification: system.shown.pop() }
 }
 
 test.each(['darwin', 'win32'])('on %s the notification has the three buttons', (platform) => {
@@ -54,14 +64,53 @@ test.each(['darwin', 'win32'])('on %s the notification has the three buttons', (
   expect(chosen).toEqual(['open', 'done', 'later'])
 })
 
-test.each(['click', 'failed', 'unsupported'])(
-  'after "%s" a question offers them',
-  async (event) => {
-    system.isSupported = event !== 'unsupported'
-    const { chosen, asked, notification } = remind('darwin')
-    notification?.emit(event)
-    notification?.emit(event)
-    await vi.waitFor(() => expect(chosen).toEqual(['done']))
-    expect(asked).toEqual([['Open', 'Done', 'Later', 'Close']])
-  },
-)
+test('after a click a question offers them', async () => {
+  const { chosen, asked, notification } = remind('darwin')
+  notification?.emit('click')
+  notification?.emit('click')
+  await vi.waitFor(() => expect(chosen).toEqual(['done']))
+  expect(asked).toEqual([['Open', 'Done', 'Later', 'Close']])
+})
+
+test.each(['failed', 'unsupported'])('after "%s" the page offers them, and no dialog opens', async (event) => {
+  system.isSupported.mockReturnValue(event !== 'unsupported')
+  const { chosen, asked, notification, notices, inPage } = remind('darwin')
+  notification?.emit(event)
+  notification?.emit(event)
+  expect(inPage()).toMatchObject([{ message: 'Call Mira', buttons: ['Open', 'Done', 'Later'] }])
+  expect(system.dock.bounce).toHaveBeenCalledOnce()
+  notices.answer(inPage()[0].id, 1)
+  await vi.waitFor(() => expect(chosen).toEqual(['done']))
+  expect([asked, inPage()]).toEqual([[], []])
+  expect(system.dock.cancelBounce).toHaveBeenCalledWith(7)
+})
+
+test('from source, Windows gets a balloon and is never asked for notifications', () => {
+  const { notification, showBalloon, inPage, withdraw } = remind('win32', false)
+  expect(system.isSupported).not.toHaveBeenCalled()
+  expect(notification).toBeUndefined()
+  expect(showBalloon).toHaveBeenCalledWith('Call Mira', inPage()[0].detail)
+  withdraw()
+  expect(inPage()).toEqual([])
+})
+
+test('a summary in the page replaces the last one, and opens no dialog', async () => {
+  const { notifications, notices, inPage, asked } = remind('darwin')
+  system.isSupported.mockReturnValue(false)
+  const open = vi.fn()
+  for (const count of [4, 5]) notifications.showSummary(Array(count).fill(task), open)
+  expect(inPage()).toMatchObject([{ message: '5 reminders', buttons: ['Show tasks'] }])
+  notices.answer(inPage()[0].id, 0)
+  await vi.waitFor(() => expect(open).toHaveBeenCalledOnce())
+  expect(asked).toEqual([])
+})
+
+test('one reminder more than the page shows returns when another is dismissed', () => {
+  const { notifications, notices, inPage } = remind('win32', false)
+  const [oldest] = inPage()
+  for (let count = 0; count < shownNoticesMax; count++) notifications.show(task, vi.fn())
+  expect(inPage()).toHaveLength(shownNoticesMax)
+  expect(inPage()).not.toContain(oldest)
+  notices.answer(inPage()[0].id, null)
+  expect(inPage()).toContain(oldest)
+})

@@ -1,35 +1,11 @@
 /** Reminders through a real notification daemon, on a session bus of the test's own. */
-import { execFile } from 'node:child_process'
-import { existsSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { expect } from '@playwright/test'
 import { reminderFile } from '../../../src-main/entry/shell/reminder-file.ts'
-import { test } from './support/fixture.ts'
-import type { Machine } from './support/machine.ts'
+import { needsPrograms, test } from './support/fixture.ts'
 import { inEditor } from './support/page.ts'
-import { isOnPath } from './support/runtime.ts'
+import { startBus, startDunst } from './support/session-bus.ts'
 import { Shell } from './support/shell.ts'
 import { until } from './support/until.ts'
-
-/** Starts a bus that activates no service, and dunst on it. Returns a function that runs `dunstctl`. */
-async function startDaemon(machine: Machine) {
-  const { env, home } = machine
-  const config = join(home, 'bus.conf')
-  const rules = '<allow send_destination="*"/><allow receive_sender="*"/><allow own="*"/>'
-  const listen = `<listen>${env.DBUS_SESSION_BUS_ADDRESS}</listen>`
-  writeFileSync(
-    config,
-    `<busconfig>${listen}<policy context="default">${rules}</policy></busconfig>`,
-  )
-  machine.spawn(['dbus-daemon', `--config-file=${config}`])
-  await until('the bus', () => existsSync(join(home, 'tmp/bus')))
-  machine.spawn(['dunst'])
-  const control = async (...args: string[]) =>
-    (await promisify(execFile)('dunstctl', args, { env })).stdout.trim()
-  await until('the daemon', () => control('count', 'displayed').catch(() => null))
-  return control
-}
 
 /** On a clock in Nepal, which is 5:45 ahead of UTC all year. */
 const env = { TZ: 'Asia/Kathmandu' }
@@ -39,11 +15,9 @@ const minuteIn = (minutes: number) =>
 test('without a window, missed reminders notify, and are done, postponed and opened', async ({
   machine,
 }) => {
-  const missing = ['dbus-daemon', 'dunst'].find((program) => !isOnPath(program))
-  test.info().skip(missing !== undefined, `${missing} is not installed`)
-  const dunst = await startDaemon(machine)
-  const displayed = (count: number) =>
-    until(`${count} notifications`, async () => (await dunst('count', 'displayed')) === `${count}`)
+  needsPrograms('dbus-daemon', 'dunst')
+  await startBus(machine)
+  const { displayed, clickFirst } = await startDunst(machine)
   machine.addTray()
   machine.configure({})
   reminderFile(machine.profile).change({ since: minuteIn(-120) })
@@ -77,12 +51,12 @@ test('without a window, missed reminders notify, and are done, postponed and ope
   await wake()
   await displayed(3)
 
-  await dunst('action', '0')
+  await clickFirst()
   expect(await shell.answer('Done')).toBe('Call Mira')
   await expect.poll(text).toMatch(/^- \[ \] Call Mira.*\n- \[x\] Call Mira.*✅/)
   await displayed(2)
 
-  await dunst('action', '0')
+  await clickFirst()
   const earliest = minuteIn(60)
   expect(await shell.answer('Later')).toBe('Pay the rent')
   await expect.poll(text).not.toContain(lines[1])
@@ -91,7 +65,7 @@ test('without a window, missed reminders notify, and are done, postponed and ope
   expect([earliest, `${due}T${dueTime}`, minuteIn(60)].sort()[1]).toBe(`${due}T${dueTime}`)
   await displayed(1)
 
-  await dunst('action', '0')
+  await clickFirst()
   expect(await shell.answer('Open')).toBe('Water the quince')
   const page = await shell.opened()
   await inEditor(page, 'Water the quince')
@@ -107,4 +81,28 @@ test('without a window, missed reminders notify, and are done, postponed and ope
   await displayed(0)
   expect(await shell.quit()).toBe(0)
   expect(reminderFile(machine.profile).get().shown).toContain(`${missed.replace(' ', 'T')} ${id}`)
+})
+
+test('without a notification daemon, a reminder waits in the window and leaves the keyboard alone', async ({
+  machine,
+}) => {
+  const { display } = machine
+  machine.configure({})
+  reminderFile(machine.profile).change({ since: minuteIn(-120) })
+  const shell = Shell.start(machine, [], { env })
+  const page = await shell.opened()
+  await display.focus(await display.window('Quire'))
+  await display.type('Dear')
+  await shell.remind(`- [ ] Call Mira ⏰ ${minuteIn(-30)}\n- [ ] Pay ⏰ ${minuteIn(-20)}`)
+  const notices = page.locator('.reminder-notice')
+  await notices.nth(1).waitFor()
+  await display.type(' Ann')
+  expect([await display.window('Dear Ann · Quire')]).toEqual(await display.windows())
+
+  await notices.first().getByRole('button', { name: 'Done' }).click()
+  await expect.poll(async () => (await shell.app.texts()).join()).toContain('- [x] Call Mira')
+  await display.type('a')
+  await display.window('Dear Anna · Quire')
+  await page.reload()
+  await expect(notices).toHaveText([/^Pay/])
 })

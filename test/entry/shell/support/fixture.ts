@@ -1,6 +1,6 @@
 import { test as base, expect } from '@playwright/test'
 import { Machine } from './machine.ts'
-import { desktopSkipReason } from './runtime.ts'
+import { desktopSkipReason, isOnPath } from './runtime.ts'
 
 const skipReason = desktopSkipReason()
 /** A test may start the app many times, on a busy machine. */
@@ -40,3 +40,9 @@ export const test = base.extend<Fixtures>({
   },
   machine: async ({ createMachine }, use) => use(await createMachine()),
 })
+
+/** Skips the running test unless all of these are installed. */
+export function needsPrograms(...programs: readonly string[]): void {
+  const missing = programs.find((program) => !isOnPath(program))
+  test.info().skip(missing !== undefined, `${missing} is not installed`)
+}

@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import {
   existsSync,
   mkdirSync,
@@ -11,6 +11,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { readText } from '../../../../src-main/entry/launch/read-text.ts'
 import {
   type DesktopSettings,
@@ -143,6 +144,11 @@ export class Machine {
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: true,
     })
+  }
+
+  /** Runs a program to its end, and returns what it printed. */
+  async run(program: string, ...args: readonly string[]): Promise<string> {
+    return (await promisify(execFile)(program, args, { env: this.env })).stdout.trim()
   }
 
   /** What was started here and still runs, relaunched apps included: all of it has the home as its working directory. */

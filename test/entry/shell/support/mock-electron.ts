@@ -22,7 +22,7 @@ export const system = {
 
 export const app = Object.assign(new EventEmitter(), {
   isPackaged: false,
-  commandLine: { appendSwitch: vi.fn(), hasSwitch: () => false },
+  commandLine: { appendSwitch: vi.fn(), hasSwitch: () => false, getSwitchValue: () => '' },
   quit: vi.fn(),
   focus: vi.fn(),
   setAppUserModelId: vi.fn(),

@@ -137,6 +137,12 @@ export class Shell {
     return message
   }
 
+  /** Creates a note with tasks that are due, and makes the app look at them before the next minute. */
+  async remind(body: string): Promise<void> {
+    await (await this.app.api()).call('POST /v1/notes', {}, { title: 'Home', body })
+    await this.run(({ electron }) => void electron.powerMonitor.emit('resume'))
+  }
+
   /** Closes the oldest window, as its close button does. */
   closeWindow(): Promise<void> {
     return this.run(({ windows }) => void setImmediate(() => windows()[0]?.close()))

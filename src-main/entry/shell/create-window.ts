@@ -1,0 +1,37 @@
+import { app, BrowserWindow } from 'electron'
+import { appId } from './channels.ts'
+import { mayNavigate } from './navigation.ts'
+import { focusWhenRestored } from './window-focus.ts'
+
+/** A window for the app's page. */
+export function createWindow(options: Electron.BrowserWindowConstructorOptions): BrowserWindow {
+  const window = withWindowClass(options)
+  fence(window)
+  focusWhenRestored(window)
+  return window
+}
+
+/**
+ * On Linux a window's class must be the `StartupWMClass` of the menu entry. Newer versions of Electron take it from the entry's
+ * name, older ones from the app's name at this moment. That name also selects the keyring's item, so it is put back.
+ */
+function withWindowClass(options: Electron.BrowserWindowConstructorOptions): BrowserWindow {
+  if (process.platform !== 'linux') return new BrowserWindow(options)
+  const name = app.getName()
+  app.setName(appId)
+  try {
+    return new BrowserWindow(options)
+  } finally {
+    app.setName(name)
+  }
+}
+
+/** Blocks navigation, new windows and webviews (Electron's security checklist, 12-14). */
+function fence({ webContents }: BrowserWindow): void {
+  webContents.on('will-navigate', (event) => {
+    if (!mayNavigate(event.url)) event.preventDefault()
+  })
+  webContents.on('will-redirect', (event) => event.preventDefault())
+  webContents.on('will-attach-webview', (event) => event.preventDefault())
+  webContents.setWindowOpenHandler(() => ({ action: 'deny' }))
+}
