@@ -5,7 +5,10 @@ import { panelWaitsMs, TrayIcon } from '../../../src-main/entry/shell/tray.ts'
 import { activationMsMax, bringToFront } from '../../../src-main/entry/shell/window-focus.ts'
 
 const { icons, isTrayVisible } = vi.hoisted(() => ({ icons: new Set(), isTrayVisible: vi.fn() }))
-vi.mock('../../../src-main/entry/shell/linux-session.ts', () => ({ isWayland: () => true, isTrayVisible }))
+vi.mock('../../../src-main/entry/shell/linux-session.ts', () => ({
+  isWayland: () => true,
+  isTrayVisible,
+}))
 vi.mock('electron', () => ({
   Tray: class {
     constructor() {
@@ -22,7 +25,11 @@ beforeEach(() => {
   return () => vi.useRealTimers()
 })
 
-test.each([['focus', 0], ['closed', 0], ['nothing', 1]])('after "%s" a Wayland window is hidden and shown %i times', (event, times) => {
+test.each([
+  ['focus', 0],
+  ['closed', 0],
+  ['nothing', 1],
+])('after "%s" a Wayland window is hidden and shown %i times', (event, times) => {
   const window = Object.assign(new EventEmitter(), {
     isFocused: () => false,
     isMinimized: () => false,

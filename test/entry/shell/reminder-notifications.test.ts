@@ -1,8 +1,8 @@
 /** What a reminder offers on macOS and Windows, where the real app has not run. */
 import type { EventEmitter } from 'node:events'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { ReminderNotifications } from '../../../src-main/entry/shell/reminder-notifications.ts'
 import { ReminderNotices, shownNoticesMax } from '../../../src-main/entry/shell/reminder-notices.ts'
+import { ReminderNotifications } from '../../../src-main/entry/shell/reminder-notifications.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 
 const system = vi.hoisted(() => ({
@@ -48,7 +48,16 @@ function remind(platform: string, isPackaged = true) {
     },
   })
   const withdraw = notifications.show(task, (choice) => chosen.push(choice))
-  return { chosen, asked, notifications, notices, inPage, showBalloon, withdraw, notification: system.shown.pop() }
+  return {
+    chosen,
+    asked,
+    notifications,
+    notices,
+    inPage,
+    showBalloon,
+    withdraw,
+    notification: system.shown.pop(),
+  }
 }
 
 test.each(['darwin', 'win32'])('on %s the notification has the three buttons', (platform) => {
@@ -72,18 +81,21 @@ test('after a click a question offers them', async () => {
   expect(asked).toEqual([['Open', 'Done', 'Later', 'Close']])
 })
 
-test.each(['failed', 'unsupported'])('after "%s" the page offers them, and no dialog opens', async (event) => {
-  system.isSupported.mockReturnValue(event !== 'unsupported')
-  const { chosen, asked, notification, notices, inPage } = remind('darwin')
-  notification?.emit(event)
-  notification?.emit(event)
-  expect(inPage()).toMatchObject([{ message: 'Call Mira', buttons: ['Open', 'Done', 'Later'] }])
-  expect(system.dock.bounce).toHaveBeenCalledOnce()
-  notices.answer(inPage()[0].id, 1)
-  await vi.waitFor(() => expect(chosen).toEqual(['done']))
-  expect([asked, inPage()]).toEqual([[], []])
-  expect(system.dock.cancelBounce).toHaveBeenCalledWith(7)
-})
+test.each(['failed', 'unsupported'])(
+  'after "%s" the page offers them, and no dialog opens',
+  async (event) => {
+    system.isSupported.mockReturnValue(event !== 'unsupported')
+    const { chosen, asked, notification, notices, inPage } = remind('darwin')
+    notification?.emit(event)
+    notification?.emit(event)
+    expect(inPage()).toMatchObject([{ message: 'Call Mira', buttons: ['Open', 'Done', 'Later'] }])
+    expect(system.dock.bounce).toHaveBeenCalledOnce()
+    notices.answer(inPage()[0].id, 1)
+    await vi.waitFor(() => expect(chosen).toEqual(['done']))
+    expect([asked, inPage()]).toEqual([[], []])
+    expect(system.dock.cancelBounce).toHaveBeenCalledWith(7)
+  },
+)
 
 test('from source, Windows gets a balloon and is never asked for notifications', () => {
   const { notification, showBalloon, inPage, withdraw } = remind('win32', false)
