@@ -332,7 +332,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/tasks',
       'src-shared/views',
     ],
-    packages: ['jsep', '@jsep-plugin/regex', 're2js', 'yaml'],
+    packages: ['jsep', '@jsep-plugin/regex', 're2js', 'yaml', 'chrono-node/en'],
   },
   'src-main/consensus/raft': { modules: base, packages: [] },
   'src-main/consensus/raft/wire': { modules: raftLayer, packages: ['@bufbuild/protobuf'] },

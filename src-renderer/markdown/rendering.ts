@@ -22,7 +22,7 @@ export interface RenderPorts {
   tag?(element: HTMLElement, name: string): void
   /** Null, or no such port: the embed is shown as a link. Nothing is ever loaded without this port. */
   embed?(embed: Embed): Node | null | Promise<Node | null>
-  /** The views of a `base` or `dataview` fence. Undefined, or no such port: the fence is shown as code. */
+  /** The views of a fence, or the value of an inline query. Undefined, or no such port: it is shown as code. */
   base?(source: string, language: ViewLanguage): Node | undefined
   /** Leaves formulas, diagrams and HTML blocks as source, for a caller that cannot wait. */
   readonly isImmediate?: boolean

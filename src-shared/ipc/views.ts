@@ -8,8 +8,10 @@ import type { Naming } from './periodic.ts'
 export const baseLengthMax = 100_000
 export const rowsPerRequestMax = 500
 
-export const viewLanguages = ['base', 'dataview'] as const
-export type ViewLanguage = (typeof viewLanguages)[number]
+/** Those of fences. */
+export const viewLanguages = ['base', 'dataview', 'tasks'] as const
+/** `inline` is one Dataview expression, whose result has one cell. */
+export type ViewLanguage = (typeof viewLanguages)[number] | 'inline'
 
 /** A note or an attachment. */
 export type Target =
@@ -25,7 +27,12 @@ export type Cell =
   | readonly Cell[]
   /** Local time: `2024-01-15`, or `2024-01-15T09:30:00`. */
   | { readonly kind: 'date'; readonly text: string }
-  | { readonly kind: 'duration'; readonly ms: number }
+  /** `calendar` is the same as months, if it has any, and a rest. */
+  | {
+      readonly kind: 'duration'
+      readonly ms: number
+      readonly calendar?: { readonly months: number; readonly ms: number }
+    }
   /** `written` is what a property holds, such as `[[Ines|I.]]`; `name` is `Ines`. `target` null: it leads nowhere. */
   | {
       readonly kind: 'link'
@@ -143,7 +150,7 @@ export interface ViewOptions {
 }
 
 export interface ViewRequest {
-  /** The base's YAML, or a Dataview query. */
+  /** The base's YAML, or a query. */
   readonly source: string
   /** Default: `base`. */
   readonly language?: ViewLanguage | undefined
@@ -174,6 +181,8 @@ export interface ViewResult {
   readonly total: number
   /** The same before the limit. */
   readonly matching: number
+  /** Of a `tasks` fence: these two, with a task counted once however many groups it is in. Null: it hides them. */
+  readonly counts?: { readonly total: number; readonly matching: number } | null
   /** One for each column. */
   readonly summaries: readonly Summary[]
   /** The position of the note that the request's `locate` names; -1 if it is not among the rows. */

@@ -3,7 +3,7 @@ import type { Span } from './span.ts'
 
 /** From the start of its first line to the end of its last. */
 export interface BaseFence extends Span {
-  readonly language: 'base' | 'dataview'
+  readonly language: 'base' | 'dataview' | 'tasks'
   /** Or the query. */
   readonly yaml: string
 }
@@ -16,7 +16,7 @@ export function baseFencesIn(text: string): readonly BaseFence[] {
 
 /** The closed ones, outside other fences. */
 export function viewFencesIn(text: string): readonly BaseFence[] {
-  if (!/[`~]{3}[ \t]*(?:base|dataview)\s/i.test(text)) return []
+  if (!/[`~]{3}[ \t]*(?:base|dataview|tasks)\s/i.test(text)) return []
   const fences: BaseFence[] = []
   let opening: RegExpExecArray | null = null
   for (const line of text.matchAll(fenceLine)) {
@@ -27,7 +27,7 @@ export function viewFencesIn(text: string): readonly BaseFence[] {
     const [first, lead = '', mark = '', info = ''] = opening
     if (!line[2]?.startsWith(mark) || line[3] !== '' || /[^>\s]/.test(line[1] ?? '')) continue
     const language = info.toLowerCase()
-    if (language === 'base' || language === 'dataview') {
+    if (language === 'base' || language === 'dataview' || language === 'tasks') {
       const yaml = text
         .slice(opening.index + first.length, line.index)
         .replace(/^\r?\n/, '')

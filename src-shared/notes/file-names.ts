@@ -49,6 +49,7 @@ export const vaultSettingsFiles = {
   plugIns: '.obsidian/community-plugins.json',
   periodic: '.obsidian/plugins/periodic-notes/data.json',
   calendar: '.obsidian/plugins/calendar/data.json',
+  tasks: '.obsidian/plugins/obsidian-tasks-plugin/data.json',
 } as const
 
 /** The first tells a vault from an export that looks alike. */

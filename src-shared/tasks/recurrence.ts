@@ -71,3 +71,9 @@ export function isRuleUnderstood(rule: string, reference: string | null = null):
   verdicts.set(day + rule, verdict)
   return verdict
 }
+
+/** In the words in which the plug-in searches it: `every Sunday` is `every week on Sunday`. Null: it is not understood. */
+export function standardRule(rule: string): string | null {
+  const options = isRuleUnderstood(rule) ? parse(rule.replace(whenDone, '')) : null
+  return options && new RRule(options).toText() + (whenDone.test(rule) ? ' when done' : '')
+}

@@ -76,3 +76,51 @@ test('queries show live, are read-only but for their tasks, and are saved as HTM
   await expect(saved.locator('pre')).toHaveText('dv.paragraph("ran")')
   await expect(saved.locator('.md-script-notice')).toBeVisible()
 })
+
+test('inline queries and tasks fences show live, in embeds and in HTML, and code stays code', async ({
+  editor,
+  page,
+  context,
+  device,
+}) => {
+  await device.add({
+    body: '# Chores\n\nroom:: hall\n\nIn the `= this.room`.\n\n- [/] Paint\n- [x] Sweep\n',
+  })
+  const code = ['=SUM(A1)', '==', '=', '=> this.x', '=date(A1)', '= this.run()']
+  const text = [
+    'Plan',
+    'Twice is `= this.size * 2`, see `= elink("https://example.org", "the shop")`.',
+    code.map((each) => `\`${each}\``).join(' '),
+    '![[Chores]]',
+    fenced('not done\ngroup by filename', 'tasks'),
+    fenced('not done\nurgent only', 'tasks'),
+    'size:: 2',
+  ].join('\n\n')
+  await editor.open(text)
+  const values = page.locator('quire-value')
+  await expect(values).toHaveText(['4', 'the shop', '= this.run()', 'hall'])
+  await expect(values.getByRole('link')).toHaveText('the shop')
+  const queries = page.getByRole('group', { name: 'Tasks query' })
+  await expect(queries.last()).toContainText('doesn’t understand “urgent only”')
+  await editor.enter('End')
+  await page.keyboard.type('1')
+  await expect(values.first()).toHaveText('42')
+  await values.first().click()
+  await page.keyboard.type('0')
+  await page.keyboard.press('Home')
+  await expect(values.first()).toHaveText('420')
+
+  const downloading = page.waitForEvent('download')
+  await runCommand(page, 'Save as HTML')
+  const saved = await context.newPage()
+  await saved.setContent(readFileSync(await (await downloading).path(), 'utf8'))
+  await expect(saved.locator('p', { hasText: 'Twice' })).toHaveText('Twice is 420, see the shop.')
+  await expect(saved.locator('.page-embed')).toContainText('In the hall.')
+  await expect(saved.locator('code')).toHaveText(code)
+  await expect(saved.locator('.page-view li')).toHaveText('[/] Paint Chores')
+  await saved.close()
+
+  await queries.getByRole('checkbox', { name: 'Paint' }).click()
+  await expect.poll(() => device.text(0)).toContain('- [x] Paint')
+  await expect(queries.first().locator('.base-count')).toHaveText('0 results')
+})

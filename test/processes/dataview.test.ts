@@ -40,11 +40,11 @@ test.each(cases)('$name', async ({ source, this: self, rows, cells = {} }) => {
 })
 
 test('a bad query is 422 with its place, an unknown language 400, and an unknown note 404', async () => {
-  expect(await query({ source: 'LIST\nWHERE file.tasks' })).toMatchObject({
+  expect(await query({ source: 'LIST\nWHERE file.lists' })).toMatchObject({
     status: 422,
     body: {
       type: 'urn:quire:problem:invalid-view',
-      detail: expect.stringMatching(/“file.tasks”.*line 2, column 12/),
+      detail: expect.stringMatching(/“file.lists”.*line 2, column 12/),
     },
   })
   expect((await query({ source: 'LIST', view: 'All' })).status).toBe(422)
@@ -82,4 +82,36 @@ test('a vault that is imported into a notebook keeps the paths of its queries', 
   const counts = { Films: 1, 'Archive/Films': 1, 'Films/Old/Metropolis': 1, Old: 0 }
   for (const [from, count] of Object.entries(counts))
     expect((await query({ source: `LIST FROM "${from}"` })).body.total, from).toBe(count)
+})
+
+test('a folder with two spaces in its name has its rows, also those written later', async () => {
+  await importVault(device, { '01  Plans/Trip.md': '- [ ] Pack', 'Other.md': 'Text' }, 'Third')
+  const self = (await idsByPath(device))['01  Plans/Trip.md']
+  await device.call('POST', '/v1/notes', { body: 'Move\n\n- [ ] Carry', notebook: '01 Plans' })
+  for (const [language, source] of [
+    ['dataview', 'LIST FROM "01  Plans"'],
+    ['dataview', 'LIST FROM "01 Plans"'],
+    ['dataview', 'LIST FROM "01  Plans/Trip" OR "01  Plans/Move"'],
+    ['dataview', 'LIST WHERE contains(file.path, this.file.folder)'],
+    ['dataview', 'LIST WHERE startswith(file.path, this.file.folder + "/")'],
+    ['dataview', 'LIST WHERE file.folder = this.file.folder'],
+    ['dataview', 'LIST WHERE file.folder = "01  Plans"'],
+    ['dataview', 'LIST WHERE file.folder = "01 Plans"'],
+    ['tasks', 'folder includes {{query.file.folder}}'],
+    ['base', 'filters: file.inFolder("01  Plans")\nviews: [{type: table}]'],
+  ])
+    expect((await query({ language, source, this: self })).body.total, source).toBe(2)
+})
+
+test('a row of a tasks query has the key that checks its task', async () => {
+  const body = 'Garden\n\n- [/] Mow #lawn\n- [ ] Rake #lawn'
+  await device.call('POST', '/v1/notes', { body })
+  const request = { language: 'tasks', source: 'not done\ntag includes #lawn\ngroup by filename' }
+  const { rows, groups } = (await query(request)).body
+  expect(groups).toEqual([{ value: 'Garden', count: 2, summaries: {} }])
+  await device.call('PATCH', `/v1/notes/${rows[1].noteId}/tasks/${rows[1].task}`, { done: true })
+  expect((await query(request)).body.rows).toMatchObject([
+    { cells: { text: 'Mow #lawn', status: '/' } },
+  ])
+  expect((await query({ ...request, source: 'soon' })).status).toBe(422)
 })

@@ -13,7 +13,6 @@ export function allTasksOf(text: string, parse: Parse = parseOnce()): readonly Q
   const tags = tagsOf(text, parse)
   const lineEnds = Array.from(text.matchAll(/\r\n?|\n/g), ({ index }) => index)
   const tree = parse(text)
-  let line = 0
   let heading = 0
   let tag = 0
   const unfinished = tasks.filter(({ state }) => !/x/i.test(state))
@@ -21,23 +20,36 @@ export function allTasksOf(text: string, parse: Parse = parseOnce()): readonly Q
   return tasks.map(({ key, state, stateSpan, from }) => {
     const node = tree.resolveInner(from, 1).parent
     const to = node?.to ?? from
-    while ((lineEnds[line] ?? from) < from) line++
     while ((headings[heading]?.from ?? from) < from) heading++
     while ((tags[tag]?.from ?? from) < from) tag++
     while ((unfinished[nextUnfinished]?.from ?? from) < from) nextUnfinished++
     const firstTag = tag
     while ((tags[tag]?.from ?? to) < to) tag++
     const itemEnd = node?.parent?.to ?? to
+    let outer = node?.parent?.parent ?? null
+    while (outer !== null && outer.name !== 'ListItem') outer = outer.parent
     const lines = text.slice(stateSpan.to + 1, to).split(/(?:\r\n?|\n)[\t >]*/)
     return {
       key,
       status: state,
       text: lines.map((each) => each.trim()).join('\n'),
       due: dueIn(lines.join(' ')).due,
-      line,
+      line: lineAt(lineEnds, from),
+      parent: outer === null ? null : lineAt(lineEnds, outer.from),
       heading: headings[heading - 1]?.text ?? null,
       tags: tags.slice(firstTag, tag).map(({ name }) => name),
       isFullyCompleted: (unfinished[nextUnfinished]?.from ?? itemEnd) >= itemEnd,
     }
   })
+}
+
+function lineAt(lineEnds: readonly number[], offset: number): number {
+  let low = 0
+  let high = lineEnds.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((lineEnds[middle] ?? offset) < offset) low = middle + 1
+    else high = middle
+  }
+  return low
 }

@@ -32,11 +32,16 @@ export async function findBase(api: ApiClient, name: string): Promise<FoundBase>
   return { source: fence.yaml, this: id }
 }
 
-/** The first Dataview query of a note. */
-export async function findQuery(api: ApiClient, name: string): Promise<FoundBase> {
+/** The first query of a note in this language. */
+export async function findQuery(
+  api: ApiClient,
+  name: string,
+  language: 'dataview' | 'tasks',
+): Promise<FoundBase> {
   const { id, title, body } = await readNote(api, (await findNote(api, name)).id)
-  const fence = viewFencesIn(body).find(({ language }) => language === 'dataview')
-  if (fence === undefined) throw new CommandError(`${quoted(title)} has no Dataview query.`)
+  const fence = viewFencesIn(body).find((each) => each.language === language)
+  const kind = language === 'tasks' ? 'tasks' : 'Dataview'
+  if (fence === undefined) throw new CommandError(`${quoted(title)} has no ${kind} query.`)
   return { source: fence.yaml, this: id }
 }
 

@@ -1,8 +1,10 @@
 /** Reads a vault's settings for daily and weekly notes. The window offers them after the import. */
-import { jsonIn } from '../../../src-shared/base/json.ts'
+
+import { isFields, jsonIn } from '../../../src-shared/base/json.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { VaultSetting } from '../../../src-shared/ipc/periodic.ts'
-import { type ImportWarning, warning } from '../../core/note-files/reading/report-lines.ts'
+import { vaultSettingsFiles } from '../../../src-shared/notes/file-names.ts'
+import { type ImportWarning, listed, warning } from '../../core/note-files/reading/report-lines.ts'
 import { readVaultSettings } from '../../logic/periodic/vault-settings.ts'
 import type { SourceEntry } from './importer.ts'
 import { settingsBytesMax } from './limits.ts'
@@ -25,10 +27,32 @@ export async function vaultSettingsIn(
   for (const file of files.filter((each) => rootOf(each) === root)) {
     const text = file.size > settingsBytesMax ? null : await quietly(readText(file, { language }))
     const content = jsonIn(text ?? '')
-    if (content === undefined) warnings.push(warning(file.path, unreadable))
+    if (file.path.endsWith(vaultSettingsFiles.tasks)) warnings.push(...taskWarnings(content))
+    else if (content === undefined) warnings.push(warning(file.path, unreadable))
     json.set(file.path.slice(root.length), content)
   }
   return { settings: readVaultSettings(json, root, language), warnings }
+}
+
+/** Names the settings of the plug-in Tasks that change what its queries find. */
+function taskWarnings(settings: unknown): readonly ImportWarning[] {
+  if (!isFields(settings)) return []
+  const names = ['globalFilter', 'globalQuery', 'useFilenameAsScheduledDate'].filter(
+    (name) => settings[name],
+  )
+  const custom = isFields(settings.statusSettings) ? settings.statusSettings.customStatuses : null
+  const isOwn = (status: unknown): boolean =>
+    isFields(status) &&
+    !/^todo$/i.test(String(status.type)) &&
+    !/^[x/-]?$/i.test(String(status.symbol))
+  if (Array.isArray(custom) && custom.some(isOwn)) names.push('customStatuses')
+  if (names.length === 0) return []
+  const text = message(
+    'import.tasks-settings',
+    'Quire doesn’t apply these settings, so tasks blocks may show other tasks than in Obsidian: {names}.',
+    { names: listed(names) },
+  )
+  return [warning('Tasks', text)]
 }
 
 const unreadable = message(

@@ -1,4 +1,5 @@
 /** A note or an attachment as a row of views. It is changed in place, because links find it by identity. */
+
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import type { LinkHome } from '../../../src-shared/files/links.ts'
 import type { Target } from '../../../src-shared/ipc/views.ts'
@@ -6,6 +7,7 @@ import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
 import { distinctTags } from '../../../src-shared/markdown/tags.ts'
+import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import type { TextFacts } from '../../core/derived/derive-text.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
 import { naturalKey } from '../../logic/evaluator/ordering.ts'
@@ -55,8 +57,10 @@ export class CatalogFile implements VaultFile {
   }
 
   get vaultFolder(): string | null {
-    const origin = this.linkBase?.home.folder ?? ''
-    return this.folder.length > origin.length && this.folder.endsWith(`/${origin}`) ? origin : null
+    const written = this.linkBase?.home.folder ?? ''
+    if (written === '' || written === this.folder) return null
+    const origin = notebookOfPath(`${written}/`) ?? ''
+    return notebookOfPath(`${this.folder}/`)?.endsWith(`/${origin}`) ? origin : null
   }
 
   get links(): readonly Link[] {

@@ -17,7 +17,7 @@ import {
   type ShownQuery,
   showQuery,
 } from '../../logic/evaluator/dataview/results.ts'
-import { runQuery } from '../../logic/evaluator/dataview/run-query.ts'
+import { type QueryOutcome, runInline, runQuery } from '../../logic/evaluator/dataview/run-query.ts'
 import { fromEpoch } from '../../logic/evaluator/dates.ts'
 import { draftFor } from '../../logic/evaluator/draft.ts'
 import { type PlainView, plainView } from '../../logic/evaluator/plain-result.ts'
@@ -45,6 +45,10 @@ const namedViewsMax = 20
 
 type Kept<View> = Map<string, { readonly at: number; readonly view: Promise<View> }>
 
+function isQuery({ language = 'base' }: ViewRequest): boolean {
+  return language !== 'base'
+}
+
 export class Views {
   readonly #ports: ViewsPorts
   readonly #catalog: Catalog
@@ -64,7 +68,7 @@ export class Views {
     limit: number,
     locate?: string,
   ): Promise<ViewResult> {
-    if (request.language === 'dataview') {
+    if (isQuery(request)) {
       const query = await this.#keptIn(this.#queries, request, async () =>
         showQuery(await this.#query(request), this.#catalog),
       )
@@ -83,7 +87,7 @@ export class Views {
   /** The rows of these notes, whether or not the view lists them. A note that is in Trash or deleted has none. */
   async rows(request: ViewRequest, ids: readonly NoteId[]): Promise<readonly ViewRow[]> {
     // A query's row may come from any of its clauses, so a note that it does not list has none.
-    if (request.language === 'dataview') return []
+    if (isQuery(request)) return []
     const view = await this.#kept(request)
     if (view.found === null) return []
     const files = ids.flatMap((id) => this.#catalog.note(id) ?? [])
@@ -109,7 +113,7 @@ export class Views {
     const self = request.this
     if (self !== undefined && 'note' in self && this.#ports.notes.note(self.note) === null)
       return fail(noSuchNote)
-    if (request.language === 'dataview') {
+    if (isQuery(request)) {
       if (request.view !== undefined)
         return failWith('invalid-view', noSuchView(request.view).message)
       const table = await this.#query(request)
@@ -173,7 +177,15 @@ export class Views {
       this.#queries.clear()
     }
     this.#version = this.#catalog.version
-    const key = JSON.stringify([request.source, request.view, request.this, request.search])
+    // A note may have dozens, which would push out the rows that cost something.
+    if (request.language === 'inline') return evaluate()
+    const key = JSON.stringify([
+      request.language,
+      request.source,
+      request.view,
+      request.this,
+      request.search,
+    ])
     const known = kept.get(key)
     const at = Date.parse(this.#ports.now())
     if (known !== undefined && Math.abs(at - known.at) < openMsMax) return known.view
@@ -188,9 +200,13 @@ export class Views {
     return this.#finish(openView(request, this.#environment(request), reader))
   }
 
-  async #query(request: ViewRequest) {
-    if (/\btask\b/i.test(request.source)) await this.#catalog.readMissingTasks()
-    return this.#finish(runQuery(request.source, this.#environment(request)))
+  async #query(request: ViewRequest): Promise<QueryOutcome> {
+    const { language, source } = request
+    if (language === 'tasks' || /\btasks?\b/i.test(source)) await this.#catalog.readMissingTasks()
+    let run = language === 'inline' ? runInline : runQuery
+    if (language === 'tasks')
+      run = (await import('../../logic/evaluator/tasks/run-tasks.ts')).runTasks
+    return this.#finish(run(source, this.#environment(request)))
   }
 
   #environment({ this: given }: ViewRequest): Environment {

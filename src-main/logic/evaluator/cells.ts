@@ -4,7 +4,7 @@ import type { Cell, ViewGroup, ViewRow } from '../../../src-shared/ipc/views.ts'
 import { Fault, overLimit } from '../../../src-shared/views/faults.ts'
 import { resultSizeMax } from '../../../src-shared/views/limits.ts'
 import { sizeOf } from './budget.ts'
-import { dateText, totalMs } from './dates.ts'
+import { byCalendar, dateText, totalMs } from './dates.ts'
 import { imageOf } from './functions/global.ts'
 import type { Column } from './plan.ts'
 import type { Run, Work } from './run.ts'
@@ -39,8 +39,11 @@ export function cellOf(vault: Vault, value: Value | Fault): Cell {
   switch (value.kind) {
     case 'date':
       return { kind: 'date', text: dateText(value) }
-    case 'duration':
-      return { kind: 'duration', ms: totalMs(value) }
+    case 'duration': {
+      const { months, ms } = byCalendar(value)
+      const calendar = months === 0 ? {} : { calendar: { months, ms } }
+      return { kind: 'duration', ms: totalMs(value), ...calendar }
+    }
     case 'link': {
       const { name, written } = value
       const target = vault.resolve(value)?.target ?? null

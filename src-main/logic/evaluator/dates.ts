@@ -8,7 +8,7 @@ const monthMs = (146_097 / 4_800) * dayMs
 const firstMs = Date.parse('0001-01-01T00:00Z')
 const lastMs = Date.parse('9999-12-31T23:59:59.999Z')
 
-function dateAt(ms: number, hasTime: boolean): DateValue {
+export function dateAt(ms: number, hasTime: boolean): DateValue {
   if (!(ms >= firstMs && ms <= lastMs)) throw unreadable(String(ms), 'date')
   return { kind: 'date', ms: Math.round(ms), hasTime }
 }
@@ -127,6 +127,15 @@ function totalMonths(duration: Duration): number {
   const from = addMonths(since, whole)
   const to = addMonths(since, whole + 1)
   return whole + (since + ms - from) / (to - from)
+}
+
+/** The difference of two dates as whole months of the calendar and a rest. Any other duration stays as it is. */
+export function byCalendar(duration: Duration): Duration {
+  const { since, ms } = duration
+  if (since === undefined) return duration
+  if (ms < 0) return scaled(byCalendar({ ...duration, since: since + ms, ms: -ms }), -1)
+  const months = Math.floor(totalMonths(duration))
+  return { kind: 'duration', months, ms: since + ms - addMonths(since, months) }
 }
 
 /** `days`, `years` and so on, as a fractional total. Null: there is no such unit. */

@@ -105,3 +105,8 @@ export function distinct(vault: Vault, list: readonly Value[]): readonly Value[]
   const seen = new Set<string>()
   return list.filter((item) => seen.size < seen.add(keyOf(vault, item)).size)
 }
+
+/** A path, or a part of one, with the spaces that an import leaves in the names of notebooks. */
+export function withNotebookSpaces(path: string): string {
+  return path.replace(/(?<=\S)\s+(?=\S)/g, ' ').replace(/ ?\/ ?/g, '/')
+}

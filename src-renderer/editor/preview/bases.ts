@@ -1,4 +1,4 @@
-/** A `base` fence holds the YAML of views, and a `dataview` fence a query. `features/views` draws them; without it the fence is code. */
+/** A `base` fence holds the YAML of views, and a `dataview` or `tasks` fence a query. `features/views` draws them; without it the fence is code. */
 import { Facet } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import type { NoteId } from '../../../src-shared/base/ids.ts'

@@ -13,6 +13,7 @@ import { headings } from './headings.ts'
 import { highlights } from './highlights.ts'
 import { htmlBlocks } from './html-blocks.ts'
 import { inlineHtml } from './inline-html.ts'
+import { inlineQueries } from './inline-queries.ts'
 import { links } from './links.ts'
 import { lists } from './lists.ts'
 import { math } from './math.ts'
@@ -25,6 +26,7 @@ import { tasks } from './tasks.ts'
 /** A new construct is one file and one row. */
 export const constructs: readonly Construct[] = [
   headings,
+  inlineQueries,
   emphasis,
   highlights,
   escapes,

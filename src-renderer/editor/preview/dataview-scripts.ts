@@ -1,4 +1,4 @@
-/** What Quire does not run of Dataview stays code, and says so: `dataviewjs` fences, and inline queries such as `= this.x`. */
+/** What Quire does not run of Dataview stays code, and says so: `dataviewjs` fences, and inline scripts, which start with `$=`. */
 import { Decoration } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -12,9 +12,12 @@ function isScript(node: SyntaxNode, read: Read): boolean {
   return node.name === 'FencedCode' && fenceLanguage(node, read) === 'dataviewjs'
 }
 
+function noticeText(): string {
+  return t('Quire doesn’t run JavaScript from notes, so this script is shown as code.')
+}
+
 function notice(): HTMLElement {
-  const text = t('Quire doesn’t run JavaScript from notes, so this script is shown as code.')
-  return element('div', 'md-script-notice', text)
+  return element('div', 'md-script-notice', noticeText())
 }
 
 class Notice extends PropsWidget<object> {
@@ -23,16 +26,11 @@ class Notice extends PropsWidget<object> {
   }
 }
 
-const inlineQuery = /^`+(?:\$=|=\s*(?:this\.|\[\[|\w+\(this\.|(?:date|dateformat|link|choice)\())/
-/** Enough to tell an inline query, in UTF-16 units. */
-const queryStartLength = 40
-
 export const dataviewScripts: Construct = {
   nodes: ['FencedCode', 'InlineCode'],
   inline: ({ name, from, to }, draw) => {
-    if (name !== 'InlineCode') return
-    if (!inlineQuery.test(draw.text(from, Math.min(to, from + queryStartLength)))) return
-    const title = t('Quire doesn’t run Dataview’s inline queries.')
+    if (name !== 'InlineCode' || draw.text(from, from + 3) !== '`$=') return
+    const title = noticeText()
     draw.add(Decoration.mark({ class: 'md-inline-query', attributes: { title } }), from, to)
   },
   block: (node, draw) => {

@@ -119,7 +119,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     }
     const views: Promise<void>[] = []
     const base: RenderPorts['base'] = (source, language) => {
-      const place = element('div', '')
+      const place = element(language === 'inline' ? 'span' : 'div', '')
       const view = ports.printBase?.(source, id, pictureAt, language)
       if (view === undefined) return undefined
       views.push(view.then((printed) => place.append(printed)))

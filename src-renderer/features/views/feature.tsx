@@ -12,7 +12,7 @@ import type { Services } from '../../workspace/services.ts'
 import { fenceBlocks } from './hosts/fence-block.ts'
 import { insertView } from './hosts/insert-view.ts'
 import { mounts } from './hosts/view-element.ts'
-import { baseFences, ViewWidget } from './hosts/view-widget.ts'
+import { baseFences, inlineValues, ViewWidget } from './hosts/view-widget.ts'
 import { Overlays } from './overlays.tsx'
 
 const Portals = lazy(async () => ({ default: (await import('./hosts/portals.tsx')).Portals }))
@@ -64,6 +64,7 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
     },
     editor: [
       baseFences,
+      inlineValues,
       fenceBlocks,
       basePrinter.of(async (source, note, picture, language) =>
         (await loadPrinting()).printedView(bridge, { source, language, note }, picture),

@@ -41,6 +41,7 @@ export async function printedView(
 ): Promise<HTMLElement> {
   const request = { ...base, this: note === null ? undefined : subjectOf(note) }
   const view = withUsualTitles(await printedRows(bridge, request))
+  if (base.language === 'inline') return printedValue(view, base.source, picture)
   if (view.failure !== null) return element('div', 'page-view', remark(errorText(view.failure)))
   const { rows } = view
   const pending: Promise<unknown>[] = []
@@ -58,7 +59,9 @@ export async function printedView(
           ),
         )
   await Promise.allSettled(pending)
-  const count = t('{count, plural, one {# result} other {# results}}', { count: view.total })
+  const count = t('{count, plural, one {# result} other {# results}}', {
+    count: (view.counts ?? view).total,
+  })
   const more = view.total - rows.length
   return element(
     'div',
@@ -66,14 +69,28 @@ export async function printedView(
     element(
       'div',
       'page-view-name',
-      base.language === 'dataview'
+      base.language === 'dataview' || base.language === 'tasks'
         ? []
         : [element('b', '', view.views[view.index]?.name ?? ''), ' '],
-      count,
+      view.counts === null ? [] : count,
     ),
     rows.length === 0 ? [] : element('div', `page-view-rows is-${view.layout}`, content),
     more > 0 ? remark(t('{count, number} more', { count: more })) : [],
   )
+}
+
+/** An inline query that fails stays code. */
+async function printedValue(
+  view: ViewResult,
+  source: string,
+  picture: PrintPicture,
+): Promise<HTMLElement> {
+  const cell = view.rows[0]?.cells[0]
+  if (cell === undefined) return element('code', '', `=${source}`)
+  const pending: Promise<unknown>[] = []
+  const value = cell !== '' && isEmpty(cell) ? '–' : drawCell(cell, picture, pending)
+  await Promise.allSettled(pending)
+  return element('span', '', value)
 }
 
 function remark(text: string): HTMLElement {
@@ -156,10 +173,10 @@ function items({ view, draw }: Printing, rows: readonly ViewRow[]): HTMLElement 
       return isEmpty(cell) ? [] : { column, value: draw(cell) }
     })
   if (rows[0]?.task !== undefined) {
-    const tasks = rows.map(({ task, name, cells: [text = null] }) => {
+    const tasks = rows.map(({ task, cells: [text = null, note = null] }) => {
       const status = task?.status ?? ' '
       const box = /[ x]/i.test(status) ? draw(status !== ' ') : `[${status}]`
-      return element('li', '', box, ' ', draw(text), ' ', element('small', '', name))
+      return element('li', '', box, ' ', draw(text), ' ', element('small', '', cellText(note)))
     })
     return element('ul', 'is-none', tasks)
   }

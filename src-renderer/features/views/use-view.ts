@@ -27,6 +27,12 @@ export interface View
 /** A view that uses the time is refreshed this often, in ms. The device keeps its rows for a minute. */
 const timedGapMs = 61_000
 
+function usesTime({ source, language = 'base' }: ViewRequest): boolean {
+  if (language === 'base') return /\b(?:now|today|relative|random) *\(/.test(source)
+  // The default order of tasks depends on the day.
+  return language === 'tasks' || /\bdate\(/.test(source)
+}
+
 /** A view as the device evaluates it, kept up to date. The object changes only if what it shows does. */
 export function useView(request: ViewRequest): View {
   const bridge = useBridge()
@@ -68,9 +74,7 @@ export function useView(request: ViewRequest): View {
       for (const unsubscribe of subscriptions) unsubscribe()
     }
   }, [bridge, pages, own])
-  const timeCalls =
-    request.language === 'dataview' ? /\bdate\(/ : /\b(?:now|today|relative|random) *\(/
-  const isTimed = timeCalls.test(request.source)
+  const isTimed = usesTime(request)
   useEffect(() => {
     const timer = isTimed ? setInterval(pages.refresh, timedGapMs) : undefined
     return () => clearInterval(timer)

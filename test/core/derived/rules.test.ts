@@ -35,8 +35,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    12,
-    '3d880ed0fec90cb4',
+    13,
+    'dd9a8172ca866b82',
   ])
 })
 
@@ -54,6 +54,6 @@ test('`formatVersion` changes whenever a file is written differently', async () 
   const bytes = encodeSegment(shelf.cache.segments.all()[0])
   expect([formatVersion, fingerprintOf(bytes.subarray(bytes.indexOf(0x0a)))]).toEqual([
     3,
-    '459fccb5440772bb',
+    'c8aca37669c2702e',
   ])
 })

@@ -36,7 +36,7 @@ beforeAll(async () => {
       '> [!note]\n> ```base\n> filters: file == this\n> views:\n>   - order: [file.path]\n> ```\n![[Books.base]]',
     'Books.base': base,
     'Query.md':
-      'least:: 0\n\n> ```dataview\n> TABLE WITHOUT ID file.name, price\n> WHERE price > this.least\n> ```',
+      'least:: 0\n\n> ```dataview\n> TABLE WITHOUT ID file.name, price\n> WHERE price > this.least\n> ```\n\n```tasks\nnot done\n```\n- [/] Read\n- [x] Buy',
     'Old/Note.md': '![](My%20films.base#By%20path) ![[Books.base]]',
     'Old/My films.base':
       'filters: file == this\nviews: [{name: A}, {name: By path, order: [file.path]}]',
@@ -74,6 +74,10 @@ test('--language dataview takes a note’s first query, or one from standard inp
     stderr: expect.stringContaining('has no Dataview query'),
   })
   expect((await view(['Query', '--language', 'sql'])).code).toBe(2)
+})
+
+test('--language tasks takes a note’s first tasks query', async () => {
+  expect((await view(['Query', '--language', 'tasks'])).lines).toEqual(['text\tstatus', 'Read\t/'])
 })
 
 test('a cell that fails is empty, and its note is named', async () => {

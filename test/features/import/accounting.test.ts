@@ -145,6 +145,7 @@ test('the report counts the scripts of a vault, and not what works', async () =>
   const script = '```dataviewjs\r\ndv.list([])\r\n```\r\n'
   const vault = {
     'Home.md': `${script}\n> ${script}`,
+    'Due.md': '```tasks\ngroup by function task.due\n```\n```tasks\n# sort by function x\n```',
     'Books.md': '```dataview\nLIST\n```\n\nJSP writes `<%= name %>`, and dataviewjs is a word.',
     'Templates/Day.md': '<% tp.date.now("D", 1, tp.file.title, "YYYY-MM-DD") %>',
     'Templates/Week.md': '<% tp.date.now("YYYY", "P1W", tp.file.title, "gggg-[W]ww") %>',
@@ -152,7 +153,21 @@ test('the report counts the scripts of a vault, and not what works', async () =>
   }
   expect((await read('a.zip', zipOf(vault))).lines).toEqual([
     expect.stringMatching(/^warning Dataview: .* 2 dataviewjs blocks .* 1 note: “Home.md”\.$/),
+    expect.stringMatching(/^warning Tasks: .* 1 tasks block .* 1 note: “Due.md”\.$/),
     expect.stringMatching(/^warning Templater: .* 2 scripts .* 1 note: “Templates\/Book.md”\.$/),
+  ])
+})
+
+test('the report names the settings of Tasks that change what a query finds', async () => {
+  const linesFor = async (globalFilter: string, symbol: string) => {
+    const statusSettings = { customStatuses: [{ symbol, type: 'CANCELLED' }] }
+    const json = JSON.stringify({ globalFilter, statusSettings })
+    const vault = { 'A.md': 'Text', '.obsidian/plugins/obsidian-tasks-plugin/data.json': json }
+    return (await read('a.zip', zipOf(vault))).lines
+  }
+  expect(await linesFor('', '-')).toEqual([])
+  expect(await linesFor('#task', '>')).toEqual([
+    expect.stringMatching(/^warning Tasks: .*globalFilter.*customStatuses/),
   ])
 })
 

@@ -1,4 +1,4 @@
-/** The rules of Dataview in docs/views.md, one by one, over the notes of a device. */
+/** The rules of Dataview in docs/queries.md, one by one, over the notes of a device. */
 import { readFileSync } from 'node:fs'
 import { afterAll, describe, expect, test } from 'vitest'
 import { deriveText, signedLengthMax } from '../../../src-main/core/derived/derive-text.ts'
@@ -470,8 +470,10 @@ describe('results', () => {
 
   test.each([
     ['CALENDAR file.day', /“CALENDAR”.*line 1, column 1,/],
-    ['LIST\nWHERE any(tags, (t) => t)', /lambdas.*line 2, column 17,/],
-    ['TABLE length(this.file.tasks)', /“file.tasks”.*column 24,/],
+    ['LIST\nWHERE sum(tags, (t) => t)', /2 arguments/],
+    ['LIST filter(tags)', /and then a lambda/],
+    ['LIST\nWHERE min(tags, (t) => t)', /and then a lambda.*line 2, column 17,/],
+    ['TABLE length(this.file.lists)', /“file.lists”.*column 24,/],
     ['LIST FLATTEN file["lists"] AS L', /“file.lists”/],
     ['TABLE regexreplace(a, "b", "c")', /“regexreplace\(\)”.*column 7,/],
     ['TABLE {a: 1}', /“{key: value}”/],

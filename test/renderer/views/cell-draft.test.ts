@@ -173,6 +173,7 @@ test.each<[Cell, string]>([
   [0.1 + 0.2, '0.3'],
   [{ kind: 'duration', ms: 45 * 86_400_000 }, '45 days'],
   [{ kind: 'duration', ms: -90 * 60_000 }, '-1 hour 30 minutes'],
+  [{ kind: 'duration', ms: 365 * 86_400_000, calendar: { months: 12, ms: 0 } }, '1 year'],
   [{ kind: 'duration', ms: 0 }, '0 seconds'],
 ])('%j reads “%s”', (cell, text) => {
   expect(cellText(cell)).toBe(text)

@@ -9,18 +9,21 @@ import { counted, printableField } from '../printable.ts'
 
 type Result = ApiResult<'POST /v1/views/query'>
 
+/** Where a problem is that no note has caused. */
+const problemPlaces = { base: 'Summary', dataview: 'Group', tasks: 'Query' }
+
 export const view: Command<{ language?: string; view?: string; this?: string; csv?: boolean }> = {
   usage: 'view <file>',
   summary: 'print a view over the properties of your notes',
   details:
-    'FILE is a .base file on this computer or among your attachments, or a note, for its first view; - reads standard input. With --language dataview, it is a file with a query, or a note, for its first query.',
+    'FILE is a .base file on this computer or among your attachments, or a note, for its first view; - reads standard input. With --language dataview or tasks, it is a file with a query, or a note, for its first query.',
   examples: [
     'view Books.base',
     'view Books.base --view Author --this "Jane Austen" --csv',
     'view "Reading list" --language dataview',
   ],
   options: {
-    '--language <name>': 'base (the default) or dataview',
+    '--language <name>': 'base (the default), dataview or tasks',
     '--view <name>': 'which of its views (default: the first)',
     '--this <note>': 'the note that “this” means in its filters',
     '--csv': 'print CSV for a spreadsheet',
@@ -29,11 +32,12 @@ export const view: Command<{ language?: string; view?: string; this?: string; cs
     const { out } = context
     if (options.csv && out.isJson) throw usageError('Choose either --csv or --json.')
     const language = viewLanguages.find((each) => each === (options.language ?? 'base'))
-    if (language === undefined) throw usageError('--language is base or dataview.')
-    const find = language === 'base' ? findBase : findQuery
+    if (language === undefined) throw usageError('--language is base, dataview or tasks.')
     const local = await readLocal(context, file)
     const result = await withDevice(context, async ({ api }) => {
-      const base = local === null ? await find(api, file) : { source: local }
+      const find = () =>
+        language === 'base' ? findBase(api, file) : findQuery(api, file, language)
+      const base = local === null ? await find() : { source: local }
       const self =
         options.this === undefined ? {} : { this: (await findNote(api, options.this)).id }
       const named = options.view === undefined ? {} : { view: options.view }
@@ -50,7 +54,7 @@ export const view: Command<{ language?: string; view?: string; this?: string; cs
     for (const { message, line, column, path } of out.isJson ? [] : problems)
       out.notice(
         printableField(
-          `${path ?? (language === 'base' ? 'Summary' : 'Group')}: ${message} (line ${line}, column ${column})`,
+          `${path ?? problemPlaces[language]}: ${message} (line ${line}, column ${column})`,
         ),
       )
   },

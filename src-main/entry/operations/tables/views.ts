@@ -19,7 +19,7 @@ const language = z.enum(viewLanguages)
 const request = z.strictObject({
   // Its limit is reported like any other fault of a base.
   source: string,
-  language: language.optional(),
+  language: z.enum([...viewLanguages, 'inline']).optional(),
   view: z.union([string, count]).optional(),
   this: z
     .union([z.strictObject({ note: noteIdSchema }), z.strictObject({ file: string })])

@@ -1,42 +1,16 @@
-/** The table of Dataview's functions. A new one is one row, and a word in docs/views.md. */
-import { wrongType } from '../../../../src-shared/views/faults.ts'
+/** The table of Dataview's functions. A new one is one row, and a word in docs/queries.md. */
+
+import { unreadable, wrongType } from '../../../../src-shared/views/faults.ts'
 import { checkLength, sizeOf } from '../budget.ts'
 import type { Scope } from '../scope.ts'
 import { is, isList, linkNamed, readLink, typeOf, type Value } from '../values.ts'
+import { listFunctions } from './list-functions.ts'
 import { linkToFile } from './note-fields.ts'
-import { arithmetic, compare, formatSteps, headingOf, isTrue, joined, toText } from './operators.ts'
+import { compare, formatSteps, headingOf, isTrue, joined, toText } from './operators.ts'
 import { linkLiteral } from './parse-expression.ts'
+import type { QueryFunction, Run } from './query-function.ts'
 import { fieldOf } from './rows.ts'
-import { dateFromText, formatLuxon, readDuration, readQueryDate } from './time.ts'
-
-type Run = (args: readonly Value[], scope: Scope) => Value
-
-export interface QueryFunction {
-  /** The least and the most arguments. */
-  readonly arity: readonly [number, number]
-  /** If an argument at one of these positions is a list, the function runs for each item. */
-  readonly each?: readonly number[]
-  /** It may not read all of its arguments, and pays for what it does read. */
-  readonly paysItself?: true
-  readonly run: Run
-}
-
-export function call(called: QueryFunction, args: readonly Value[], scope: Scope): Value {
-  const { budget } = scope
-  const isSpread = (arg: Value, at: number): arg is readonly Value[] =>
-    isList(arg) && called.each?.includes(at) === true
-  const lists = args.filter(isSpread)
-  budget.spend(1)
-  if (lists.length > 0) {
-    const length = Math.min(...lists.map((list) => list.length))
-    const argsFor = (item: number) =>
-      args.map((arg, at) => (isSpread(arg, at) ? (arg[item] ?? null) : arg))
-    return budget.made(Array.from({ length }, (_, item) => call(called, argsFor(item), scope)))
-  }
-  if (called.paysItself) return called.run(args, scope)
-  for (const arg of args) budget.read(arg)
-  return budget.made(called.run(args, scope))
-}
+import { dateFromText, formatLuxon, parseLuxon, readDuration, readQueryDate } from './time.ts'
 
 function text(value: Value): string {
   if (typeof value !== 'string') throw wrongType('string', typeOf(value))
@@ -58,7 +32,7 @@ function ofFirst(run: (value: NonNullable<Value>, other: Value, scope: Scope) =>
 }
 
 /** A search may compare much of a long part at each place in the text. */
-function payForSearch(whole: string, part: string, { budget }: Scope): void {
+export function payForSearch(whole: string, part: string, { budget }: Scope): void {
   budget.spend(sizeOf(whole) * Math.ceil(part.length / 32) + sizeOf(part))
 }
 
@@ -117,8 +91,34 @@ function link(target: NonNullable<Value>, label: Value, scope: Scope): Value {
   return { ...found, label: shown, written: `[[${found.name}${headingOf(found)}|${shown}]]` }
 }
 
-function date(value: NonNullable<Value>, _: Value, scope: Scope): Value {
+/** Mail, or the web without a user name before the host. The window checks each link again. */
+const safeAddress = /^(?:https?:\/\/[^\s/\\?#@]+(?:[/?#]|$)|mailto:\S)/i
+
+/** A link in Markdown. An address that Quire would not open gives only the label. */
+function elink(address: NonNullable<Value>, label: Value, scope: Scope): Value {
+  const written = text(address).trim()
+  const shown = (label === null ? '' : toText(label, scope)) || written
+  const url = written.replace(/^(?=www\.)/i, 'https://')
+  if (!safeAddress.test(url)) return shown
+  const escaped = shown.replace(/\s+/g, ' ').replace(/[\\[\]<`*_$~=%#]/g, '\\$&')
+  return `[${escaped}](${url.replace(/[\\()<>]/g, '\\$&').replace(/\s/g, encodeURIComponent)})`
+}
+
+function formattedDate(written: string, format: string, { budget, now }: Scope): Value {
+  budget.spend((formatSteps + sizeOf(written)) * format.length * 2)
+  const found = parseLuxon(written.trim(), format.trim(), now)
+  if (found === null) throw unreadable(written, 'date')
+  return found
+}
+
+function date(value: NonNullable<Value>, format: Value, scope: Scope): Value {
   if (is(value, 'date')) return value
+  if (format !== null)
+    return formattedDate(
+      typeof value === 'number' ? String(value) : text(value),
+      text(format),
+      scope,
+    )
   if (!is(value, 'link')) return dateFromText(text(value).trim(), scope.now)
   const written = readQueryDate(value.label ?? '') ?? readQueryDate(value.name)
   return written ?? fieldOf(scope.vault.resolve(value), 'day', scope)
@@ -138,16 +138,6 @@ function round(value: NonNullable<Value>, digits: Value): Value {
   if (digits !== null && typeof digits !== 'number') throw wrongType('number', typeOf(digits))
   if (digits === null || digits <= 0) return Math.round(value) + 0
   return Number(value.toFixed(Math.min(digits, digitsMax))) + 0
-}
-
-/** Leaves out nulls. */
-function sum(value: NonNullable<Value>, _: Value, scope: Scope): Value {
-  if (!isList(value)) return value
-  const [first = null, ...others] = value.filter((item) => item !== null)
-  return others.reduce<Value>(
-    (total, item) => scope.budget.made(arithmetic('+', total, item, scope)),
-    first,
-  )
 }
 
 function join(value: NonNullable<Value>, separator: Value, scope: Scope): Value {
@@ -183,7 +173,8 @@ const table: Readonly<Record<string, QueryFunction>> = {
   string: { arity: [1, 1], run: ofFirst((value, _, scope) => toText(value, scope)) },
   link: { arity: [1, 2], each: [0, 1], run: ofFirst(link) },
   [linkLiteral]: ofTexts(1, ([written = ''], scope) => linkIn(written, scope)),
-  date: { arity: [1, 1], each: [0], run: ofFirst(date) },
+  elink: { arity: [1, 2], each: [0], run: ofFirst(elink) },
+  date: { arity: [1, 2], each: [0], run: ofFirst(date) },
   dur: {
     arity: [1, 1],
     each: [0],
@@ -196,13 +187,7 @@ const table: Readonly<Record<string, QueryFunction>> = {
   startswith: ofTexts(2, ([whole = '', part = '']) => whole.startsWith(part)),
   endswith: ofTexts(2, ([whole = '', part = '']) => whole.endsWith(part)),
   round: { arity: [1, 2], each: [0], run: ofFirst(round) },
-  sum: { arity: [1, 1], run: ofFirst(sum) },
-  sort: {
-    arity: [1, 1],
-    run: ofFirst((value, _, scope) =>
-      isList(value) ? value.toSorted((a, b) => compare(a, b, scope)) : value,
-    ),
-  },
+  ...listFunctions,
 }
 
 export const queryFunctions: ReadonlyMap<string, QueryFunction> = new Map(Object.entries(table))

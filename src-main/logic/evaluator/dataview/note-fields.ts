@@ -1,5 +1,6 @@
 /** The fields of notes and tasks, as values. Each note and task is read once for each version. */
 
+import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 import { is, isList, type Link, linkPath, readLink, type Value, type VaultFile } from '../values.ts'
 import { bracketedFieldsIn, type InlineField } from './inline-fields.ts'
 import { wikiLink } from './parse-expression.ts'
@@ -25,26 +26,20 @@ export function fieldsOfNote(file: VaultFile): Fields {
   return fields
 }
 
-/** The further signs of the Tasks plug-in. */
-const datesBySign = Object.entries({
-  due: /[📆🗓]\uFE0F?\s{0,4}(\d{4}-\d\d-\d\d)/u,
-  completion: /✅\s{0,4}(\d{4}-\d\d-\d\d)/u,
-  created: /➕\s{0,4}(\d{4}-\d\d-\d\d)/u,
-  start: /🛫\s{0,4}(\d{4}-\d\d-\d\d)/u,
-  scheduled: /[⏳⌛]\s{0,4}(\d{4}-\d\d-\d\d)/u,
-})
-
 /** Without those that depend on the note's name. */
 export function fieldsOfTask(task: QueriedTask, file: VaultFile): Fields {
   const cached = known.get(task)
   if (cached !== undefined) return cached
   const { text, status } = task
-  const fields = merged(entriesOf(bracketedFieldsIn(text.replaceAll('\n', ' ')), file))
+  const line = text.replaceAll('\n', ' ')
+  const fields = merged(entriesOf(bracketedFieldsIn(line), file))
   if (task.due !== null && !fields.has('due')) fields.set('due', readQueryDate(task.due))
-  for (const [key, sign] of datesBySign) {
-    const date = readQueryDate(sign.exec(text)?.[1] ?? '')
-    if (date !== null && !fields.has(key)) fields.set(key, date)
+  const { done: completion, created, start, scheduled } = fieldsIn(line)
+  for (const [key, field] of Object.entries({ completion, created, start, scheduled })) {
+    if (field !== null && !fields.has(key)) fields.set(key, readQueryDate(field.date))
   }
+  // The line 0 would count as no parent.
+  if (task.parent !== null) fields.set('parent', task.parent || true)
   const builtIn = {
     text,
     status,

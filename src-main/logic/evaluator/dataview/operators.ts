@@ -1,6 +1,6 @@
 /** Dataview's order of values, its truth, its texts and its arithmetic. */
 import { checkLength } from '../budget.ts'
-import { dayMs } from '../dates.ts'
+import { byCalendar, dayMs } from '../dates.ts'
 import { type Arithmetic, calculate, wrongOperands } from '../operators.ts'
 import type { Scope } from '../scope.ts'
 import { is, isList, isTruthy, type Link, typeOf, type Value } from '../values.ts'
@@ -35,6 +35,9 @@ export function compare(a: Value, b: Value, scope: Scope): number {
     const other = targetOf(b, scope)
     return collator.compare(one, other) || collator.compare(headingOf(a), headingOf(b))
   }
+  // An age reaches `dur(18 years)` on the birthday.
+  if (is(a, 'duration') && is(b, 'duration') && (a.months !== 0 || b.months !== 0))
+    return lengthOf(byCalendar(a)) - lengthOf(byCalendar(b))
   return compare(measureOf(a, scope), measureOf(b, scope), scope)
 }
 

@@ -1,6 +1,4 @@
 /** Parses Dataview's expressions into the tree that bases use. Each `at` is an offset in the whole query. */
-import { message } from '../../../../src-shared/i18n/message.ts'
-import { Fault } from '../../../../src-shared/views/faults.ts'
 import { expressionDepthMax } from '../../../../src-shared/views/limits.ts'
 import { type Expression, type Operator, tooDeep } from '../expression.ts'
 import { keyword, name, type Scanner, unsupported } from './scanner.ts'
@@ -8,6 +6,8 @@ import { isDateLiteral, readDuration } from './time.ts'
 
 /** The name of the call that stands for a link in double brackets. No function can have it. */
 export const linkLiteral = '[[]]'
+/** The same for a lambda. Its arguments are the parameter's name and the body. */
+export const lambdaCall = '=>'
 export const wikiLink = /!?\[\[[^[\]\n]*\]\]/y
 
 export const reserved = keyword('FROM|WHERE|LIMIT|GROUP BY|FLATTEN')
@@ -68,17 +68,18 @@ function operand(scanner: Scanner, depth: number): Expression {
   return of
 }
 
-const lambda = /\([^()]{0,200}\)\s*=>/y
-const noLambdas = message(
-  'view.lambda',
-  'Quire doesn’t support lambdas, such as “(x) => x”, in Dataview queries.',
-)
+const lambdaHead = new RegExp(String.raw`\(\s*(${name.source})\s*\)\s*=>`, 'uy')
 
 function atom(scanner: Scanner, depth: number): Expression {
   const { at } = scanner
   const link = scanner.take(wikiLink)
   if (link !== null) return callWithText(linkLiteral, link[0], at)
-  if (scanner.peek(lambda) !== null) throw new Fault('written', noLambdas, at)
+  const parameter = scanner.take(lambdaHead)?.[1]
+  if (parameter !== undefined) {
+    const body = parseExpression(scanner, depth + 1)
+    const args: Expression[] = [{ kind: 'name', name: parameter, at }, body]
+    return { kind: 'call', of: null, name: lambdaCall, args, at }
+  }
   if (scanner.peek(/\{(?!\{)/y) !== null) throw unsupported('{key: value}', at)
   if (scanner.take(/\[/y) !== null) return { kind: 'list', items: items(scanner, /\]/y, depth), at }
   if (scanner.take(/\(/y) !== null) {

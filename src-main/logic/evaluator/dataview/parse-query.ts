@@ -78,6 +78,16 @@ export function parseQuery(text: string): Query {
   return { type, hasId: !isWithoutId || columns.length === 0, columns, from, clauses }
 }
 
+/** What follows the `=` of an inline query. */
+export function parseInline(text: string): Expression {
+  if (text.length > expressionLengthMax)
+    throw overLimit('expressionLengthMax', expressionLengthMax, 0)
+  const scanner = new Scanner(text)
+  const expression = parseExpression(scanner)
+  if (!scanner.isDone) throw scanner.unexpected()
+  return expression
+}
+
 function columnsOf(scanner: Scanner, type: Query['type']): readonly Named[] {
   const { at } = scanner
   if (type === 'task' || scanner.isDone || scanner.peek(reserved) || scanner.peek(sortClause))

@@ -55,7 +55,7 @@ export function stageOf(clause: Clause, source: Source): Stage {
   }
 }
 
-function* filtered(rows: Rows, condition: Compiled, run: Run): Work<Rows> {
+export function* filtered(rows: Rows, condition: Compiled, run: Run): Work<Rows> {
   const test: Compiled = (context) => isTrue(condition(context)) && !context.hasGap
   const kept: QueryRow[] = []
   let failure = null as Fault | null
@@ -88,7 +88,7 @@ function* limited(rows: Rows, amount: Compiled, run: Run): Work<Rows> {
   return rows.slice(0, Math.max(0, Number(count)))
 }
 
-function* flattened(rows: Rows, list: Compiled, name: string, run: Run): Work<Rows> {
+export function* flattened(rows: Rows, list: Compiled, name: string, run: Run): Work<Rows> {
   const all: QueryRow[] = []
   for (const row of rows) {
     const value = valueFor(run, row, list)
@@ -126,7 +126,7 @@ interface Keyed {
 }
 
 /** A stable merge sort, because the built-in one cannot pause. */
-function* sorted(
+export function* sorted(
   rows: Rows,
   keys: readonly Compiled[],
   signs: readonly number[],

@@ -10,6 +10,8 @@ export interface QueriedTask {
   readonly due: string | null
   /** Counted from 0. */
   readonly line: number
+  /** The line of the list item that it is in. */
+  readonly parent: number | null
   /** The nearest one above it. */
   readonly heading: string | null
   /** Without `#`. */

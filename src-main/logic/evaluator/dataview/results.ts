@@ -22,7 +22,7 @@ import { linkToFile } from './note-fields.ts'
 import { withoutRows } from './rows.ts'
 import { type QueryTable, tasksIn } from './run-query.ts'
 
-export function plainQuery({ columns, rows, matching, problems }: QueryTable): PlainView {
+export function plainQuery({ columns, rows, matching, problems, listing }: QueryTable): PlainView {
   const json = (value: Value | Fault = null) => (value instanceof Fault ? null : jsonOf(value))
   return {
     view: '',
@@ -34,7 +34,7 @@ export function plainQuery({ columns, rows, matching, problems }: QueryTable): P
       return { path: file.path, noteId: file.target.id, cells, ...(task && { task: task.key }) }
     }),
     total: matching,
-    groups: [],
+    groups: listing?.groups.map((group) => ({ ...group, summaries: {} })) ?? [],
     summaries: {},
     problems,
   }
@@ -49,11 +49,20 @@ export interface ShownQuery {
 /** The types of the columns and the height of the rows follow from this many rows. */
 const sampledRowsMax = 50
 
+const untitledColumn: ViewColumn = {
+  key: 'group',
+  id: 'query.group',
+  title: '',
+  property: null,
+  type: 'text',
+  width: null,
+}
+
 export function showQuery(outcome: Outcome<QueryTable, ViewProblem>, vault: Vault): ShownQuery {
   const layout = outcome.ok && outcome.value.type === 'table' ? 'table' : 'list'
   const start = { ...emptyResult, views: [{ name: 'Dataview', type: layout }], index: 0 }
   if (!outcome.ok) return { head: { ...start, failure: outcome.error }, rows: [] }
-  const { type, matching, problems } = outcome.value
+  const { type, matching, problems, listing } = outcome.value
   const sample = outcome.value.rows
     .slice(0, sampledRowsMax)
     .map(({ values }) => values.map((value) => (value instanceof Fault ? null : value)))
@@ -71,11 +80,12 @@ export function showQuery(outcome: Outcome<QueryTable, ViewProblem>, vault: Vaul
     layout,
     options,
     columns: type === 'task' ? [] : columns,
-    groupBy: isGrouped ? (columns[0] ?? null) : null,
+    groupBy: isGrouped ? ((listing ? untitledColumn : columns[0]) ?? null) : null,
     groups,
     total: rows.length,
     matching: isGrouped ? rows.length : matching,
     problems,
+    ...(listing && { counts: listing.counts }),
   }
   return { head, rows: keyed(rows, vault) }
 }
@@ -84,6 +94,14 @@ export function showQuery(outcome: Outcome<QueryTable, ViewProblem>, vault: Vaul
 function taskRows(table: QueryTable, vault: Vault) {
   const groups: ViewGroup[] = []
   let offset = 0
+  const { listing } = table
+  if (listing !== undefined) {
+    for (const { value, count } of listing.groups) {
+      groups.push({ value: queryCell(value, null, vault), offset, count, summaries: [] })
+      offset += count
+    }
+    return { rows: table.rows.map(({ row }) => ({ row, values: listing.valuesOf(row) })), groups }
+  }
   const rows = table.rows.flatMap(({ row }) => {
     const tasks = tasksIn(row)
     if (row.group !== null) {

@@ -4,7 +4,15 @@ import { dayOf } from '../dates.ts'
 import { fileFields } from '../fields.ts'
 import { namedDay, namedDaySteps } from '../named-days.ts'
 import type { Scope } from '../scope.ts'
-import { finite, is, isList, type ObjectValue, type Value, type VaultFile } from '../values.ts'
+import {
+  type Annotations,
+  finite,
+  is,
+  isList,
+  type ObjectValue,
+  type Value,
+  type VaultFile,
+} from '../values.ts'
 import { fieldsOfNote, fieldsOfTask, linkToFile } from './note-fields.ts'
 import type { QueriedTask } from './queried-task.ts'
 import { dateField, dayInName, durationField } from './time.ts'
@@ -39,10 +47,31 @@ export function valueIn({ entries, file, task }: QueryRow, name: string): Value 
     if (name === 'path') return file.path
     if (name === 'link' || name === 'section' || name === 'header')
       return linkToFile(file, task.heading)
+    if (name === 'children' || name === 'subtasks') return childrenOf(task, file)
     const own = fieldsOfTask(task, file).get(name)
     if (own !== undefined) return own
   }
   return fieldsOfNote(file).get(name) ?? null
+}
+
+export function taskRowsOf(file: VaultFile): readonly QueryRow[] {
+  return file.annotations.tasks?.map((task) => rowOf(file, task)) ?? []
+}
+
+const tasksByParent = new WeakMap<Annotations, Map<number | null, QueryRow[]>>()
+
+function childrenOf({ line }: QueriedTask, file: VaultFile): readonly QueryRow[] {
+  let byParent = tasksByParent.get(file.annotations)
+  if (byParent === undefined) {
+    byParent = new Map()
+    tasksByParent.set(file.annotations, byParent)
+    for (const task of file.annotations.tasks ?? []) {
+      const siblings = byParent.get(task.parent) ?? []
+      byParent.set(task.parent, siblings)
+      siblings.push(rowOf(file, task))
+    }
+  }
+  return byParent.get(line) ?? []
 }
 
 type FileField = (file: VaultFile, scope: Scope) => Value
@@ -100,6 +129,7 @@ const queryFileFields = new Map<string, FileField>([
       return [...new Set(tags.flatMap(({ text }) => withParents(text)))]
     },
   ],
+  ['tasks', (file, { budget }) => budget.read(taskRowsOf(file))],
   ['aliases', (file) => file.annotations.aliases],
 ])
 

@@ -1,7 +1,7 @@
 /** Runs a Dataview query to its columns and rows. */
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import type { ViewProblem } from '../../../../src-shared/ipc/views.ts'
-import { Fault, overLimit, withPosition } from '../../../../src-shared/views/faults.ts'
+import type { ViewProblem, ViewResult } from '../../../../src-shared/ipc/views.ts'
+import { Fault, overLimit, type Source, withPosition } from '../../../../src-shared/views/faults.ts'
 import { resultSizeMax } from '../../../../src-shared/views/limits.ts'
 import { sizeOf } from '../budget.ts'
 import { problemOf } from '../problems.ts'
@@ -10,9 +10,9 @@ import type { Environment } from '../scope.ts'
 import type { Value } from '../values.ts'
 import { type Compiled, compile } from './compile.ts'
 import { linkToFile } from './note-fields.ts'
-import { parseQuery, type Query } from './parse-query.ts'
+import { parseInline, parseQuery, type Query } from './parse-query.ts'
 import { checkRowCount, evaluateIn, stageOf } from './pipeline.ts'
-import { type QueryRow, rowOf, withoutRows } from './rows.ts'
+import { type QueryRow, rowOf, taskRowsOf, withoutRows } from './rows.ts'
 import { notesFrom } from './sources.ts'
 
 interface QueryColumn {
@@ -30,41 +30,29 @@ export interface QueryTable {
   /** The number of rows before a `LIMIT` at the end. */
   readonly matching: number
   readonly problems: readonly ViewProblem[]
+  /** Only for a `tasks` fence, whose rows stay tasks when they are grouped. */
+  readonly listing?: TaskListing
 }
 
-export function* runQuery(
+interface TaskListing {
+  /** Their rows follow each other. */
+  readonly groups: readonly { readonly value: string; readonly count: number }[]
+  readonly counts: Required<ViewResult>['counts']
+  /** The task's text and its note, as the window shows them. */
+  valuesOf(row: QueryRow): readonly Value[]
+}
+
+export type QueryOutcome = Outcome<QueryTable, ViewProblem>
+
+/** Turns a fault into a problem with its place. */
+export function* outcomeOf(
   text: string,
   environment: Environment,
-): Work<Outcome<QueryTable, ViewProblem>> {
+  evaluate: (source: Source, run: Run) => Work<QueryTable>,
+): Work<QueryOutcome> {
   const source = { text, offset: 0, isVerbatim: true }
   try {
-    const query = parseQuery(text)
-    const own = query.columns.map(({ name, expression }) => ({
-      title: name,
-      evaluate: compile(expression, source),
-    }))
-    const stages = query.clauses.map((clause) => stageOf(clause, source))
-    const run = new Run(environment, [])
-    let rows = yield* firstRows(query, run)
-    let before = rows.length
-    for (const stage of stages) {
-      before = rows.length
-      rows = yield* stage(rows, run)
-    }
-    const given = givenColumns(query)
-    const all = [...given, ...own]
-    const keys = distinctKeys([...own, ...given])
-    return ok({
-      type: query.type,
-      columns: all.map((column) => ({
-        key: keys.get(column) ?? '',
-        title: column.title,
-        isNote: column === noteColumn,
-      })),
-      rows: yield* withValues(rows, all, run),
-      matching: query.clauses.at(-1)?.kind === 'limit' ? before : rows.length,
-      problems: run.faults.map((fault) => problemOf(text, fault)),
-    })
+    return ok(yield* evaluate(source, new Run(environment, [])))
   } catch (error) {
     if (!(error instanceof Fault)) throw error
     // A limit of the whole query has no expression to show.
@@ -73,11 +61,62 @@ export function* runQuery(
   }
 }
 
-function* firstRows({ type, from }: Query, run: Run): Work<readonly QueryRow[]> {
+export function runQuery(text: string, environment: Environment): Work<QueryOutcome> {
+  return outcomeOf(text, environment, queryTable)
+}
+
+/** One expression, as a table of one cell. Names without `this` are the note's too. */
+export function runInline(text: string, environment: Environment): Work<QueryOutcome> {
+  return outcomeOf(text, environment, function* (source, run) {
+    const column = { title: 'value', evaluate: compile(parseInline(text), source) }
+    const rows = yield* withValues([rowOf(environment.self)], [column], run)
+    const [fault] = run.faults
+    if (fault !== undefined) throw fault
+    return { type: 'table', columns: [plainColumn(column)], rows, matching: 1, problems: [] }
+  })
+}
+
+export function plainColumn({ title }: Column): QueryColumn {
+  return { key: title, title, isNote: false }
+}
+
+function* queryTable(source: Source, run: Run): Work<QueryTable> {
+  const query = parseQuery(source.text)
+  const own = query.columns.map(({ name, expression }) => ({
+    title: name,
+    evaluate: compile(expression, source),
+  }))
+  const stages = query.clauses.map((clause) => stageOf(clause, source))
+  let rows = yield* firstRows(query, run)
+  let before = rows.length
+  for (const stage of stages) {
+    before = rows.length
+    rows = yield* stage(rows, run)
+  }
+  const given = givenColumns(query)
+  const all = [...given, ...own]
+  const keys = distinctKeys([...own, ...given])
+  return {
+    type: query.type,
+    columns: all.map((column) => ({
+      key: keys.get(column) ?? '',
+      title: column.title,
+      isNote: column === noteColumn,
+    })),
+    rows: yield* withValues(rows, all, run),
+    matching: query.clauses.at(-1)?.kind === 'limit' ? before : rows.length,
+    problems: run.faults.map((fault) => problemOf(source.text, fault)),
+  }
+}
+
+export function* firstRows(
+  { type, from }: Pick<Query, 'type' | 'from'>,
+  run: Run,
+): Work<readonly QueryRow[]> {
   const notes = yield* notesFrom(from, run)
   if (type !== 'task') return notes.map((file) => rowOf(file))
   checkRowCount(notes.reduce((count, file) => count + (file.annotations.tasks?.length ?? 0), 0))
-  return notes.flatMap((file) => file.annotations.tasks?.map((task) => rowOf(file, task)) ?? [])
+  return notes.flatMap(taskRowsOf)
 }
 
 interface Column {
@@ -90,7 +129,7 @@ const noteColumn: Column = {
   evaluate: ({ row }) => row.file && linkToFile(row.file),
 }
 
-const taskColumns: readonly Column[] = [
+export const taskColumns: readonly Column[] = [
   { title: 'text', evaluate: ({ row }) => row.task?.text ?? null },
   { title: 'status', evaluate: ({ row }) => row.task?.status ?? null },
 ]
@@ -123,7 +162,7 @@ function distinctKeys(columns: readonly Column[]): ReadonlyMap<Column, string> {
   return keys
 }
 
-function* withValues(
+export function* withValues(
   rows: readonly QueryRow[],
   columns: readonly Column[],
   run: Run,

@@ -1,7 +1,7 @@
 /** Finds the notes that `FROM` names. */
 import { folded } from '../../../../src-shared/base/fold.ts'
 import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
-import { isWithin } from '../equality.ts'
+import { isWithin, withNotebookSpaces } from '../equality.ts'
 import type { Expression } from '../expression.ts'
 import type { Run, Work } from '../run.ts'
 import type { Scope } from '../scope.ts'
@@ -49,11 +49,12 @@ function* testOf(source: Expression, run: Run): Work<Test> {
 
 /** A vault that was imported into a notebook keeps the paths that its queries use. */
 function pathTest(written: string, { vault, budget }: Scope): Test {
-  const path = written.normalize().replace(/^\/|\/$/g, '')
+  const plain = (name: string): string => withNotebookSpaces(name.normalize())
+  const path = plain(written).replace(/^\/|\/$/g, '')
   const isInside = (folder: string | null): boolean =>
-    folder !== null && `${folder.normalize()}/`.startsWith(`${path}/`)
+    folder !== null && `${plain(folder)}/`.startsWith(`${path}/`)
   const isInFolder: Test = ({ folder, vaultFolder }) => isInside(folder) || isInside(vaultFolder)
-  const isNamed = (whole: string): boolean => [path, `${path}.md`].includes(whole.normalize())
+  const isNamed = (whole: string): boolean => [path, `${path}.md`].includes(plain(whole))
   const isTheNote: Test = (file) =>
     isNamed(file.path) ||
     (file.vaultFolder !== null &&

@@ -1,6 +1,16 @@
 /** Dates and durations as Dataview writes, measures and formats them. */
+import { parseMoment } from '../../../../src-shared/time/parse-moment.ts'
 import { formatDate } from '../date-format.ts'
-import { dayMs, dayOf, durationIn, readDate, shifted } from '../dates.ts'
+import {
+  byCalendar,
+  dateAt,
+  dayMs,
+  dayOf,
+  durationIn,
+  fromEpoch,
+  readDate,
+  shifted,
+} from '../dates.ts'
 import type { DateValue, Duration } from '../values.ts'
 
 /** Also a month alone, or an hour without minutes. Null if the text is no date. */
@@ -96,13 +106,23 @@ export function durationField(duration: Duration, field: string): number | null 
   return duration.months / unit.months + duration.ms / unit.ms
 }
 
-/** `1 hour, 5 minutes` */
+/** `1 hour, 5 minutes`. Between two dates, years and months are those of the calendar. */
 export function durationText(duration: Duration): string {
-  let rest = lengthOf(duration)
-  const parts = units.flatMap(({ name, ms }) => {
-    const count = name === 'second' ? rest / ms : Math.trunc(rest / ms)
-    rest -= count * ms
-    return count === 0 ? [] : `${count} ${name}${Math.abs(count) === 1 ? '' : 's'}`
+  const isDifference = duration.since !== undefined
+  let { months, ms: rest } = isDifference ? byCalendar(duration) : span(0, lengthOf(duration))
+  const take = (unit: (typeof units)[number]): number => {
+    if (isDifference && unit.months > 0) {
+      const count = Math.trunc(months / unit.months)
+      months -= count * unit.months
+      return count
+    }
+    const count = unit.name === 'second' ? rest / unit.ms : Math.trunc(rest / unit.ms)
+    rest -= count * unit.ms
+    return count
+  }
+  const parts = units.flatMap((unit) => {
+    const count = take(unit)
+    return count === 0 ? [] : `${count} ${unit.name}${Math.abs(count) === 1 ? '' : 's'}`
   })
   return parts.join(', ') || '0 seconds'
 }
@@ -167,11 +187,44 @@ const momentFormats = new Map(
 )
 const sharedToken = /^(?:M{1,4}|WW?|HH?|hh?|mm?|ss?|SSS|[EXx])$/
 
-/** With Luxon's tokens. Text in single quotes, and letters that are no token, stay. */
-export function formatLuxon(date: DateValue, format: string): string {
+/** Text in single quotes, and letters that are no token, are literal. */
+function replaceTokens(
+  format: string,
+  ofToken: (moment: string) => string,
+  ofLiteral: (text: string) => string,
+): string {
   return format.replace(/'([^']*)'?|([A-Za-z])\2*/g, (token, quoted?: string) => {
-    if (quoted !== undefined) return token === "''" ? "'" : quoted
+    if (quoted !== undefined) return ofLiteral(token === "''" ? "'" : quoted)
     const moment = sharedToken.test(token) ? token : momentFormats.get(token)
-    return moment === undefined ? token : formatDate(date, moment)
+    return moment === undefined ? ofLiteral(token) : ofToken(moment)
   })
+}
+
+export function formatLuxon(date: DateValue, format: string): string {
+  return replaceTokens(format, (token) => formatDate(date, token), String)
+}
+
+/** The last year that two digits stand for in Luxon. */
+const twoDigitYearMax = 2060
+
+/** Null unless the whole text fits the format. A time alone is today's. */
+export function parseLuxon(text: string, format: string, now: DateValue): DateValue | null {
+  if (/^x$/i.test(format)) {
+    const [count] = /-?\d+/.exec(text) ?? []
+    return count === undefined ? null : fromEpoch(Number(count) * (format === 'X' ? 1_000 : 1))
+  }
+  const tokens = replaceTokens(format, String, () => ' ')
+  const moment = replaceTokens(format, String, (literal) => `[${literal}]`)
+  const ms = parseMoment(text, moment, now.ms)
+  if (ms === null) return null
+  const isCenturyLate =
+    /(?<!Y)YY(?!Y)/.test(tokens) && new Date(ms).getUTCFullYear() > twoDigitYearMax
+  const date = shifted(dateAt(ms, /[HhT]/.test(tokens)), span(isCenturyLate ? -1_200 : 0, 0))
+  // Moment skips what does not fit and Luxon refuses it, so the date must give the text back.
+  const plain = (written: string): string =>
+    written
+      .toLowerCase()
+      .replace(/(?<!\d)0(?=\d)/g, '')
+      .replace(/\s/g, ' ')
+  return plain(formatLuxon(date, format)) === plain(text) ? date : null
 }

@@ -1,5 +1,5 @@
 /** The functions of files and links. */
-import { areEqual, hasItem, isWithin } from '../equality.ts'
+import { areEqual, hasItem, isWithin, withNotebookSpaces } from '../equality.ts'
 import { listHas } from '../list-index.ts'
 import type { Scope } from '../scope.ts'
 import { entryOf, is, type Link, type Value, type VaultFile } from '../values.ts'
@@ -21,8 +21,9 @@ export const fileFunctions: Rows<VaultFile> = {
   ),
   inFolder: row(1, 1, ({ folder, vaultFolder }, [given = null]) => {
     const within = textIn(given).replace(/^\/|\/$/g, '')
-    const isInVault = vaultFolder !== null && isWithin(vaultFolder, within)
-    return given !== null && (within === '' || isInVault || isWithin(folder, within))
+    const isInside = (name: string | null): boolean =>
+      name !== null && isWithin(withNotebookSpaces(name), withNotebookSpaces(within))
+    return given !== null && (within === '' || isInside(vaultFolder) || isInside(folder))
   }),
 }
 

@@ -30,9 +30,10 @@ function numberText(number: number): string {
 }
 
 const day = 86_400_000
+const month = 30.4375 * day
 const units = [
   ['year', 365.25 * day],
-  ['month', 30.4375 * day],
+  ['month', month],
   ['day', day],
   ['hour', 3_600_000],
   ['minute', 60_000],
@@ -40,7 +41,9 @@ const units = [
 ] as const
 
 /** In its largest unit and the next: "3 days 4 hours". Up to two months are counted in days. */
-function durationText(ms: number): string {
+function durationText({ ms: exact, calendar }: Extract<Cell, { kind: 'duration' }>): string {
+  const hasMonths = calendar !== undefined && Math.abs(calendar.months) >= 2
+  const ms = hasMonths ? calendar.months * month + calendar.ms : exact
   const length = Math.abs(ms)
   const first = units.findIndex(([unit, size]) => length >= (unit === 'month' ? 2 : 1) * size)
   const words = (count: number, unit: string): string =>
@@ -70,7 +73,7 @@ export function cellText(cell: Cell): string {
     case 'date':
       return dateText(cell.text)
     case 'duration':
-      return durationText(cell.ms)
+      return durationText(cell)
     case 'link':
       return cell.label
     case 'tag':

@@ -13,6 +13,7 @@ import { whereFor } from '../../../workspace/open-options.ts'
 import { useRouter } from '../../../workspace/router.ts'
 import { fenceWriter, revealAt, revealFence } from './fence-writer.ts'
 import { FileView } from './file-view.tsx'
+import { InlineValue } from './inline-value.tsx'
 import { newFences } from './insert-view.ts'
 import { QueryFrame } from './query-frame.tsx'
 import type { Mount } from './view-element.ts'
@@ -90,12 +91,21 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
       </FileView>
     )
   }
+  if (origin.language === 'inline')
+    return <InlineValue source={origin.source} note={note} editor={editor} />
   const showSource =
     fence === null || !isEditable
       ? undefined
       : (line?: number, column?: number) => revealFence(editor, fence, line, column)
-  if (origin.language === 'dataview')
-    return <QueryFrame {...shared} source={origin.source} onShowSource={showSource} />
+  if (origin.language !== 'base')
+    return (
+      <QueryFrame
+        {...shared}
+        language={origin.language}
+        source={origin.source}
+        onShowSource={showSource}
+      />
+    )
   const storageKey = `${note} ${origin.source}`
   if (fence === null || showSource === undefined)
     return (

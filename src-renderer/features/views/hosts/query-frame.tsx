@@ -8,14 +8,23 @@ import { useView } from '../use-view.ts'
 import type { ViewFrameProps } from './view-frame.tsx'
 import { Problem, problemsShownMax } from './view-problems.tsx'
 
-type QueryFrameProps = Pick<ViewFrameProps, 'source' | 'subject' | 'onSettled' | 'onShowSource'>
+type QueryFrameProps = Pick<ViewFrameProps, 'source' | 'subject' | 'onSettled' | 'onShowSource'> & {
+  readonly language: 'dataview' | 'tasks'
+}
 
-/** A Dataview query: its rows, and what is wrong with it. Only its text changes it. */
-export function QueryFrame({ source, subject, onSettled, onShowSource }: QueryFrameProps) {
-  const view = useView({ source, language: 'dataview', this: subject })
+/** A query: its rows, and what is wrong with it. Only its text changes it. */
+export function QueryFrame({
+  source,
+  language,
+  subject,
+  onSettled,
+  onShowSource,
+}: QueryFrameProps) {
+  const view = useView({ source, language, this: subject })
   const { result, error } = view
   const isLoaded = result !== null || error !== null
   useEffect(() => void (isLoaded && onSettled?.()), [isLoaded, onSettled])
+  const label = language === 'tasks' ? t('Tasks query') : t('Dataview query')
   const editLabel = t('Edit query')
   const failure = result?.failure ?? null
   const problems = failure === null ? (result?.problems ?? []) : [failure]
@@ -26,14 +35,18 @@ export function QueryFrame({ source, subject, onSettled, onShowSource }: QueryFr
       role="group"
       tabIndex={-1}
       data-undo
-      aria-label={t('Dataview query')}
+      aria-label={label}
       aria-busy={!isLoaded}
     >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it only follows the events of its button */}
       <div className="base-toolbar" onMouseDown={keepFocus}>
         <div className="base-toolbar-start">
           <span className="base-count" role="status">
-            {result !== null && failure === null ? countText(result) : t('Dataview query')}
+            {result === null || failure !== null
+              ? label
+              : result.counts === null
+                ? null
+                : countText({ ...result, ...result.counts })}
           </span>
         </div>
         {onShowSource === undefined ? null : (
@@ -49,7 +62,7 @@ export function QueryFrame({ source, subject, onSettled, onShowSource }: QueryFr
       )}
       {problems.slice(0, problemsShownMax).map((problem) => (
         <Problem
-          key={`${problem.line} ${problem.column}`}
+          key={`${problem.line} ${problem.column} ${problem.message}`}
           problem={problem}
           isFailure={problem === failure}
           editLabel={editLabel}

@@ -19,7 +19,7 @@ export type Origin =
       readonly fence: number
       readonly isLocked: boolean
     }
-  /** In the fence of an embedded note, which is not edited from here. */
+  /** In an inline query, or in the fence of an embedded note, which is not edited from here. */
   | { readonly kind: 'quoted'; readonly source: string; readonly language: ViewLanguage }
   /** `hasLink`: the link is in the editor's own text. */
   | {
@@ -78,22 +78,24 @@ function follow(element: HTMLElement): void {
   mounts.set(element.isConnected ? [...all, mount] : all.filter((each) => each !== mount))
 }
 
-customElements.define(
-  'quire-view',
-  class extends HTMLElement {
-    connectedCallback(): void {
-      queueMicrotask(() => follow(this))
-    }
+for (const name of ['quire-view', 'quire-value'])
+  customElements.define(
+    name,
+    class extends HTMLElement {
+      connectedCallback(): void {
+        queueMicrotask(() => follow(this))
+      }
 
-    disconnectedCallback(): void {
-      queueMicrotask(() => follow(this))
-    }
-  },
-)
+      disconnectedCallback(): void {
+        queueMicrotask(() => follow(this))
+      }
+    },
+  )
 
 export function viewElement(placement: ViewContext, editor: EditorView | null): HTMLElement {
-  const element = document.createElement('quire-view')
-  element.style.minHeight = `${heightOf(heightKeyOf(placement))}px`
+  const isInline = placement.origin.kind === 'quoted' && placement.origin.language === 'inline'
+  const element = document.createElement(isInline ? 'quire-value' : 'quire-view')
+  if (!isInline) element.style.minHeight = `${heightOf(heightKeyOf(placement))}px`
   const settle = (): void => void element.style.removeProperty('min-height')
   byElement.set(element, {
     id: ++lastId,

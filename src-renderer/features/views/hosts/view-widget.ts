@@ -1,11 +1,14 @@
 import type { Extension } from '@codemirror/state'
 import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { isSameValue } from '../../../../src-shared/base/json.ts'
 import { baseDrawer, isViewFence, viewLanguageOf } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { construct } from '../../../editor/preview/construct.ts'
+import { inlineQueryOf } from '../../../editor/preview/inline-queries.ts'
 import { isLocked } from '../../../editor/preview/mode.ts'
 import { revealingRanges } from '../../../editor/preview/revealing.ts'
+import { enterOnClick, PropsWidget } from '../../../editor/preview/widgets.ts'
 import { noteOf } from '../../../session/note-of.ts'
 import { fenceIdAt, fenceIds } from './fence-ids.ts'
 import { isSelected, showsYaml, spanOf } from './fence-span.ts'
@@ -71,7 +74,33 @@ function isSameView(one: Origin, other: Origin): boolean {
   )
 }
 
-/** Draws a `base` or `dataview` fence as its view: instead of the source, or below it while the cursor is inside. */
+class ValueWidget extends PropsWidget<{ source: string; note: NoteId | null }> {
+  override toDOM(view: EditorView): HTMLElement {
+    const { source, note } = this.props
+    const element = viewElement(
+      { origin: { kind: 'quoted', source, language: 'inline' }, note },
+      view,
+    )
+    enterOnClick(view, element, () => {
+      const at = view.posAtDOM(element)
+      // The cursor goes before the closing backtick.
+      return view.state.sliceDoc(at, view.state.doc.lineAt(at).to).indexOf('`', 1)
+    })
+    return element
+  }
+}
+
+/** Draws an inline query as its value, unless the cursor touches it. */
+export const inlineValues: Extension = construct.of({
+  nodes: ['InlineCode'],
+  inline: (node, draw) => {
+    const source = inlineQueryOf(node, draw.text)
+    if (source === null || draw.isRevealed(node.from, node.to)) return
+    draw.replace(node.from, node.to, new ValueWidget({ source, note: noteOf(draw.state) }))
+  },
+})
+
+/** Draws a fence as its view: instead of the source, or below it while the cursor is inside. */
 export const baseFences: Extension = [
   fenceIds,
   construct.of({

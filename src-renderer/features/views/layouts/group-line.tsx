@@ -55,7 +55,7 @@ export function GroupCell({ grid, at, result, actions }: GroupCellProps) {
       onClick={() => grid.toggleGroup(line.group)}
     >
       <ChevronRight className="rows-group-arrow" size={14} aria-hidden />
-      <span className="rows-group-title">{title}</span>
+      {title === '' ? null : <span className="rows-group-title">{title}</span>}
       <GroupValue value={group.value} />
       <span className="rows-count">{formatNumber(group.count)}</span>
       {actions === null ? null : (

@@ -69,7 +69,11 @@ export function ViewBody({ view, isEmbedded, isInert, actions }: ViewBodyProps) 
       )}
       {isEmpty ? (
         <p className="rows-empty">
-          {request?.search ? t('No notes match your search.') : t('No notes match this view.')}
+          {request?.search
+            ? t('No notes match your search.')
+            : request?.language === 'tasks'
+              ? t('No tasks match this query.')
+              : t('No notes match this view.')}
         </p>
       ) : null}
     </div>,

@@ -1,9 +1,11 @@
 /** The invariant of src-main/logic/evaluator/README.md for Dataview: no query hangs or crashes the parser or the evaluator. */
+
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { queryFunctions } from '../../../../src-main/logic/evaluator/dataview/functions.ts'
 import { fieldKeyLengthMax } from '../../../../src-main/logic/evaluator/dataview/inline-fields.ts'
+import { lambdaFunctions } from '../../../../src-main/logic/evaluator/dataview/list-functions.ts'
 import {
   plainQuery,
   queryPage,
@@ -41,7 +43,9 @@ const atoms =
     /\s+/,
   )
 const fields =
-  'file name link tags inlinks outlinks day year months days length rows key town x'.split(' ')
+  'file name link tags inlinks outlinks day year months days length rows key town x tasks children'.split(
+    ' ',
+  )
 const operators = '+ - * / % = != < >= AND OR'.split(' ')
 const functions = [...queryFunctions].filter(([name]) => /^\w/.test(name))
 
@@ -50,12 +54,15 @@ function expression(depth: number): fc.Arbitrary<string> {
   const inner = expression(depth - 1)
   const call = pick(functions).chain(([name, { arity }]) =>
     fc
-      .array(inner, { minLength: arity[0], maxLength: arity[1] })
+      .array(inner, { minLength: arity[0], maxLength: Math.min(arity[1], 3) })
       .map((args) => `${name}(${args.join()})`),
   )
   return fc.oneof(
     pick(atoms),
     call,
+    fc
+      .tuple(pick([...lambdaFunctions.keys()]), inner, inner)
+      .map(([name, list, body]) => `${name}(${list}, (x) => ${body})`),
     fc.tuple(inner, pick(operators), inner).map((parts) => `(${parts.join(' ')})`),
     fc.tuple(inner, pick(fields)).map(([of, field]) => `(${of}).${field}`),
     fc.tuple(inner, inner).map(([of, index]) => `(${of})[ ${index} ]`),
@@ -160,6 +167,8 @@ test.each([
   ['valueSizeMax', `LIST FLATTEN "ab" AS x ${'FLATTEN x + x AS x '.repeat(40)}`],
   ['valueSizeMax', `LIST join([${repeated('1', 2_000)}], "a" * 900000)`],
   ['rowStepsMax', `TABLE ${repeated('length("a" * 900000)', 10, '+')}`],
+  ['rowStepsMax', `LIST ${'any([1, 2, 3, 4], (x) => '.repeat(20)}false${')'.repeat(20)}`],
+  ['valueSizeMax', 'LIST map([1, 2], (x) => "a" * 900000)'],
   ['viewStepsMax', `LIST FLATTEN [${repeated('1', 100)}] WHERE "a" * 900000`],
   ['resultSizeMax', `LIST x FLATTEN "a" * 900000 AS x FLATTEN [${repeated('1', 38)}]`],
 ])('a costly query stops at %s: %#', (name, source) => {
