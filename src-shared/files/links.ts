@@ -77,7 +77,11 @@ export function rehomingEdits(
   return relinkingEdits(text, (_, link) => {
     const match = names.match(fileLinkOf(link), from)
     if (match === null || match.file === names.resolve(link, to)) return null
-    return link.kind === 'wiki' ? match.file.path : linkTo(match.file.path) + match.rest
+    if (link.kind === 'wiki') return match.file.path
+    // Without the slash, a file of that path below the new folder would go first.
+    const path = linkTo(match.file.path)
+    const isHidden = to.folder !== '' && names.find(path, to) !== match.file
+    return (isHidden ? '/' : '') + path + match.rest
   })
 }
 

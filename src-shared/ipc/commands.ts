@@ -134,6 +134,8 @@ export const commands = [
   entry('note', 'notebook.pin', msg('Pin this notebook'), null, { needs: 'notebook' }),
   entry('note', 'tag.pin', msg('Pin this tag'), null, { needs: 'tag' }),
   ofNote('note', 'note.duplicate', msg('Duplicate')),
+  ofText('note', 'note.extract', msg('Extract selection to a new note…')),
+  ofNote('note', 'note.merge', msg('Merge into another note…')),
   ofNote('note', 'note.archive', msg('Archive or unarchive')),
   ofNote('note', 'note.trash', msg('Move to Trash')),
   ofNote('note', 'note.restore', msg('Restore from Trash')),

@@ -78,6 +78,8 @@ export interface LinksChanged {
 }
 
 export const paragraphLengthMax = 20_000
+/** Of a note that is merged or split, in UTF-16 units. That parses it several times, in the main process. */
+export const composedLengthMax = 500_000
 export const nameMatchesMax = 1_000
 /** A notebook and a name. */
 export const linkNameLengthMax = 2 * pathLengthMax

@@ -80,6 +80,8 @@ const cases: { readonly [Id in CommandId]?: Case } = {
   'go.day-after': { place: /^note 2999/ },
   'note.switch': { answers: 'Bread\n', place: /^note Bread$/ },
   'note.duplicate': { place: /^note Plan./ },
+  'note.extract': { prepare: (page) => press(page, 'Shift+Home'), place: /^field Title/ },
+  'note.merge': { answers: 'Bread\n', place: /^note Bread$/ },
   'note.trash': { place: /^note Bread$/ },
   'note.archive': { place: /^note Bread$/ },
   'link.follow': { prepare: (page) => press(page, 'ArrowLeft'), place: /^note Fresh$/ },

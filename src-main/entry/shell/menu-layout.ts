@@ -137,6 +137,8 @@ function noteMenu(): Submenu {
       'note.pin',
       'note.archive',
       'note.duplicate',
+      'note.extract',
+      'note.merge',
     ],
     [
       'note.link',
@@ -205,6 +207,7 @@ export function formatting(): Group {
     menu('formatting', tIn('menu', 'Format'), marks),
     menu('paragraph', tIn('menu', 'Paragraph'), headings, lists, blocks),
     insertMenu(),
+    'note.extract',
   ]
 }
 

@@ -1,7 +1,7 @@
 /** Puts the link index and the renames together, on one membership's notes. */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import { type NoteId, newEpoch } from '../../../src-shared/base/ids.ts'
+import { type NoteId, newEpoch, newNoteId } from '../../../src-shared/base/ids.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
@@ -27,6 +27,7 @@ import type { StateMachine } from '../../core/state/machine.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { BacklinkPorts } from './backlinks.ts'
+import type { Composer } from './composing/composer.ts'
 import { AttachmentRenames } from './renaming/attachment-renames.ts'
 import type { FileMoves } from './renaming/file-links.ts'
 import { fileMovesOf, planFiles } from './renaming/file-plan.ts'
@@ -43,6 +44,8 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   readonly allRenames: AllRenames
   readonly headings: HeadingRenames
   readonly fileRenames: AttachmentRenames
+  /** Loads on first use. */
+  composer(): Promise<Composer>
   progress(): RenameProgress | undefined
   /** For `Writes`, which every local creation goes through: a new note may take a former name that links still use. */
   watchCreation(): Created
@@ -174,6 +177,17 @@ export function createLinks(member: LinksPorts): Links {
     allRenames,
     headings,
     fileRenames,
+    composer: async () => {
+      const { Composer } = await import('./composing/composer.ts')
+      return new Composer({
+        ...ports,
+        runner,
+        renames,
+        vault: () => ({ names: index.names, files: member.attachments.names }),
+        writes: () => member.writes(),
+        newNoteId: () => newNoteId(random),
+      })
+    },
     progress: () => runner.progress,
     titles: new TypedTitles(ports, renames),
     watchCreation: () => watchCreation(ports, runner),

@@ -26,7 +26,7 @@ const about: Readonly<Record<MenuRequest['about'], readonly (readonly CommandId[
   note: [
     ['tab.detach', 'tab.detach-beside', 'note.window'],
     ['note.pin', 'note.title', 'note.tags', 'note.notebook'],
-    ['note.duplicate', 'note.link', 'note.share', 'note.history', 'note.export'],
+    ['note.duplicate', 'note.merge', 'note.link', 'note.share', 'note.history', 'note.export'],
     ['note.archive', 'note.trash', 'note.restore', 'note.purge'],
   ],
   notebook: [
@@ -47,6 +47,7 @@ const ofOneNote: ReadonlySet<CommandId> = new Set([
   'tab.detach-beside',
   'note.title',
   'note.duplicate',
+  'note.merge',
   'note.link',
   'note.share',
   'note.window',

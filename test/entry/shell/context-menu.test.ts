@@ -104,7 +104,12 @@ test('any picture is copied, and one in a note that can be changed is also cut',
 
 test('only a note’s text is formatted', () => {
   const { names } = menu({ isEditable: true }, true, { isNoteText: true })
-  expect(names.slice(-3)).toEqual(['Format', 'Paragraph', 'Insert'])
+  expect(names.slice(-4)).toEqual([
+    'Format',
+    'Paragraph',
+    'Insert',
+    'Extract selection to a new note…',
+  ])
   expect(menu({ isEditable: true }).names).not.toContain('Format')
 })
 

@@ -60,7 +60,14 @@ test('links are opened and copied, and text is formatted, from their menus', asy
   const page = await shell.opened()
   const link = (words: string) => page.locator('.md-link', { hasText: words }).first()
   const editing = ['Cut', 'Copy', 'Paste', 'Paste as plain text', 'Select all']
-  const ofText = [...editing, 'Format', 'Paragraph', 'Insert', 'Check spelling…']
+  const ofText = [
+    ...editing,
+    'Format',
+    'Paragraph',
+    'Insert',
+    'Extract selection to a new note…',
+    'Check spelling…',
+  ]
 
   expect(await ui.rightClick(link('the map'))).toEqual(['Open link', 'Copy link', ...ofText])
   await ui.chooseInContext('Copy link')

@@ -5,6 +5,7 @@ import { isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import type { LinkOrigin } from '../../../../src-shared/ipc/link-origin.ts'
 import {
+  composedLengthMax,
   inlineTagsUndo,
   linkNameLengthMax,
   linksPerRequestMax,
@@ -80,6 +81,12 @@ const newHeading = oneNote.extend({
   heading: z.strictObject({ words: headingWords, twins: count }),
   words: headingWords,
 })
+const extraction = oneNote.extend({
+  from: count,
+  text: string.max(composedLengthMax),
+  title: string.trim().min(1).pipe(titleSchema),
+})
+const twoNotes = oneNote.extend({ into: id })
 const undoToken = z.strictObject({ undo: string.max(64) })
 
 const linksOf = async (device: NotesDevice) => (await device.member()).links
@@ -187,6 +194,18 @@ export const linkOperations = [
     const { headings, titles } = await linksOf(device)
     await titles.left(request.id)
     return headings.rename(request)
+  }),
+  // Moves the `text` at `from` into a new note, and leaves a link.
+  guest.fallible('links/extract', extraction, async (request, device) => {
+    const { composer, titles } = await linksOf(device)
+    await titles.left(request.id)
+    return (await composer()).extract(request)
+  }),
+  // Appends the note to another one, and moves it to Trash.
+  guest.fallible('links/merge', twoNotes, async ({ id, into }, device) => {
+    const { composer, titles } = await linksOf(device)
+    await Promise.all([titles.left(id), titles.left(into)])
+    return (await composer()).merge(id, into)
   }),
   // The cursor has left the line that the note takes its title from. If that was changed, this is a rename.
   guest.fallible('links/title-left', oneNote, async ({ id }, device) =>

@@ -130,7 +130,7 @@ function spellingsOf(heading: string, prefersSlug: boolean): readonly string[] {
   return prefersSlug && /[\p{L}\p{N}]/u.test(slug) ? [slug, ...spellings] : spellings
 }
 
-function chainSource(link: MarkdownLink, parts: readonly string[]): string {
+export function chainSource(link: MarkdownLink, parts: readonly string[]): string {
   const sourceOf = (part: string): string => {
     if (link.kind === 'wiki') return part
     return link.kind === 'html' ? attributeSource(part) : destinationSource(part, link.isAngled)

@@ -144,7 +144,7 @@ function movesOf(requests: readonly NameRequest[]): string {
     .join()
 }
 
-function nameTaken({ folder, name }: NotePath): ApiError {
+export function nameTaken({ folder, name }: NotePath): ApiError {
   return userError(
     'name-taken',
     folder === ''

@@ -1,0 +1,130 @@
+/** Works out the texts that an extraction or a merge leaves, and where links lead afterwards. Pure. */
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { type FileNames, type LinkHome, rehomingEdits } from '../../../../src-shared/files/links.ts'
+import { wikiLinkTo } from '../../../../src-shared/links/link-spelling.ts'
+import type { NameTable } from '../../../../src-shared/links/name-table.ts'
+import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
+import { noTextNames, textNamesOf } from '../../../../src-shared/links/text-names.ts'
+import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { blockIdsOf, headingsOf } from '../../../../src-shared/markdown/structure.ts'
+import { splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
+import { folded } from '../../../../src-shared/notes/scope.ts'
+import { asSection, joinTexts } from './join-texts.ts'
+import { isWithin } from './labels.ts'
+import { chainTo, headingIndex, type Places, redirectEdits, type TextMove } from './redirect.ts'
+import { splitText } from './split-text.ts'
+
+export interface PlacedText {
+  readonly names: NoteNames
+  /** Where its links to attachments start. */
+  readonly home: LinkHome
+  readonly text: string
+}
+
+export interface Vault {
+  readonly names: NameTable
+  readonly files: FileNames
+}
+
+export type Problem = 'empty' | 'properties' | 'partial' | 'unclosed' | 'attachment'
+
+interface Plan {
+  /** The text of the note that gets the words. */
+  readonly text: string
+  readonly move: TextMove
+}
+
+/** `target` does not exist yet. `rest` is the source's new text. */
+export function planExtraction(
+  vault: Vault,
+  source: PlacedText,
+  selection: Span,
+  target: PlacedText,
+): Outcome<Plan & { readonly rest: string }, Problem> {
+  const after = vault.names.with([target.names])
+  const link = `[[${wikiLinkTo(after, source.names, target.names)}]]`
+  const split = splitText(source.text, selection, link)
+  if (!split.ok) return split
+  const { span, extracted, rest } = split.value
+  const blocks = blockIdsOf(source.text)
+  const all = headingsOf(source.text)
+  const leaving = all.filter(({ from }) => span.from <= from && from < span.to)
+  const staying = all.filter((each) => !leaving.includes(each))
+  const inTarget = headingsOf(extracted)
+  const inRest = headingsOf(rest)
+  const follow: TextMove['follow'] = (old) => {
+    if (old.id !== source.names.id) return old
+    const moved = { ...old, id: target.names.id }
+    const block = blocks.find(({ id }) => folded(id) === folded(old.block ?? ''))
+    if (block !== undefined) return isWithin(block, span) ? moved : old
+    const heading = all[headingIndex(all, old.heading)]
+    if (heading === undefined) return old
+    return leaving.includes(heading)
+      ? { ...moved, heading: chainTo(inTarget, leaving.indexOf(heading), old.heading) }
+      : { ...old, heading: chainTo(inRest, staying.indexOf(heading), old.heading) }
+  }
+  const move = { before: vault.names, after, follow }
+  const text = movedText(vault, { ...source, text: extracted }, target, move)
+  if (text === null) return fail('attachment')
+  const edits = redirectEdits(rest, placesOf(vault, source), move)
+  const others = edits.filter((edit) => !isWithin(edit, split.value.link))
+  return ok({ text, rest: applyEdits(rest, others), move })
+}
+
+export function planMerge(
+  vault: Vault,
+  source: PlacedText,
+  target: PlacedText,
+): Outcome<Plan, Problem> {
+  const { title } = source.names
+  const section = asSection(source.text, title, target.text)
+  const joined = joinTexts(target.text, section.text, title)
+  const all = headingsOf(joined)
+  const inSource = headingsOf(source.text)
+  const inTarget = headingsOf(target.text)
+  if (all.length !== inTarget.length + headingsOf(section.text).length) return fail('unclosed')
+  const { id } = target.names
+  const follow: TextMove['follow'] = (old, isExact) => {
+    const isMoved = old.id === source.names.id
+    if (!isMoved && old.id !== id) return old
+    if (isMoved && old.block !== null)
+      return { ...old, id, block: section.blocks.get(folded(old.block)) ?? old.block }
+    if (isMoved && old.heading === null && isExact && title !== '')
+      return { ...old, id, heading: chainTo(all, inTarget.length, null) }
+    const index = headingIndex(isMoved ? inSource : inTarget, old.heading)
+    if (index < 0) return { ...old, id }
+    const shift = isMoved ? all.length - inSource.length : 0
+    return { ...old, id, heading: chainTo(all, index + shift, old.heading) }
+  }
+  const after = vault.names.with([
+    { ...source.names, ...noTextNames, name: '', title: '', formerNames: [] },
+    { ...target.names, ...textNamesOf(joined) },
+  ])
+  const move = { before: vault.names, after, follow }
+  const added = movedText(vault, { ...source, text: section.text }, target, move)
+  if (added === null) return fail('attachment')
+  const own = applyEdits(target.text, redirectEdits(target.text, placesOf(vault, target), move))
+  return ok({ text: joinTexts(own, added, title), move })
+}
+
+/** `to`: the note that gets the text, if it moves. */
+export function placesOf({ files }: Vault, from: PlacedText, to = from): Places {
+  return {
+    before: from.names,
+    after: to.names,
+    isFile: (link) =>
+      splitNoteEnding(link.path).ending === '' && files.resolve(link, from.home) !== null,
+  }
+}
+
+/** Null: no link from there finds one of its attachments, because another import has the same path. */
+function movedText(vault: Vault, from: PlacedText, to: PlacedText, move: TextMove): string | null {
+  const { files } = vault
+  const text = applyEdits(from.text, [
+    ...redirectEdits(from.text, placesOf(vault, from, to), move),
+    ...rehomingEdits(from.text, files, from.home, to.home),
+  ])
+  const found = new Set(Array.from(files.usedBy(text, to.home), ({ hash }) => hash))
+  return [...files.usedBy(from.text, from.home)].every(({ hash }) => found.has(hash)) ? text : null
+}

@@ -1,0 +1,97 @@
+/** Keeps links leading to the same words when text moves from one note to another. Pure. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { noteLink } from '../../../../src-shared/ipc/note-link.ts'
+import { type Anchor, followChain, headingSpelling } from '../../../../src-shared/links/anchors.ts'
+import { isPlainPath, pathLink, wikiLinkTo } from '../../../../src-shared/links/link-spelling.ts'
+import type { LinkBase, LinkName, NameTable } from '../../../../src-shared/links/name-table.ts'
+import { anchorOf, linkNameOf } from '../../../../src-shared/links/note-links.ts'
+import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
+import { disjointEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
+import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
+import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import type { Heading } from '../../../../src-shared/markdown/structure.ts'
+import { splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
+import { chainSource } from '../renaming/heading-plan.ts'
+
+export interface Destination extends Anchor {
+  readonly id: NoteId
+}
+
+export interface TextMove {
+  readonly before: NameTable
+  readonly after: NameTable
+  /** Where those words are afterwards. `isExact`: a link to a whole note must lead to its words alone. */
+  follow(destination: Destination, isExact: boolean): Destination
+}
+
+/** Where a text stands, before and after the move. */
+export interface Places {
+  readonly before: LinkBase
+  readonly after: LinkBase
+  isFile(link: MarkdownLink): boolean
+}
+
+/** One edit for each link that has to change, in the order of the text. */
+export function redirectEdits(text: string, places: Places, move: TextMove): readonly Edit[] {
+  return disjointEdits(linksOf(text).flatMap((link) => redirect(text, link, places, move) ?? []))
+}
+
+function redirect(text: string, link: MarkdownLink, places: Places, move: TextMove): Edit | null {
+  const name = linkNameOf(link)
+  const old = name && move.before.resolve(places.before, name)?.note
+  if (!name || !old || places.isFile(link)) return null
+  const was = { id: old.id, ...anchorOf(link) }
+  const isOwn = move.follow(was, false).id === places.after.id
+  const is = move.follow(was, link.isEmbed || isOwn)
+  const note = move.after.get(is.id)
+  if (note === undefined) return null
+  const now = move.after.resolve(places.after, name)
+  const staysPlain =
+    !isPlainPath(move.before, places.before, name, old) ||
+    isPlainPath(move.after, places.after, name, note)
+  const keepsPath = now?.note.id === is.id && (now.by === 'id' || staysPlain)
+  const keepsAnchor = is.heading === was.heading && is.block === was.block
+  if (keepsPath && keepsAnchor) return null
+
+  const { from, to } = link.destinationSpan
+  const pathEnd = (anchorSpanOf(text, link)?.from ?? to + 1) - 1
+  const newPath = (): string => {
+    if (link.isExternal) return noteLink(is.id)
+    if (isOwn && (is.heading ?? is.block) !== null && link.kind !== 'html') return ''
+    return chainSource(link, [pathTo(move.after, places.after, note, name)])
+  }
+  const path = keepsPath ? text.slice(from, pathEnd) : newPath()
+  if (keepsAnchor) return { from, to: pathEnd, insert: path }
+  const anchor = is.heading === null ? `^${is.block}` : chainSource(link, is.heading.split('#'))
+  return { from, to, insert: `${path}#${anchor}` }
+}
+
+function pathTo(names: NameTable, from: LinkBase, note: NoteNames, like: LinkName): string {
+  const isBare = splitNoteEnding(like.name).ending === ''
+  if (like.form === 'wiki' && isBare && !like.name.includes('/'))
+    return wikiLinkTo(names, from, note)
+  return pathLink(names, from, note, { like, ending: isBare && like.name ? '' : note.ending })
+}
+
+/** -1: the link means none of them. */
+export function headingIndex(headings: readonly Heading[], chain: string | null): number {
+  return chain === null ? -1 : (followChain(headings, chain)?.at(-1)?.index ?? -1)
+}
+
+/** `written` if that finds the heading, or if nothing does; else its name, below as many of its parents as it takes. */
+export function chainTo(
+  headings: readonly Heading[],
+  index: number,
+  written: string | null,
+): string | null {
+  if (headingIndex(headings, written) === index) return written
+  const parts: string[] = []
+  let levelMax = Number.POSITIVE_INFINITY
+  for (const { text, level } of headings.slice(0, index + 1).reverse()) {
+    if (level > levelMax) continue
+    levelMax = level - 1
+    parts.unshift(headingSpelling(text))
+    if (headingIndex(headings, parts.join('#')) === index) return parts.join('#')
+  }
+  return written
+}

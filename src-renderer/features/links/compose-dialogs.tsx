@@ -1,0 +1,122 @@
+/** "Extract to a new note…" and "Merge into another note…". The device makes the edits. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
+import { composedLengthMax } from '../../../src-shared/ipc/links.ts'
+import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { isSameName } from '../../../src-shared/notes/scope.ts'
+import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
+import { errorMessage } from '../../bridge/bridge.ts'
+import { notesNamed } from '../../notes/browse.ts'
+import { nameDialog } from '../../notes/name-dialog.tsx'
+import { announceRename } from '../../notes/rename-notice.ts'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { Picker, type PickerItem } from '../../ui/picker.tsx'
+import { relativeTime } from '../../ui/time.ts'
+import { isTouch } from '../../ui/touch.ts'
+import { displayTitle } from '../../workspace/open-button.tsx'
+import type { Services } from '../../workspace/services.ts'
+import { sent } from './note-links.ts'
+
+const choicesMax = 50
+const suggestedWordsMax = 10
+
+/** False: no dialog has opened. */
+export function askToExtract(services: Services): boolean {
+  const { bridge, dialogs, notices, router, sessions, store, workspace } = services
+  const view = workspace.editors.editor.get()
+  const note = router.current()
+  if (view === null || note === undefined) return false
+  const selected = () => {
+    const { from, to } = view.state.selection.main
+    // More is refused in any case.
+    return { from, text: view.state.sliceDoc(from, Math.min(to, from + composedLengthMax)) }
+  }
+  if (selected().text.trim() === '') return notices.report(t('Select some text first.'))
+  const extract = async (title: string): Promise<boolean> => {
+    // Read again, because another device may have typed while the dialog was open.
+    const selection = selected()
+    // The next key must not replace the words.
+    view.dispatch({ selection: { anchor: view.state.selection.main.to } })
+    await sent(sessions, note.id)
+    const result = await bridge.call('links/extract', { id: note.id, title, ...selection })
+    if (!result.ok) return notices.report(errorText(result.error))
+    announceRename(bridge, notices, null, t('Extracted to “{title}”.', { title }), result.value)
+    return true
+  }
+  const validate = (title: string): string | null => {
+    if (title.length > titleLengthMax)
+      return t('Use {max, number} characters or fewer.', { max: titleLengthMax })
+    const isTaken = [...store.get().byId.values()].some(
+      (each) => !each.trashed && each.notebook === note.notebook && isSameName(each.title, title),
+    )
+    return isTaken ? t('There is already a note with this title.') : null
+  }
+  const dialog = nameDialog({
+    title: t('Extract to a new note'),
+    label: t('Title'),
+    name: derivedTitle(selected().text)
+      .split(' ', suggestedWordsMax)
+      .join(' ')
+      .replace(/[.,:;]$/, ''),
+    confirmLabel: 'create',
+    clean: onOneLine,
+    validate,
+    done: (title) =>
+      keysWaitFor(extract(title).catch((error: unknown) => notices.report(errorMessage(error)))),
+  })
+  dialogs.open(dialog)
+  return true
+}
+
+/** False: no dialog has opened. */
+export function askToMerge(services: Services): boolean {
+  const { dialogs, notices, router, store } = services
+  const source = router.current()
+  if (source === undefined) return false
+  const others = new Map(
+    [...store.get().byId].filter(([id, note]) => id !== source.id && !note.dataKind),
+  )
+  const choices = (typed: string): readonly PickerItem[] =>
+    notesNamed(others, typed, choicesMax).map((note) => ({
+      key: note.id,
+      label: displayTitle(note.title),
+      hint: [note.notebook ?? [], relativeTime(note.updatedAt, Date.now())]
+        .flat()
+        .map(escapeBidi)
+        .join(' · '),
+      run: () =>
+        keysWaitFor(
+          merge(services, source, note.id).catch((error: unknown) =>
+            notices.report(errorMessage(error)),
+          ),
+        ),
+    }))
+  dialogs.open((props) => (
+    <Picker
+      {...props}
+      title={t('Merge into another note')}
+      placeholder={t('Merge “{title}” into…', { title: displayTitle(source.title) })}
+      choices={choices}
+      nothing={() => t('No matching notes')}
+    />
+  ))
+  return true
+}
+
+async function merge(services: Services, source: FirstRow, into: NoteId): Promise<boolean> {
+  const { bridge, layout, notices, router, sessions, store } = services
+  await Promise.all([sent(sessions, source.id), sent(sessions, into)])
+  const result = await bridge.call('links/merge', { id: source.id, into })
+  if (!result.ok) return notices.report(errorText(result.error))
+  layout.showNotes('main')
+  router.open(into, isTouch() ? undefined : 'text')
+  const done = t('Merged “{source}” into “{target}”.', {
+    source: displayTitle(source.title),
+    target: displayTitle(store.get().byId.get(into)?.title ?? ''),
+  })
+  announceRename(bridge, notices, null, done, result.value)
+  return true
+}
