@@ -2,6 +2,7 @@
 import type { NoteId } from '../base/ids.ts'
 import type { CallError } from '../i18n/fields.ts'
 import type { FieldName } from '../notes/fields.ts'
+import type { NameChange } from '../notes/replicated/renaming.ts'
 import type { NoteSummary } from './contract.ts'
 
 export interface Moment {
@@ -29,6 +30,25 @@ export interface PastSummary extends NoteSummary {
   readonly arrivedLater?: true
 }
 
+/** What can happen to a note, the weightiest first. `changed`: anything else, or something unknown. */
+export const actionKinds = [
+  'imported',
+  'trashed',
+  'created',
+  'restored',
+  'renamed',
+  'moved',
+  'archived',
+  'edited',
+  'tagged',
+  'changed',
+] as const
+export type ActionKind = (typeof actionKinds)[number]
+
+export interface BurstAction extends Pick<Burst, 'notes' | 'firstNote'> {
+  readonly kind: ActionKind
+}
+
 /** Changes that follow each other without a pause. */
 export interface Burst {
   /** The position just before it. */
@@ -38,6 +58,10 @@ export interface Burst {
   readonly notes: number
   /** One of them. */
   readonly firstNote: NoteId
+  /** Each note counts once, under the weightiest thing that happened to it. */
+  readonly actions: readonly BurstAction[]
+  /** Of notebooks and tags. */
+  readonly renames: readonly NameChange[]
 }
 
 export type RestoreScope =

@@ -22,7 +22,7 @@ test('all notes show as they were, and a note, a notebook or everything is resto
   device.wallTime = '2024-03-01T09:00:00.000Z'
   const house = await device.add({
     body: 'House\nCall the **plumber** #todo\n\n![Dot](dot.svg)',
-    notebook: 'Home',
+    notebook: 'Home/Repairs',
   })
   const plan = await device.add({ body: 'Plan\nShip in May', notebook: 'Work' })
   const secret = await device.add({ body: 'Secret' })
@@ -35,17 +35,27 @@ test('all notes show as they were, and a note, a notebook or everything is resto
   await expect(page.locator('.cm-content')).toBeVisible()
 
   await command(page, 'Go back in time')
-  const time = page.getByLabel('Date and time')
-  await time.fill('2999-01-01T00:00')
+  await expect(page.locator('.moment-bursts li')).toHaveText([
+    /^Moved “Plan” to Trash · Created “Later” · Edited “Flat”.*2024, 20:00:00$/,
+    /^Created 3 notes.*2024, 18:00:00$/,
+  ])
+  const date = page.getByLabel('Date', { exact: true })
+  const time = page.getByLabel('Time', { exact: true })
+  await date.fill('2999-01-01')
   await time.press('Enter')
   await expect(page.getByRole('alert')).toHaveText('Enter a date and time in the past.')
-  await time.fill('2024-03-01T19:00') // 10:00 UTC
+  await date.fill('2024-03-01')
+  await time.fill('19:00') // 10:00 UTC
   await time.press('Enter')
   const past = page.getByRole('dialog', { name: /^Your notes .*2024/ })
   const rows = past.getByRole('option')
   const text = past.getByLabel('Text of this version')
   await expect(past.getByText('These notes are read-only.')).toBeVisible()
   await expect(rows).toHaveCount(3)
+  await expect(past.locator('.note-list-heading')).toHaveText(['2024'])
+  await expect(past.locator('.note-row time')).toHaveCount(3)
+  await past.getByRole('button', { name: 'Home', expanded: false }).press('ArrowRight')
+  await expect(past.getByRole('button', { name: 'Repairs' })).toBeVisible()
   await device.purge(secret)
   await expect(rows).toHaveCount(2)
   await past.getByRole('button', { name: 'todo' }).click()

@@ -3,9 +3,9 @@ import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
+import { SidebarRow } from '../../notes/sidebar-row.tsx'
 import { activePage, isSamePage, type Tabs } from '../../workspace/tabs.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
-import { SidebarRow } from './sidebar-row.tsx'
 
 /** The entries that open something in the main pane. The command also names a hidden entry in storage. */
 export const pageRows = [

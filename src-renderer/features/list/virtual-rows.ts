@@ -3,10 +3,10 @@
 import { useVirtualizer, type VirtualItem } from '@tanstack/react-virtual'
 import { type RefObject, useCallback, useMemo } from 'react'
 import type { Row } from '../../notes/browse.ts'
+import type { RowGroup } from '../../notes/date-groups.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredFlag } from '../../ui/stored.ts'
 import { isTouch } from '../../ui/touch.ts'
-import type { RowGroup } from './date-groups.ts'
 
 /** One line for each note. */
 export const compactRows = createStoredFlag('quire.compact-rows')

@@ -80,7 +80,7 @@ export class BulkRenames {
   }
 
   /** The latest renames that this device has carried out in format 1, oldest first. */
-  get unlogged(): readonly KnownRename[] {
+  get unlogged(): readonly RenameEntry[] {
     return this.log.entries.filter(({ stage }) => stage === 'watching' || stage === 'moved')
   }
 

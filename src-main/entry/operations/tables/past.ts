@@ -22,7 +22,9 @@ const restoration = position.extend({ scope, ids: z.array(noteIdSchema), replace
 const pastOf = async (device: Device) => (await device.member()).past.load()
 
 export const pastOperations = [
-  call('past/bursts', nothing, async (_, device) => (await pastOf(device)).bursts()),
+  call('past/bursts', nothing, async (_, device) =>
+    (await pastOf(device)).bursts((await device.member()).renames.unlogged),
+  ),
   fallible('past/moment', z.strictObject({ at: timeSchema }), async (when, device) => {
     const collection = await (await pastOf(device)).at(when)
     return collection.ok ? ok(collection.value.moment) : collection

@@ -1,6 +1,8 @@
 /** Chooses positions in the log by the clocks of the commands' authors [H12]. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Burst, Moment } from '../../../../src-shared/ipc/past.ts'
+import type { ActionKind, Burst, Moment } from '../../../../src-shared/ipc/past.ts'
+import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
+import { countActions, weightier } from './actions.ts'
 
 /** The known commands of one note, in the order of the log. */
 export interface Stamps {
@@ -8,7 +10,11 @@ export interface Stamps {
   readonly indexes: readonly number[]
   /** In ms. */
   readonly times: readonly number[]
+  readonly actions: readonly ActionKind[]
 }
+
+/** A rename in format 1 has no entry in the log, so only its time tells which changes it made. */
+export type PlacedRename = NameChange & ({ readonly index: number } | { readonly at: string })
 
 /**
  * The longest beginning of the log in which no change is dated after `time`. A date after `now` comes from a wrong clock, and
@@ -55,11 +61,14 @@ interface Span {
   last: number
   from: number
   to: number
-  readonly notes: Set<NoteId>
+  readonly notes: Map<NoteId, ActionKind>
 }
 
 /** The latest ones, newest first. */
-export function burstsOf(notes: readonly Stamps[]): readonly Burst[] {
+export function burstsOf(
+  notes: readonly Stamps[],
+  renames: readonly PlacedRename[] = [],
+): readonly Burst[] {
   // Joining the commands of each note first leaves far fewer to sort.
   const spans = notes.flatMap((note) => joined(spansOf(note), sweepPauseMs))
   spans.sort((a, b) => a.first - b.first)
@@ -68,19 +77,30 @@ export function burstsOf(notes: readonly Stamps[]): readonly Burst[] {
   return joined(runs, burstPauseMs, sweeps)
     .slice(-burstsMax)
     .reverse()
-    .map(({ first, from, to, notes: ids }) => ({
-      before: first - 1,
-      from: new Date(from).toISOString(),
-      to: new Date(to).toISOString(),
-      notes: ids.size,
-      firstNote: ids.values().next().value as NoteId,
+    .map((span) => ({
+      before: span.first - 1,
+      from: new Date(span.from).toISOString(),
+      to: new Date(span.to).toISOString(),
+      notes: span.notes.size,
+      firstNote: span.notes.keys().next().value as NoteId,
+      actions: countActions(span.notes),
+      renames: renames
+        .filter((each) => isPartOf(each, span))
+        .map(({ what, from, to }) => ({ what, from, to })),
     }))
 }
 
-function* spansOf({ id, indexes, times }: Stamps): Iterable<Span> {
+function isPartOf(rename: PlacedRename, { first, last, from, to }: Span): boolean {
+  if ('index' in rename) return first <= rename.index && rename.index <= last
+  const time = Date.parse(rename.at)
+  return from - sweepPauseMs < time && time <= to
+}
+
+function* spansOf({ id, indexes, times, actions }: Stamps): Iterable<Span> {
   for (const [at, index] of indexes.entries()) {
     const time = times[at] as number
-    yield { first: index, last: index, from: time, to: time, notes: new Set([id]) }
+    const notes = new Map([[id, actions[at] as ActionKind]])
+    yield { first: index, last: index, from: time, to: time, notes }
   }
 }
 
@@ -101,7 +121,7 @@ function joined(spans: Iterable<Span>, pauseMs: number, apart?: ReadonlySet<Span
     open.last = Math.max(open.last, span.last)
     open.from = Math.min(open.from, span.from)
     open.to = Math.max(open.to, span.to)
-    for (const id of span.notes) open.notes.add(id)
+    for (const [id, action] of span.notes) open.notes.set(id, weightier(open.notes.get(id), action))
   }
   return all
 }

@@ -3,6 +3,7 @@ import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Burst } from '../../../../src-shared/ipc/past.ts'
 import { type ListPast, listPast, searchPast } from './listing.ts'
+import type { PlacedRename } from './moments.ts'
 import { PastNotes, type PastPorts } from './past-notes.ts'
 import { Restorer, type RestorerPorts } from './restorer.ts'
 import type { When } from './timelines.ts'
@@ -27,8 +28,8 @@ export class Past {
     return this.#use().at(when)
   }
 
-  bursts(): Promise<readonly Burst[]> {
-    return this.#use().timelines.bursts()
+  bursts(unlogged: readonly PlacedRename[]): Promise<readonly Burst[]> {
+    return this.#use().timelines.bursts(unlogged)
   }
 
   list(when: When, request: ListPast) {

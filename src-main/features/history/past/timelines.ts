@@ -2,7 +2,12 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
-import { type Burst, isUnknown, type Moment } from '../../../../src-shared/ipc/past.ts'
+import {
+  type ActionKind,
+  type Burst,
+  isUnknown,
+  type Moment,
+} from '../../../../src-shared/ipc/past.ts'
 import type { HeldNote } from '../../../../src-shared/notes/evicted-text.ts'
 import { byAge } from '../../../../src-shared/notes/list-order.ts'
 import {
@@ -17,8 +22,9 @@ import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import { lengthOf } from '../../../storage/history-files/waiting-steps.ts'
 import { walkSliceMs } from '../past-texts.ts'
+import { actionOf } from './actions.ts'
 import { type Arrivals, broughtUntil, lateNotes } from './late-notes.ts'
-import { burstsOf, momentOf, positionAt } from './moments.ts'
+import { burstsOf, momentOf, type PlacedRename, positionAt } from './moments.ts'
 
 /** History beyond this size, in UTF-16 units, is read from its files again for each new moment. */
 export const keptLengthMax = 48 * 1024 * 1024
@@ -85,8 +91,10 @@ export class Timelines {
     })
   }
 
-  bursts(): Promise<readonly Burst[]> {
-    return this.#whenCurrent(async () => burstsOf([...this.#byId.values()]))
+  bursts(unlogged: readonly PlacedRename[]): Promise<readonly Burst[]> {
+    return this.#whenCurrent(async () =>
+      burstsOf([...this.#byId.values()], [...unlogged, ...this.#ports.machine.state.renames]),
+    )
   }
 
   async frames(id: NoteId): Promise<readonly HistoryFrame[]> {
@@ -139,10 +147,19 @@ export class Timelines {
   #timelineOf(note: HeldNote, frames: readonly HistoryFrame[]): Timeline {
     const isComplete = isOnlyCreated(note) || reaches(frames, note.index)
     const steps = stepsIn(frames)
-    const stamps = steps.map(({ index, command: { at, client } }) => ({ index, at, client }))
+    const stamps = steps.map(({ index, command }) => ({
+      index,
+      at: command.at,
+      client: command.client,
+      action: actionOf(command),
+    }))
+    const creation = note.origin === null ? 'created' : 'imported'
+    const action: ActionKind = isOnlyCreated(note) ? creation : 'changed'
     // The record dates each device's last command.
     if (frames.length === 0 || !isComplete)
-      stamps.push(...Object.entries(note.seqs).map(([client, last]) => ({ ...last, client })))
+      stamps.push(
+        ...Object.entries(note.seqs).map(([client, last]) => ({ ...last, client, action })),
+      )
     stamps.sort((a, b) => a.index - b.index)
     const length = frames.reduce((sum, frame) => sum + frameLength + lengthOf(frame), 0)
     const isKept = this.#keptLength + length <= keptLengthMax
@@ -156,6 +173,7 @@ export class Timelines {
       indexes: stamps.map(({ index }) => index),
       times: stamps.map(({ at }) => Date.parse(at)),
       clients: stamps.map(({ client }) => client),
+      actions: stamps.map((stamp) => stamp.action),
       broughtUntil: broughtUntil(note, steps),
       frames: isKept ? frames : null,
       keptLength,

@@ -1,21 +1,50 @@
 /** What tells one of the recent changes from another. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import type { Burst } from '../../../../src-shared/ipc/past.ts'
-import { calendarDate, clockTime, clockTimeWithSeconds } from '../../../ui/time.ts'
+import type { ActionKind, Burst } from '../../../../src-shared/ipc/past.ts'
+import { escapeBidi } from '../../../ui/number-format.ts'
+import { calendarDate, clockTimeWithSeconds } from '../../../ui/time.ts'
 
-type Times = Pick<Burst, 'from' | 'to'>
-
-/** With seconds, if another of `all` begins in the same minute. */
-export function burstTime({ from, to }: Times, all: readonly Times[]): string {
-  const minute = from.slice(0, 'YYYY-MM-DDTHH:mm'.length)
-  const sharesMinute = all.filter((each) => each.from.startsWith(minute)).length > 1
-  const start = sharesMinute ? clockTimeWithSeconds(from) : clockTime(from)
-  const end = clockTime(to) === clockTime(from) ? '' : `–${clockTime(to)}`
-  return `${calendarDate(from)}, ${start}${end}`
+/** Only its start, since that is where choosing it leads. */
+export function burstTime({ from }: Pick<Burst, 'from'>): string {
+  return `${calendarDate(from)}, ${clockTimeWithSeconds(from)}`
 }
 
-/** `title` is that of one of the notes, unless it was deleted. */
-export function burstNotes(count: number, title: string | undefined): string {
-  if (title === undefined) return t('{count, plural, one {# note} other {# notes}}', { count })
-  return count === 1 ? title : t('{count, number} notes, such as “{title}”', { count, title })
+/** `notes` is a title in quotes, or a number of notes. */
+const sentences: Readonly<Record<ActionKind, (notes: string) => string>> = {
+  imported: (notes) => t('Imported {notes}', { notes }),
+  trashed: (notes) => t('Moved {notes} to Trash', { notes }),
+  created: (notes) => t('Created {notes}', { notes }),
+  restored: (notes) => t('Restored {notes}', { notes }),
+  renamed: (notes) => t('Renamed {notes}', { notes }),
+  moved: (notes) => t('Moved {notes}', { notes }),
+  archived: (notes) => t('Archived {notes}', { notes }),
+  edited: (notes) => t('Edited {notes}', { notes }),
+  tagged: (notes) => t('Changed the tags of {notes}', { notes }),
+  changed: (notes) => t('Changed {notes}', { notes }),
+}
+
+/** `titleOf` gives nothing for a note that was deleted. */
+export function burstSummary(
+  { actions, renames }: Pick<Burst, 'actions' | 'renames'>,
+  titleOf: (id: NoteId) => string | undefined,
+): string {
+  const ofNames = renames.map(({ what, from, to }) => {
+    const mark = what === 'tag' ? '#' : ''
+    return escapeBidi(t('Renamed “{from}” to “{to}”', { from: mark + from, to: mark + to }))
+  })
+  const implied = new Set<ActionKind>(
+    renames.map(({ what }) => (what === 'tag' ? 'tagged' : 'moved')),
+  )
+  const ofNotes = actions
+    .filter(({ kind }) => !implied.has(kind))
+    .map(({ kind, notes: count, firstNote }) => {
+      const title = count === 1 ? titleOf(firstNote) : undefined
+      return sentences[kind](
+        title === undefined
+          ? t('{count, plural, one {# note} other {# notes}}', { count })
+          : t('“{title}”', { title }),
+      )
+    })
+  return [...ofNames, ...ofNotes].join(' · ')
 }

@@ -20,7 +20,7 @@ export function listedRows(
     const { history, arrivedLater, preview = '' } = notes.get(id) ?? {}
     const change = changes.get(id)
     const label = history ? markLabel(history, arrivedLater) : change ? changeLabel(change) : null
-    return [{ id, title, preview: excerpts?.get(id) || preview, label }]
+    return [{ id, title, preview: excerpts?.get(id) || preview, label, note: notes.get(id) }]
   }
   if (filter.kind === 'changed') return [...changes.values()].flatMap(rowOf)
   const isShown = hits === null ? isListed : isInScope

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type ChangeEvent, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Burst } from '../../../../src-shared/ipc/past.ts'
 import { attempt, useBridge } from '../../../bridge/bridge.ts'
@@ -8,7 +8,7 @@ import { Button } from '../../../ui/button.tsx'
 import { Dialog, type DialogProps, first } from '../../../ui/dialog.tsx'
 import { useStore } from '../../../ui/store.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
-import { burstNotes, burstTime } from './burst-wording.ts'
+import { burstSummary, burstTime } from './burst-wording.ts'
 import type { ChosenMoment } from './wording.ts'
 
 const hourMs = 3_600_000
@@ -25,8 +25,16 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
     fieldValue(time === null ? Date.now() - hourMs : Date.parse(time)),
   )
   const [problem, setProblem] = useState<string | null>(null)
+  const field = (part: keyof typeof typed) => ({
+    value: typed[part],
+    'aria-invalid': problem !== null,
+    onChange: (event: ChangeEvent<HTMLInputElement>) => {
+      setTyped({ ...typed, [part]: event.target.value })
+      setProblem(null)
+    },
+  })
   const go = async (): Promise<void> => {
-    const chosen = new Date(typed)
+    const chosen = new Date(`${typed.date}T${typed.time.trim().replace(/^\d:/, '0$&')}`)
     if (!(chosen.getTime() <= Date.now()))
       return setProblem(t('Enter a date and time in the past.'))
     const at = chosen.toISOString()
@@ -45,19 +53,9 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
         }}
       >
         <p>{t('See all your notes as they were. Nothing changes unless you restore them.')}</p>
-        <input
-          {...first}
-          type="datetime-local"
-          step={1}
-          max="9999-12-31T23:59:59"
-          value={typed}
-          aria-label={t('Date and time')}
-          aria-invalid={problem !== null}
-          onChange={(event) => {
-            setTyped(event.target.value)
-            setProblem(null)
-          }}
-        />
+        <input {...first} {...field('date')} type="date" max="9999-12-31" aria-label={t('Date')} />
+        {/* The browser's own field may count 12 hours, and all of Quire counts 24. */}
+        <input {...field('time')} size={8} placeholder="14:30" aria-label={t('Time')} />
         <Button variant="main" type="submit">
           {t('Show notes')}
         </Button>
@@ -69,7 +67,7 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
         {bursts?.length === 0 ? <p>{t('Nothing has changed yet.')}</p> : null}
         <ul>
           {bursts?.map((burst) => (
-            <BurstRow key={burst.before} burst={burst} bursts={bursts} onChoose={onChoose} />
+            <BurstRow key={burst.before} burst={burst} onChoose={onChoose} />
           ))}
         </ul>
       </div>
@@ -79,24 +77,28 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
 
 interface BurstRowProps extends Pick<MomentPickerProps, 'onChoose'> {
   readonly burst: Burst
-  readonly bursts: readonly Burst[]
 }
 
-function BurstRow({ burst, bursts, onChoose }: BurstRowProps) {
-  const { before, from, notes, firstNote } = burst
-  const note = useStore(useNoteStore()).byId.get(firstNote)
+function BurstRow({ burst, onChoose }: BurstRowProps) {
+  const { before, from } = burst
+  const { byId } = useStore(useNoteStore())
+  const summary = burstSummary(burst, (id) => {
+    const note = byId.get(id)
+    return note && displayTitle(note.title)
+  })
   return (
     <li>
       <button type="button" onClick={() => onChoose({ index: before, time: from, isBefore: true })}>
-        <time dateTime={from}>{burstTime(burst, bursts)}</time>
-        <span dir="auto">{burstNotes(notes, note && displayTitle(note.title))}</span>
+        <span>{summary}</span>
+        <time dateTime={from}>{burstTime(burst)}</time>
       </button>
     </li>
   )
 }
 
-/** The local time, as the field takes it. */
-function fieldValue(time: number): string {
+/** The local time, as the fields take it. */
+function fieldValue(time: number): { readonly date: string; readonly time: string } {
   const offsetMs = new Date(time).getTimezoneOffset() * 60_000
-  return new Date(time - offsetMs).toISOString().slice(0, 19)
+  const local = new Date(time - offsetMs).toISOString()
+  return { date: local.slice(0, 10), time: local.slice(11, 19) }
 }

@@ -1,8 +1,13 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
-import { type KeyboardEvent, useId, useRef } from 'react'
+import { Pin } from 'lucide-react'
+import { type KeyboardEvent, useCallback, useId, useMemo, useRef } from 'react'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { PastSummary } from '../../../../src-shared/ipc/past.ts'
 import { matchesOf } from '../../../../src-shared/notes/search-matches.ts'
+import { dateGroups } from '../../../notes/date-groups.ts'
 import { classes } from '../../../ui/button.tsx'
+import { exactTime, relativeTime, useNow } from '../../../ui/time.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
 import { marked } from '../marked-text.tsx'
 
@@ -12,6 +17,8 @@ export interface PastRow {
   readonly preview: string
   /** What is special about it; null: nothing. */
   readonly label: string | null
+  /** Absent: it did not exist yet, or the list names only changes. */
+  readonly note?: PastSummary | undefined
 }
 
 interface PastRowsProps {
@@ -19,22 +26,35 @@ interface PastRowsProps {
   readonly rows: readonly PastRow[]
   readonly chosen: NoteId | undefined
   readonly highlights?: readonly RegExp[]
+  /** The rows are in the order of their dates, and get headings. */
+  readonly isGrouped?: boolean
   /** In CSS pixels. */
   readonly rowHeight: number
   readonly onChoose: (id: NoteId) => void
 }
 
 const rowsPerPage = 8
+/** In CSS pixels. */
+const headingHeight = 30
 
 /** A list of notes of which one is chosen. Only the rows in view are drawn. */
 export function PastRows(props: PastRowsProps) {
-  const { label, rows, chosen, highlights = [], rowHeight, onChoose } = props
+  const { label, rows, chosen, highlights = [], isGrouped, rowHeight, onChoose } = props
   const scroller = useRef<HTMLDivElement>(null)
+  const now = useNow()
   const prefix = useId()
+  const headings = useMemo(() => {
+    const dates = rows.map(({ note }) => (note?.pinned ? null : note?.updatedAt))
+    return new Map(
+      dateGroups(isGrouped ? dates : [], now).map((group) => [group.start, group.label]),
+    )
+  }, [rows, isGrouped, now])
   const virtual = useVirtualizer({
     count: rows.length,
     getScrollElement: () => scroller.current,
-    estimateSize: () => rowHeight,
+    estimateSize: (index) => rowHeight + (headings.has(index) ? headingHeight : 0),
+    // New keys make it measure again.
+    getItemKey: useCallback((index: number) => `${index} ${headings.has(index)}`, [headings]),
     overscan: 4,
     paddingStart: 6,
     paddingEnd: 6,
@@ -70,8 +90,16 @@ export function PastRows(props: PastRowsProps) {
       onKeyDown={move}
     >
       <div role="presentation" style={{ height: virtual.getTotalSize() }}>
-        {items.map(({ index, start }) => {
+        {items
+          .filter(({ index }) => headings.has(index))
+          .map(({ index, start }) => (
+            <div key={index} className="note-list-heading" style={{ top: start }} aria-hidden>
+              {headings.get(index)}
+            </div>
+          ))}
+        {items.map(({ index, end }) => {
           const row = rows[index] as PastRow
+          const { note } = row
           return (
             // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
             // biome-ignore lint/a11y/useFocusableInteractive: the focus stays on the list; aria-activedescendant points here.
@@ -82,19 +110,32 @@ export function PastRows(props: PastRowsProps) {
               aria-selected={index === at}
               aria-posinset={index + 1}
               aria-setsize={rows.length}
-              className={classes('version', 'past-row', index === at && 'is-chosen')}
-              style={{ top: start, height: rowHeight }}
+              className={classes('note-row', 'past-row', index === at && 'is-current')}
+              style={{ top: end - rowHeight, height: rowHeight }}
               onClick={() => onChoose(row.id)}
             >
-              <span className="version-when" dir="auto">
-                {withMarks(displayTitle(row.title))}
+              <span className="note-row-head">
+                <span className="note-row-title" dir="auto">
+                  {note?.icon ? <bdi>{note.icon} </bdi> : null}
+                  {withMarks(displayTitle(row.title))}
+                </span>
+                {note?.pinned ? (
+                  <Pin size={13} aria-label={t('Pinned')} className="note-row-pin" />
+                ) : null}
               </span>
               {row.preview === '' ? null : (
-                <span className="past-row-preview" dir="auto">
+                <span className="note-row-preview" dir="auto">
                   {withMarks(row.preview)}
                 </span>
               )}
-              {row.label === null ? null : <span className="past-label">{row.label}</span>}
+              <span className="note-row-foot">
+                {note === undefined ? null : (
+                  <time dateTime={note.updatedAt} title={exactTime(note.updatedAt)}>
+                    {relativeTime(note.updatedAt, now)}
+                  </time>
+                )}
+                {row.label === null ? null : <span className="past-label">{row.label}</span>}
+              </span>
             </div>
           )
         })}

@@ -1,4 +1,4 @@
-import { History } from 'lucide-react'
+import { History, Search } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -72,7 +72,7 @@ interface PanesProps {
   readonly onRestore: (scope: RestoreScope) => void
 }
 
-const rowHeight = 74
+const rowHeight = 80
 
 function Panes({ index, blocked, onRestore }: PanesProps) {
   const [filter, setFilter] = useState<PastFilter>({ kind: 'all' })
@@ -105,18 +105,26 @@ function Panes({ index, blocked, onRestore }: PanesProps) {
         onFilter={setFilter}
       />
       <div className="past-list">
-        <div className="past-list-head">
-          <h3 dir="auto">{titleOfPast(filter)}</h3>
+        <div className="pane-bar">
+          <h3 className="list-title" dir="auto">
+            {titleOfPast(filter)}
+          </h3>
+        </div>
+        <div className="search">
+          <Search size={15} aria-hidden className="search-icon" />
           <input
+            className="search-field"
             {...first}
             type="search"
             value={query}
             aria-label={t('Search the notes of that time')}
-            placeholder={t('Search the notes of that time')}
+            placeholder={t('Search')}
             maxLength={queryLengthMax}
             spellCheck={false}
             onChange={(event) => setQuery(event.target.value)}
           />
+        </div>
+        <div className="past-list-head">
           {filter.kind === 'notebook' ? (
             <Button blocked={blocked} onClick={() => onRestore(filter)}>
               {t('Restore this notebook…')}
@@ -142,6 +150,7 @@ function Panes({ index, blocked, onRestore }: PanesProps) {
             rows={rows}
             chosen={chosen?.id}
             highlights={highlightPatterns(readQuery(query))}
+            isGrouped={filter.kind !== 'changed' && !isSearch}
             rowHeight={rowHeight}
             onChoose={setPicked}
           />

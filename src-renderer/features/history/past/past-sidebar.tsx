@@ -1,7 +1,8 @@
 import { Archive, Book, Diff, Hash, type LucideIcon, NotebookText, Pin, Trash2 } from 'lucide-react'
-import { type ReactNode, useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PastSummary } from '../../../../src-shared/ipc/past.ts'
+import { folded } from '../../../../src-shared/notes/scope.ts'
 import {
   countsOfNotes,
   type Filter,
@@ -10,7 +11,10 @@ import {
   tagRowsOf,
   titleOf,
 } from '../../../notes/browse.ts'
-import { escapeBidi, formatNumber } from '../../../ui/number-format.ts'
+import { SidebarRow, type SidebarRowProps } from '../../../notes/sidebar-row.tsx'
+import { SidebarSection } from '../../../notes/sidebar-section.tsx'
+import { type TreeRow, visibleRows } from '../../../notes/sidebar-tree.ts'
+import { escapeBidi } from '../../../ui/number-format.ts'
 
 /** Which notes of the moment are listed. */
 export type PastFilter = Filter | { readonly kind: 'changed' }
@@ -26,36 +30,43 @@ interface PastSidebarProps {
   readonly onFilter: (filter: PastFilter) => void
 }
 
-/** In CSS pixels. */
-const indent = { first: 10, step: 14, max: 80 }
-
 /** The lists, notebooks and tags of the moment. */
 export function PastSidebar({ notes, changed, filter, onFilter }: PastSidebarProps) {
   const { counts, notebooks, tags } = useMemo(() => {
     const all = countsOfNotes(notes)
     return { counts: all, notebooks: notebookRows(all, []), tags: tagRowsOf(all) }
   }, [notes])
-  const row = (to: PastFilter, Icon: LucideIcon, count: number, name = '', depth = 0) => {
-    const isCurrent =
-      to.kind === 'changed' || filter.kind === 'changed'
-        ? to.kind === filter.kind
-        : sameFilter(to, filter)
-    return (
-      <li key={JSON.stringify(to)}>
-        <button
-          type="button"
-          className="nav-item"
-          title={titleOfPast(to)}
-          style={{ paddingLeft: Math.min(indent.first + depth * indent.step, indent.max) }}
-          aria-current={isCurrent ? 'page' : undefined}
-          onClick={() => onFilter(to)}
-        >
-          <Icon size={15} aria-hidden />
-          <span className="nav-item-name">{escapeBidi(name) || titleOfPast(to)}</span>
-          <span className="nav-item-count">{count === 0 ? '' : formatNumber(count)}</span>
-        </button>
-      </li>
-    )
+  const [expanded, setExpanded] = useState<readonly string[]>([])
+  const row = (
+    to: PastFilter,
+    icon: LucideIcon,
+    number: number,
+    more?: Partial<SidebarRowProps>,
+  ) => (
+    <SidebarRow
+      key={JSON.stringify(to)}
+      label={titleOfPast(to)}
+      icon={icon}
+      number={number}
+      isCurrent={
+        to.kind === 'changed' || filter.kind === 'changed'
+          ? to.kind === filter.kind
+          : sameFilter(to, filter)
+      }
+      onShow={() => onFilter(to)}
+      {...more}
+    />
+  )
+  const tree = (rows: readonly TreeRow[], icon: LucideIcon, filterOf: (path: string) => Filter) => {
+    const keyOf = (path: string): string => JSON.stringify(filterOf(folded(path)))
+    const visible = visibleRows(rows, (path) => !expanded.includes(keyOf(path)))
+    return visible.map(({ path, name, depth, notes: count, isOpen }) => {
+      const key = keyOf(path)
+      const toggle = (): void =>
+        setExpanded(isOpen ? expanded.filter((each) => each !== key) : [...expanded, key])
+      const branch = isOpen === null ? undefined : { isOpen, toggle }
+      return row(filterOf(path), icon, count, { name: escapeBidi(name), depth, branch })
+    })
   }
   return (
     <nav className="past-sidebar" aria-label={t('Notebooks and tags of that time')}>
@@ -66,31 +77,16 @@ export function PastSidebar({ notes, changed, filter, onFilter }: PastSidebarPro
         {counts.archive === 0 ? null : row({ kind: 'archive' }, Archive, counts.archive)}
         {row({ kind: 'trash' }, Trash2, counts.trash)}
       </ul>
-      <Section title={t('Notebooks')}>
-        {notebooks.map(({ path, name, depth, notes: count }) =>
-          row({ kind: 'notebook', notebook: path }, Book, count, name, depth),
-        )}
-      </Section>
-      <Section title={t('Tags')}>
-        {tags.map(({ path, name, depth, notes: count }) =>
-          row({ kind: 'tag', tag: path }, Hash, count, name, depth),
-        )}
-      </Section>
+      {notebooks.length === 0 ? null : (
+        <SidebarSection id="notebooks" label={t('Notebooks')}>
+          {tree(notebooks, Book, (notebook) => ({ kind: 'notebook', notebook }))}
+        </SidebarSection>
+      )}
+      {tags.length === 0 ? null : (
+        <SidebarSection id="tags" label={t('Tags')}>
+          {tree(tags, Hash, (tag) => ({ kind: 'tag', tag }))}
+        </SidebarSection>
+      )}
     </nav>
-  )
-}
-
-interface SectionProps {
-  readonly title: string
-  readonly children: readonly ReactNode[]
-}
-
-function Section({ title, children }: SectionProps) {
-  if (children.length === 0) return null
-  return (
-    <details open>
-      <summary>{title}</summary>
-      <ul>{children}</ul>
-    </details>
   )
 }

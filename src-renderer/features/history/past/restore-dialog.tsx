@@ -21,7 +21,7 @@ interface RestoreDialogProps extends DialogProps {
   readonly onRestored: () => void
 }
 
-const rowHeight = 56
+const rowHeight = 60
 const goesToTrash = ({ kind }: PastChange): boolean => kind === 'added' || kind === 'recovered'
 const isKnown = ({ kind }: PastChange): boolean => kind !== 'missing' && kind !== 'deleted'
 

@@ -16,6 +16,7 @@ function log(...entries: (readonly [string, number])[]): Stamps[] {
     id,
     indexes: entries.flatMap(([each], at) => (each === id ? at + 1 : [])),
     times: entries.flatMap(([each, time]) => (each === id ? time : [])),
+    actions: entries.flatMap(([each]) => (each === id ? 'edited' : [])),
   }))
 }
 

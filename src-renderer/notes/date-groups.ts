@@ -1,6 +1,6 @@
 /** The headings of a list that is sorted by date. */
-import { t } from '../../../src-shared/i18n/translate.ts'
-import { monthName } from '../../ui/time.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import { monthName } from '../ui/time.ts'
 
 export interface RowGroup {
   /** The position of its first row. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { dateGroups } from '../../../../src-renderer/features/list/date-groups.ts'
+import { dateGroups } from '../../../src-renderer/notes/date-groups.ts'
 
 const now = new Date(2026, 4, 20, 9).getTime()
 const midnight = (year: number, month: number, day: number) =>

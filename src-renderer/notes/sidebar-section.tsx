@@ -1,9 +1,9 @@
 import { ChevronRight, ChevronsDownUp, Plus } from 'lucide-react'
 import { Children, type ReactNode } from 'react'
-import { t } from '../../../src-shared/i18n/translate.ts'
-import { classes, IconButton } from '../../ui/button.tsx'
-import { useStore } from '../../ui/store.ts'
-import { createStoredList } from '../../ui/stored.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import { classes, IconButton } from '../ui/button.tsx'
+import { useStore } from '../ui/store.ts'
+import { createStoredList } from '../ui/stored.ts'
 import { type DropTarget, moveByKey, useDrop } from './sidebar-row.tsx'
 
 interface SidebarSectionProps {

@@ -1,9 +1,9 @@
 import { ChevronRight, type LucideIcon } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
-import { t } from '../../../src-shared/i18n/translate.ts'
-import { classes } from '../../ui/button.tsx'
-import { matches } from '../../ui/keys.ts'
-import { formatNumber } from '../../ui/number-format.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import { classes } from '../ui/button.tsx'
+import { matches } from '../ui/keys.ts'
+import { formatNumber } from '../ui/number-format.ts'
 
 export interface DropTarget {
   /** While dragging, only the types of the data can be read. */
