@@ -129,7 +129,7 @@ export async function startWindow(
 
   const container = document.getElementById('page')
   if (container === null) return
-  await facesLoaded()
+  await Promise.allSettled([facesLoaded(), ...features.map((feature) => feature.prepare?.())])
   // At once: the keys that were typed meanwhile follow, and may be shortcuts.
   flushSync(() =>
     createRoot(container).render(

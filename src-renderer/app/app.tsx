@@ -80,6 +80,7 @@ function Frame(services: Services) {
           list={
             <>
               <ListPane before={<BeforeList />} />
+              <EditedInTrashBanner />
               {isWide ? null : syncLine}
             </>
           }
@@ -94,9 +95,7 @@ function Frame(services: Services) {
                   {isWide ? syncLine : null}
                 </>
               )}
-              <FailureStrip unsent={unconfirmed.unsent} otherDevice={editRecovery.otherDevice}>
-                <EditedInTrashBanner />
-              </FailureStrip>
+              <FailureStrip unsent={unconfirmed.unsent} otherDevice={editRecovery.otherDevice} />
             </>
           }
         >

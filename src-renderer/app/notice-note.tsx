@@ -1,6 +1,5 @@
 import { useRef } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { t } from '../../src-shared/i18n/translate.ts'
 import { useNoteStore } from '../notes/notes-store.ts'
 import { useSelected } from '../ui/store.ts'
 import { displayTitle } from '../workspace/open-button.tsx'
@@ -15,7 +14,7 @@ export function NoticeNote({ id }: { readonly id: NoteId }) {
   return (
     <>
       <strong className="notice-subject" title={name}>
-        {t('“{name}”', { name })}
+        {name}
       </strong>{' '}
     </>
   )

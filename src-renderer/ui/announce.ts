@@ -9,7 +9,7 @@ interface Notice {
   readonly id: number
   readonly text: string
   readonly action: NoticeAction | null
-  /** The one note that it is about, whose name stands before the text. */
+  /** The one note that it is about, whose name stands above the text. */
   readonly subject: NoteId | null
 }
 

@@ -24,6 +24,8 @@ export interface Feature {
   readonly providers?: readonly Provider[]
   /** Called once, when the stored tabs are open. */
   start?(): void
+  /** Loads what the first render has to show. */
+  prepare?(): Promise<void>
 }
 
 export interface PageProps {

@@ -6,7 +6,8 @@ import { test } from './support/device-fixture.ts'
 import type { TestDevice } from './support/test-device.ts'
 
 const atOnce = { ms: 0 }
-const banner = (page: Page) => page.locator('.banner').filter({ hasText: 'to Trash' })
+const banner = (page: Page) =>
+  page.locator('[data-pane="list"] .banner').filter({ hasText: 'to Trash' })
 
 /** This device edits the notes while another one moves them to Trash. "Old plan" is in Trash without an edit. */
 async function editedInTrash(device: TestDevice, titles: readonly string[]): Promise<string[]> {
@@ -39,7 +40,10 @@ test('the window says that a note was edited while it was moved to Trash, and re
   await expect(banner(page)).toContainText(
     '“My letter” was edited on one device and moved to Trash on another.',
   )
-  expect((await new AxeBuilder({ page }).include('.banner-area').analyze()).violations).toEqual([])
+  expect((await new AxeBuilder({ page }).include('.edited-banner').analyze()).violations).toEqual(
+    [],
+  )
+  await expect(page.locator('[data-pane="main"]')).not.toContainText('My letter')
   await page.getByRole('button', { name: /^Trash/ }).click()
   const row = (name: string) => page.getByRole('option', { name })
   await expect(row('My letter')).toContainText('New edits')

@@ -79,7 +79,7 @@ test('Delete in the list asks first, and further typing does not confirm', async
   await expect(question).toBeHidden()
   await expect(page.getByRole('option')).toHaveCount(2)
   await press(page, 'Delete', 'Tab', 'Enter')
-  await expect(notice(page)).toContainText('“Plan” Moved to Trash.')
+  await expect(notice(page)).toContainText('Plan Moved to Trash.')
   await expect(page.getByRole('option')).toHaveText([/Trip/])
   await expect(page.getByRole('listbox')).toBeFocused()
 })
@@ -108,9 +108,9 @@ test('each notice about a note names it, also after another note has opened', as
   ] as const) {
     await expect(page.locator('.cm-content')).toHaveText('Plan')
     await runCommand(page, command)
-    await expect(notice(page)).toContainText(`“Plan” ${said}`)
+    await expect(notice(page)).toContainText(`Plan ${said}`)
     await notice(page).getByRole('button', { name: 'Undo' }).click()
-    await expect(notice(page)).toContainText(`“Plan” Undone: ${said}`)
+    await expect(notice(page)).toContainText(`Plan Undone: ${said}`)
   }
 })
 

@@ -195,9 +195,18 @@ test('a change of language keeps what was typed and returns to Settings, but wai
   await openWith(page, device, 'Milk')
   await page.keyboard.type(' and eggs')
   await openSettings(page, 'language')
+  await page.addInitScript(() => {
+    new MutationObserver(() => {
+      if (document.querySelector('.window') === null) return
+      document.body.dataset.firstDialogs ??= String(
+        document.querySelectorAll('dialog[open]').length,
+      )
+    }).observe(document, { childList: true, subtree: true })
+  })
   await page.getByRole('radio', { name: 'Deutsch Machine-translated' }).click()
   await expect(page.locator('html')).toHaveAttribute('lang', 'de')
   await expect(page.getByRole('radio', { name: /^Deutsch/ })).toBeChecked()
+  await expect(page.locator('body')).toHaveAttribute('data-first-dialogs', '1')
   expect(await device.text()).toBe('Milk and eggs')
 
   await press(page, 'Escape')

@@ -19,6 +19,7 @@ import { noteOf } from '../../session/note-of.ts'
 import type { Sessions } from '../../session/sessions.ts'
 import { when } from '../../ui/store.ts'
 import type { LinkActions } from '../../workspace/link-actions.ts'
+import { displayTitle } from '../../workspace/open-button.tsx'
 import { droppedNotes } from './dropped-notes.ts'
 import { createFollowing, type FollowingPorts } from './following.ts'
 import { hoverPreview } from './hover-preview.ts'
@@ -51,7 +52,9 @@ export function noteLinks(
     // A step is undone as a whole, and the links then follow again. So its own notice stays.
     if (updated.length === 0 || (isPartOfStep && notices.get()?.action)) return
     const result = { ...renamed.value, undo: isPartOfStep ? null : undo }
-    announceRename(bridge, notices, id, t('Renamed.'), result, [id])
+    const [note] = await bridge.call('notes/summaries', { ids: [id] })
+    const title = displayTitle(note?.title ?? '')
+    announceRename(bridge, notices, id, t('Renamed to “{title}”.', { title }), result)
   }
   /** What stands for the note between `[[` and `]]`. */
   const nameOf = async (id: NoteId, from: NoteId | null): Promise<string | undefined> => {

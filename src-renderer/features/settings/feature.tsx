@@ -6,7 +6,8 @@ import type { Services } from '../../workspace/services.ts'
 import { followSettings } from './follow-settings.ts'
 import { isBackFromLanguageChange } from './language-change.ts'
 
-const SettingsDialog = deferred(async () => (await import('./settings-dialog.tsx')).SettingsDialog)
+const loadDialog = async () => (await import('./settings-dialog.tsx')).SettingsDialog
+const SettingsDialog = deferred(loadDialog)
 
 export function settingsFeature(
   { bridge, unconfirmed, dialogs }: Services,
@@ -26,9 +27,13 @@ export function settingsFeature(
       'settings.shortcuts': openAt('shortcuts'),
       ...Object.fromEntries(others.map(({ command }) => [command, openAt(command)])),
     },
-    start: () => {
-      followSettings(bridge, unconfirmed)
-      if (isBackFromLanguageChange()) openAt('language')()
+    start: () => followSettings(bridge, unconfirmed),
+    // If the note were shown first, the dialog would take the keys from it a moment later.
+    prepare: async () => {
+      if (!isBackFromLanguageChange()) return
+      const Loaded = await loadDialog()
+      shown.set('language')
+      dialogs.open((props) => <Loaded {...props} shown={shown} others={others} />)
     },
   }
 }

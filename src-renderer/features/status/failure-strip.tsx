@@ -1,5 +1,4 @@
 import { CircleAlert, Info, KeyRound } from 'lucide-react'
-import type { ReactNode } from 'react'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { translate } from '../../../src-shared/i18n/message.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -16,15 +15,13 @@ interface FailureStripProps {
   readonly unsent: Readable<number>
   /** The name of another device for which this tab still stores unsent edits. */
   readonly otherDevice: Readable<string | null>
-  /** Banners of other features, shown while there is no problem. */
-  readonly children: ReactNode
 }
 
 /**
  * Shows the current problem and what to do about it. The strip overlays the bottom of the window, so the layout does not shift,
  * and it is not modal, so the user can keep writing. A caution is shown only when there is no problem.
  */
-export function FailureStrip({ unsent, otherDevice, children }: FailureStripProps) {
+export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
   const bridge = useBridge()
   const status = useStatus()
   const connection = useStore(bridge.connection)
@@ -49,7 +46,6 @@ export function FailureStrip({ unsent, otherDevice, children }: FailureStripProp
     void bridge.call('status/dismiss', notice).catch(unlessLost)
   return (
     <div className="banner-area" role="status" aria-live="polite">
-      {message === null ? children : null}
       {advice === null ? null : (
         <div className="banner is-advice">
           <advice.Icon size={17} aria-hidden />

@@ -1,4 +1,3 @@
-import { Trash2 } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
@@ -16,7 +15,7 @@ const titlesMax = 3
 const kept = createStoredList('quire.keptInTrash', (key) => typeof key === 'string')
 const keyOf = ({ id, updatedAt }: NoteSummary): string => `${id} ${updatedAt}`
 
-/** Warns of edits that exist only in a trashed note, where nobody would look for them. */
+/** Warns of edits that exist only in a trashed note, where nobody would look for them. It stands below the list, apart from the open note. */
 export function EditedInTrashBanner() {
   const trash = useTrash()
   const blocked = useReadOnlyReason()
@@ -29,8 +28,7 @@ export function EditedInTrashBanner() {
   if (notes.length === 0) return null
   const keep = (): void => kept.set([...edited.filter(isKept), ...notes].map(keyOf))
   return (
-    <div className="banner takes-room">
-      <Trash2 size={17} aria-hidden />
+    <div className="banner edited-banner" role="status">
       <p>{editedSentence(notes, titlesMax)}</p>
       <Button blocked={blocked} onClick={() => void trash.restore(notes.map(({ id }) => id))}>
         {t('Restore')}
