@@ -125,6 +125,7 @@ export const slow = [
   'features/guests/vpn.test.ts',
   'features/history/forgetting.test.ts',
   'features/history/history.test.ts',
+  'features/history/past/actions.test.ts',
   'features/history/past/any-history.test.ts',
   'features/history/past/devices.test.ts',
   'features/history/restoring-apart.test.ts',

@@ -11,8 +11,8 @@ test.for([1, 2])(
     const household = new Household()
     onTestFinished(() => household.close())
     const clock = steppedClock()
-    const device = await household.start('Laptop', { clock })
-    if (size > 1) await household.pair(device, await household.start('Desktop', { clock }))
+    const device = await household.start('Laptop', undefined, { clock })
+    if (size > 1) await household.pair(device, await household.start('Desktop', undefined, { clock }))
     const files = ['Work/A.md', 'Work/B.md', 'C.md'].map((name) => ({
       name,
       data: Buffer.from(name),
