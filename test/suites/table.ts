@@ -147,6 +147,7 @@ export const slow = [
   'features/import/two-devices.test.ts',
   'features/import/zip.test.ts',
   'features/upgrade/twins.test.ts',
+  'features/links/composing/composer.test.ts',
   'features/links/file-renames.test.ts',
   'features/links/former-names.test.ts',
   'features/links/interrupted-renames.test.ts',

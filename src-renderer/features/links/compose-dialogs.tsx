@@ -10,6 +10,7 @@ import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import { notesNamed } from '../../notes/browse.ts'
 import { nameDialog } from '../../notes/name-dialog.tsx'
+import { rankNotes } from '../../notes/note-ranking.ts'
 import { announceRename } from '../../notes/rename-notice.ts'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -79,8 +80,12 @@ export function askToMerge(services: Services): boolean {
   const others = new Map(
     [...store.get().byId].filter(([id, note]) => id !== source.id && !note.dataKind),
   )
+  const matches = (typed: string): readonly FirstRow[] =>
+    typed.trim() === ''
+      ? notesNamed(others, '', choicesMax)
+      : rankNotes(others.values(), new Map(), typed, choicesMax).map(({ note }) => note)
   const choices = (typed: string): readonly PickerItem[] =>
-    notesNamed(others, typed, choicesMax).map((note) => ({
+    matches(typed).map((note) => ({
       key: note.id,
       label: displayTitle(note.title),
       hint: [note.notebook ?? [], relativeTime(note.updatedAt, Date.now())]

@@ -73,7 +73,8 @@ export async function redirectAll(
     await slice()
   }
   const results = await Promise.all(writing)
-  return results.find((result) => !result.ok && result.error.kind !== 'not-found') ?? ok(null)
+  // A note that is gone or full keeps its link, as in a rename.
+  return results.find((result) => !result.ok && result.error.kind === 'stopped') ?? ok(null)
 }
 
 /** A link that a person has changed since stays as it is. */

@@ -70,10 +70,12 @@ function withTitleHeading(text: string, title: string): string {
 function numberingEdits(text: string, target: string): readonly Edit[] {
   const keyOf = (words: string): string => folded(headingSpelling(words))
   const headings = namedHeadingsOf(text)
-  const inTarget = new Set(headingsOf(target).map((heading) => keyOf(heading.text)))
-  const taken = new Set([...inTarget, ...headings.map((heading) => keyOf(heading.text))])
+  const earlier = new Set(headingsOf(target).map((heading) => keyOf(heading.text)))
+  const taken = new Set([...earlier, ...headings.map((heading) => keyOf(heading.text))])
   return headings.flatMap(({ level, text: words, wordsSpan: { to } }) => {
-    if (level > 1 || words === '' || !inTarget.has(keyOf(words))) return []
+    const isRepeated = earlier.has(keyOf(words))
+    earlier.add(keyOf(words))
+    if (level > 1 || words === '' || !isRepeated) return []
     const insert = firstFree(
       (number) => ` (${number})`,
       (each) => taken.has(keyOf(words + each)),

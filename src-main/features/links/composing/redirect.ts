@@ -91,7 +91,9 @@ export function chainTo(
     if (level > levelMax) continue
     levelMax = level - 1
     parts.unshift(headingSpelling(text))
-    if (headingIndex(headings, parts.join('#')) === index) return parts.join('#')
+    const chains = [parts.join('#'), `${parts[0]}#${written ?? ''}`]
+    const found = chains.find((chain) => headingIndex(headings, chain) === index)
+    if (found !== undefined) return found
   }
   return written
 }

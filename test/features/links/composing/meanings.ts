@@ -60,7 +60,7 @@ export function wordsOf(text: string): readonly string[] {
   const edits = linksOf(text).map((link) => ({ ...link.destinationSpan, insert: ' ' }))
   return (
     applyEdits(text, edits)
-      .replace(/-\d\b| \(\d\)/g, '')
+      .replace(/-\d\b| \(\d+\)/g, '')
       .match(/[\p{L}\p{N}]+/gu) ?? []
   )
 }
