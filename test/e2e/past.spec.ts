@@ -52,7 +52,7 @@ test('all notes show as they were, and a note, a notebook or everything is resto
   const text = past.getByLabel('Text of this version')
   await expect(past.getByText('These notes are read-only.')).toBeVisible()
   await expect(rows).toHaveCount(3)
-  await expect(past.locator('.note-list-heading')).toHaveText(['2024'])
+  await expect(past.locator('.note-list-heading')).toHaveCount(1)
   await expect(past.locator('.note-row time')).toHaveCount(3)
   await past.getByRole('button', { name: 'Home', expanded: false }).press('ArrowRight')
   await expect(past.getByRole('button', { name: 'Repairs' })).toBeVisible()

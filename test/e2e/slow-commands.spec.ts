@@ -204,7 +204,7 @@ async function tryCommand(page: Page, device: TestDevice, id: CommandId): Promis
 
   // A field for a date takes no letters, and they must then reach no other place.
   const takesText = await page.evaluate(() =>
-    document.activeElement?.matches(':read-write:not([type="datetime-local"])'),
+    document.activeElement?.matches(':read-write:not([type="date"])'),
   )
   const expected = [place === undefined ? expect.anything() : expect.stringMatching(place), marker]
   const found = async () =>

@@ -14,6 +14,7 @@ import {
   withMetadataEdits,
   withTrashRecord,
 } from '../../../core/notes/writes/metadata-edit.ts'
+import { withTextEdits } from '../../../core/notes/writes/replacements.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
@@ -21,7 +22,7 @@ import { type NoteRenames, nameTaken } from '../renaming/note-renames.ts'
 import type { Done, RenameRunner, RenamesPorts } from '../renaming/rename-runner.ts'
 import { errors } from './errors.ts'
 import { planRedirections, type Redirection, redirectAll, reversed } from './incoming-links.ts'
-import { type PlacedText, planExtraction, planMerge, type Vault } from './plans.ts'
+import { type PlacedText, planExtraction, planMerge, type Swap, type Vault } from './plans.ts'
 
 export interface ComposerPorts extends RenamesPorts {
   readonly runner: Pick<RenameRunner, 'inTurn'>
@@ -93,7 +94,11 @@ export class Composer {
         return this.#trash(id, body, errors.copyStays)
       },
     }
-    const steps = [creation, this.#linkStep(links, false), ...this.#textSteps(source, rest)]
+    const steps = [
+      creation,
+      this.#linkStep(links, false),
+      ...this.#textSteps(source, rest, plan.value),
+    ]
     const done = await this.#run(steps, links)
     return done.ok ? ok({ ...done.value, id }) : done
   }
@@ -152,12 +157,15 @@ export class Composer {
   }
 
   /** Both directions are merged with what was typed meanwhile. A note whose first line changes keeps its name. */
-  #textSteps({ note, text }: Read, after: string): readonly Step[] {
+  #textSteps({ note, text }: Read, after: string, swap?: Swap): readonly Step[] {
     const { writes, notes } = this.#ports
     const { id, title } = note
     const edit: Step = {
       run: () => writes().mergeText(id, { base: text, body: after }, saved),
-      undo: () => writes().mergeText(id, { base: after, body: text }, saved),
+      undo: async () => {
+        const base = swap === undefined ? ok(after) : await this.#swapBack(id, after, swap)
+        return base.ok ? writes().mergeText(id, { base: base.value, body: text }, saved) : base
+      },
     }
     const isKept = (body: string): boolean => derivedTitle(body, note.origin?.path) === title
     if (note.explicitTitle !== null || title === '' || isKept(after)) return [edit]
@@ -169,6 +177,21 @@ export class Composer {
       },
     }
     return [naming, edit]
+  }
+
+  /**
+   * Puts the words where the link is, if it stands there once. A merge would keep a link that has new words beside it. Resolves to
+   * `rest` with the same change.
+   */
+  async #swapBack(id: NoteId, rest: string, { words, left }: Swap): Result<string> {
+    let base = rest
+    const written = await this.#ports.write(id, (document, at) => {
+      if ([rest, document.text].some((text) => text.split(left).length !== 2)) return ok(document)
+      base = rest.split(left).join(words)
+      const from = document.text.indexOf(left)
+      return withTextEdits(document, [{ from, to: from + left.length, insert: words }], at)
+    })
+    return written.ok ? ok(base) : written
   }
 
   /** The source's names become former names of the target, which serve the links that an offline device still writes. */

@@ -35,18 +35,24 @@ interface Plan {
   readonly move: TextMove
 }
 
+/** The words that were extracted, and what was left in their place. */
+export interface Swap {
+  readonly words: string
+  readonly left: string
+}
+
 /** `target` does not exist yet. `rest` is the source's new text. */
 export function planExtraction(
   vault: Vault,
   source: PlacedText,
   selection: Span,
   target: PlacedText,
-): Outcome<Plan & { readonly rest: string }, Problem> {
+): Outcome<Plan & Swap & { readonly rest: string }, Problem> {
   const after = vault.names.with([target.names])
   const link = `[[${wikiLinkTo(after, source.names, target.names)}]]`
   const split = splitText(source.text, selection, link)
   if (!split.ok) return split
-  const { span, extracted, rest } = split.value
+  const { span, extracted, rest, left } = split.value
   const blocks = blockIdsOf(source.text)
   const all = headingsOf(source.text)
   const leaving = all.filter(({ from }) => span.from <= from && from < span.to)
@@ -69,7 +75,8 @@ export function planExtraction(
   if (text === null) return fail('attachment')
   const edits = redirectEdits(rest, placesOf(vault, source), move)
   const others = edits.filter((edit) => !isWithin(edit, split.value.link))
-  return ok({ text, rest: applyEdits(rest, others), move })
+  const words = source.text.slice(span.from, span.to)
+  return ok({ text, rest: applyEdits(rest, others), words, left, move })
 }
 
 export function planMerge(

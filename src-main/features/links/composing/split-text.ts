@@ -14,6 +14,8 @@ export interface SplitText {
   readonly rest: string
   /** Where `rest` has the link. */
   readonly link: Span
+  /** What has taken the place of `span`. */
+  readonly left: string
 }
 
 /** Half of one of these would be read as something else. */
@@ -49,11 +51,13 @@ export function splitText(
   // A rule directly below would make the link a heading.
   const isAboveRule = /^[ \t]*\r?\n *(?:-{2,}|=+)[ \t]*(?:[\r\n]|$)/.test(text.slice(span.to))
   const gap = isAboveRule && lineStart(text, span.from) === span.from ? lineBreak : ''
-  const rest = applyEdits(text, [...removals, { ...span, insert: lead + link + gap }])
+  const left = lead + link + gap
+  const rest = applyEdits(text, [...removals, { ...span, insert: left }])
   const above = removals.filter(({ to }) => to <= span.from)
   const from = applyEdits(text.slice(0, span.from), above).length + lead.length
   return ok({
     span,
+    left,
     extracted: frontMatterOf(words) === null ? words : lineBreak + words,
     rest: withBlocks(rest, needed.filter(isSelected).map(sourceOf), lineBreak),
     link: { from, to: from + link.length },

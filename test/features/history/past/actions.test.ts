@@ -12,7 +12,8 @@ test.for([1, 2])(
     onTestFinished(() => household.close())
     const clock = steppedClock()
     const device = await household.start('Laptop', undefined, { clock })
-    if (size > 1) await household.pair(device, await household.start('Desktop', undefined, { clock }))
+    if (size > 1)
+      await household.pair(device, await household.start('Desktop', undefined, { clock }))
     const files = ['Work/A.md', 'Work/B.md', 'C.md'].map((name) => ({
       name,
       data: Buffer.from(name),
