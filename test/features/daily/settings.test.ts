@@ -2,6 +2,7 @@
 import { buffer } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { periodicOperations } from '../../../src-main/entry/operations/tables/periodic.ts'
 import { changesFor } from '../../../src-renderer/features/views/layouts/calendar-moves.ts'
 import { isoWeeks, sundayWeeks } from '../../../src-shared/time/weeks.ts'
 import { errorOf, until, value, wait } from '../../app/support/devices.ts'
@@ -172,4 +173,10 @@ test('the empty template that holds the settings gives way to the user’s own',
   value(await run(device, 'notes/create', template))
   await open(device, '2026-05-01')
   expect((await noteOn(device, 'May 1, 2026')).text).toBe('Plans')
+})
+
+test('a calendar may ask for six weeks of days, and no more', () => {
+  const { call } = periodicOperations.find((row) => row.call.name === 'daily/noted')
+  const fits = (count: number) => call.input.safeParse({ days: Array(count).fill('2026-05-01') })
+  expect([fits(42).success, fits(43).success]).toEqual([true, false])
 })
