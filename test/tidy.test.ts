@@ -30,6 +30,7 @@ const windowPackages = [
   '@tanstack/react-query',
   '@tanstack/react-virtual',
   '@base-ui/react',
+  'chrono-node',
 ]
 
 /** The groups of src-main, from the bottom up. */

@@ -18,7 +18,7 @@ interface PanesProps {
 export function Panes({ sidebar, list, main, children }: PanesProps) {
   const layout = useLayout()
   const state = useStore(layout)
-  const frame = useRef<HTMLElement>(null)
+  const frame = useRef<HTMLDivElement>(null)
   const visible = visiblePanes(state)
   const { mode, sidebarWidth, listWidth } = state
   const isOver = mode !== 'wide' && visible.includes('sidebar') && visible.length > 1

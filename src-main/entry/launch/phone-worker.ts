@@ -41,7 +41,7 @@ export function phoneWorkerConfig(outDir: string, input = join(phone, 'worker.ts
       emptyOutDir: false,
       target: ['chrome120', 'safari17'],
       modulePreload: false,
-      chunkSizeWarningLimit: 1_800,
+      chunkSizeWarningLimit: 2_000,
       reportCompressedSize: false,
       rolldownOptions: {
         input,

@@ -13,7 +13,7 @@ import type { Heading } from '../../../../src-shared/markdown/structure.ts'
 import { splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
 import { chainSource } from '../renaming/heading-plan.ts'
 
-export interface Destination extends Anchor {
+interface Destination extends Anchor {
   readonly id: NoteId
 }
 

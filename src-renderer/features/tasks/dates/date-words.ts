@@ -3,7 +3,7 @@ import type { Chrono, ParsedResult } from 'chrono-node/en'
 import { currentLocale } from '../../../../src-shared/i18n/translate.ts'
 import { isDate, localTimeOf } from '../../../../src-shared/time/local-time.ts'
 
-export interface WordedDate {
+interface WordedDate {
   readonly day: string
   /** HH:mm. Null: the words name no hour. */
   readonly time: string | null
