@@ -88,6 +88,7 @@ async function build(commit: string, folder: string, kind: BuildKind): Promise<v
   }
 }
 
+/** `dayjs` is among them only for 0.4.0 and 0.5.0. */
 async function borrowPackages(source: string): Promise<void> {
   await symlink(realpathSync(join(root, 'node_modules')), join(source, 'node_modules'), 'junction')
 }
