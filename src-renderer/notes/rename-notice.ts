@@ -5,6 +5,11 @@ import { errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
 import { changedSince } from './undo-edits.ts'
 
+export function withUpdatedLinks(done: string, { length: count }: Renamed['updated']): string {
+  if (count === 0) return done
+  return `${done} ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count })}`
+}
+
 /** Says what was done and in how many notes links were updated, with one Undo for all of it. `about` names the note, if `done` does not. `id` null: a file. */
 export function announceRename(
   bridge: Pick<WindowBridge, 'call'>,
@@ -14,11 +19,8 @@ export function announceRename(
   { updated, undo }: Renamed,
   about: readonly NoteId[] = [],
 ): void {
-  const links =
-    updated.length === 0
-      ? ''
-      : ` ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count: updated.length })}`
-  if (undo === null) return notices.notify(done + links, null, about)
+  const text = withUpdatedLinks(done, updated)
+  if (undo === null) return notices.notify(text, null, about)
   const titleNow = (): Promise<string | undefined> =>
     bridge.call('notes/summaries', { ids: id === null ? [] : [id] }).then(
       ([note]) => note?.title,
@@ -30,5 +32,5 @@ export function announceRename(
     (await given) === (await titleNow())
       ? errorMessageOf(bridge.call('links/undo', { undo }))
       : changedSince(1, 1)
-  notices.notify(done + links, undoAction(run), about)
+  notices.notify(text, undoAction(run), about)
 }

@@ -74,6 +74,6 @@ export function takeOver(state: EditorState, from: EditorState): StateEffect<unk
         filter: false,
       }).state
   const history = fitted.field(historyField)
-  const next = turnOf(from) + 1
+  const next = Math.max(turnOf(from), turnOf(state)) + 1
   return takenOver.reconfigure([historyField.init(() => history), turn.init(() => next)])
 }

@@ -16,6 +16,7 @@ import { merge } from '../../src-shared/merging/merge.ts'
 import { withConcurrentEdits } from '../../src-shared/merging/undoing.ts'
 import { difference, textOf } from './difference.ts'
 import { dataKindOfState } from './note-of.ts'
+import { outsideStepOf, outsideSteps } from './outside-steps.ts'
 import { historyOwner, takeOver } from './shared-history.ts'
 
 /**
@@ -34,6 +35,7 @@ const undoGroup = StateEffect.define<UndoGroup>()
 export function undoGroupHistory(): Extension {
   return [
     history(),
+    outsideSteps,
     invertedEffects.of((transaction) =>
       transaction.effects
         .filter((effect) => effect.is(undoGroup))
@@ -113,7 +115,12 @@ function stepping(step: StateCommand): (target: Target) => boolean {
     const target = withHistory(editor)
     return step({
       state: target.state,
-      dispatch: (transaction) => target.dispatch(preservingRemoteEdits(transaction)),
+      dispatch: (transaction) => {
+        const takeBack = outsideStepOf(transaction)
+        if (takeBack?.()) return
+        target.dispatch(preservingRemoteEdits(transaction))
+        if (takeBack !== undefined) undoWithGroups(editor)
+      },
     })
   }
 }

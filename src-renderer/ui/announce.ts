@@ -38,8 +38,8 @@ export interface Notices extends Readable<Notice | null> {
   /** Shows the error message, if there is one. Returns whether there was none. */
   report(error: string | null, about?: readonly NoteId[]): boolean
   clear(): void
-  /** Takes back the latest step, whether or not its notice still shows, and says so. */
-  undo(): Promise<void>
+  /** Takes back the latest step, or that of the notice `id`, whether or not its notice still shows, and says so. */
+  undo(id?: number): Promise<void>
   /** The id of the notice that announced the step that `undo` would take back; 0: none. */
   nextUndo(): number
 }
@@ -66,8 +66,9 @@ export function createNotices(): Notices {
     const subject = about.length === 1 ? (about[0] ?? null) : null
     store.set({ id: last, text: escapeBidi(text), action, subject })
   }
-  const undo = async (): Promise<void> => {
-    const step = steps.pop()
+  const undo = async (id = steps.at(-1)?.id): Promise<void> => {
+    const step = steps.find((each) => each.id === id)
+    steps = steps.filter((each) => each !== step)
     store.set(null)
     const outcome = queue.then(async () => {
       if (step === undefined) return t('Nothing to undo.')

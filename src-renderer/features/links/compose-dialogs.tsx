@@ -11,7 +11,7 @@ import { errorMessage } from '../../bridge/bridge.ts'
 import { notesNamed } from '../../notes/browse.ts'
 import { nameDialog } from '../../notes/name-dialog.tsx'
 import { rankNotes } from '../../notes/note-ranking.ts'
-import { announceRename } from '../../notes/rename-notice.ts'
+import { noteOf } from '../../session/note-of.ts'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
@@ -19,6 +19,7 @@ import { relativeTime } from '../../ui/time.ts'
 import { isTouch } from '../../ui/touch.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
+import { prepareUndo } from './compose-undo.ts'
 import { sent } from './note-links.ts'
 
 const choicesMax = 50
@@ -26,7 +27,7 @@ const suggestedWordsMax = 10
 
 /** False: no dialog has opened. */
 export function askToExtract(services: Services): boolean {
-  const { bridge, dialogs, notices, router, sessions, store, workspace } = services
+  const { bridge, dialogs, notices, router, store, workspace } = services
   const view = workspace.editors.editor.get()
   const note = router.current()
   if (view === null || note === undefined) return false
@@ -41,10 +42,14 @@ export function askToExtract(services: Services): boolean {
     const selection = selected()
     // The next key must not replace the words.
     view.dispatch({ selection: { anchor: view.state.selection.main.to } })
-    await sent(sessions, note.id)
+    const announce = await prepareUndo(services, note.id)
     const result = await bridge.call('links/extract', { id: note.id, title, ...selection })
     if (!result.ok) return notices.report(errorText(result.error))
-    announceRename(bridge, notices, null, t('Extracted to “{title}”.', { title }), result.value)
+    if (noteOf(view.state) === note.id) {
+      const anchor = linkEndNear(view.state.doc.toString(), result.value.linkEnd)
+      view.dispatch({ selection: { anchor }, scrollIntoView: true })
+    }
+    announce(t('Extracted to “{title}”.', { title }), result.value)
     return true
   }
   const validate = (title: string): string | null => {
@@ -70,6 +75,13 @@ export function askToExtract(services: Services): boolean {
   })
   dialogs.open(dialog)
   return true
+}
+
+/** The link has moved if another device typed above it meanwhile. */
+function linkEndNear(text: string, planned: number): number {
+  const ends = [...text.matchAll(/\]\]/g)].map(({ index }) => index + ']]'.length)
+  const [nearest] = ends.sort((a, b) => Math.abs(a - planned) - Math.abs(b - planned))
+  return nearest ?? Math.min(planned, text.length)
 }
 
 /** False: no dialog has opened. */
@@ -113,7 +125,8 @@ export function askToMerge(services: Services): boolean {
 
 async function merge(services: Services, source: FirstRow, into: NoteId): Promise<boolean> {
   const { bridge, layout, notices, router, sessions, store } = services
-  await Promise.all([sent(sessions, source.id), sent(sessions, into)])
+  await sent(sessions, source.id)
+  const announce = await prepareUndo(services, into)
   const result = await bridge.call('links/merge', { id: source.id, into })
   if (!result.ok) return notices.report(errorText(result.error))
   layout.showNotes('main')
@@ -122,6 +135,6 @@ async function merge(services: Services, source: FirstRow, into: NoteId): Promis
     source: displayTitle(source.title),
     target: displayTitle(store.get().byId.get(into)?.title ?? ''),
   })
-  announceRename(bridge, notices, null, done, result.value)
+  announce(done, result.value)
   return true
 }

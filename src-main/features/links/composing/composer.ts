@@ -40,6 +40,13 @@ export interface Extraction {
   readonly title: string
 }
 
+export interface Extracted extends Renamed {
+  /** The new note. */
+  readonly id: NoteId
+  /** Where the link to it ends in the old one. */
+  readonly linkEnd: number
+}
+
 interface Read extends PlacedText {
   readonly note: ReadNote
 }
@@ -59,8 +66,7 @@ export class Composer {
     this.#ports = ports
   }
 
-  /** `id` in the result is the new note. */
-  extract(request: Extraction): Result<Renamed & { readonly id: NoteId }> {
+  extract(request: Extraction): Result<Extracted> {
     return this.#ports.runner.inTurn(() => this.#extract(request))
   }
 
@@ -68,7 +74,7 @@ export class Composer {
     return this.#ports.runner.inTurn(() => this.#merge(id, into))
   }
 
-  async #extract(request: Extraction): Result<Renamed & { readonly id: NoteId }> {
+  async #extract(request: Extraction): Result<Extracted> {
     const { index, vault, writes, newNoteId, now } = this.#ports
     const { from, text, title } = request
     const read = await this.#read(request.id)
@@ -82,7 +88,7 @@ export class Composer {
     const target = { names, home: homeOfNote(null), text: '' }
     const plan = planExtraction(vault(), source, { from, to: from + text.length }, target)
     if (!plan.ok) return fail(errors[plan.error])
-    const { text: body, rest, move } = plan.value
+    const { text: body, rest, move, linkEnd } = plan.value
     const links = await planRedirections(this.#ports, [source.names, names], move)
     const ownTitle = derivedTitle(body) === title ? null : title
     const creation: Step = {
@@ -100,7 +106,7 @@ export class Composer {
       ...this.#textSteps(source, rest, plan.value),
     ]
     const done = await this.#run(steps, links)
-    return done.ok ? ok({ ...done.value, id }) : done
+    return done.ok ? ok({ ...done.value, id, linkEnd }) : done
   }
 
   async #merge(id: NoteId, into: NoteId): Result<Renamed> {

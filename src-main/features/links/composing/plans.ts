@@ -47,7 +47,7 @@ export function planExtraction(
   source: PlacedText,
   selection: Span,
   target: PlacedText,
-): Outcome<Plan & Swap & { readonly rest: string }, Problem> {
+): Outcome<Plan & Swap & { readonly rest: string; readonly linkEnd: number }, Problem> {
   const after = vault.names.with([target.names])
   const link = `[[${wikiLinkTo(after, source.names, target.names)}]]`
   const split = splitText(source.text, selection, link)
@@ -76,7 +76,10 @@ export function planExtraction(
   const edits = redirectEdits(rest, placesOf(vault, source), move)
   const others = edits.filter((edit) => !isWithin(edit, split.value.link))
   const words = source.text.slice(span.from, span.to)
-  return ok({ text, rest: applyEdits(rest, others), words, left, move })
+  const { to } = split.value.link
+  const above = others.filter(({ from }) => from < to)
+  const linkEnd = applyEdits(rest.slice(0, to), above).length
+  return ok({ text, rest: applyEdits(rest, others), linkEnd, words, left, move })
 }
 
 export function planMerge(

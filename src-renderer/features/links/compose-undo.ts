@@ -1,0 +1,52 @@
+/** Makes an extraction or a merge one step of both the window's undo stack and the note's undo history. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Renamed } from '../../../src-shared/ipc/links.ts'
+import { type ErrorMessage, errorMessageOf } from '../../bridge/bridge.ts'
+import { withUpdatedLinks } from '../../notes/rename-notice.ts'
+import { type OutsideStep, recordOutsideStep, rewindHistory } from '../../session/outside-steps.ts'
+import { type HistoryOwner, historyOwner } from '../../session/shared-history.ts'
+import { whenOpened } from '../../session/when-opened.ts'
+import { undoAction } from '../../ui/announce.ts'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
+import type { Services } from '../../workspace/services.ts'
+import { sent } from './note-links.ts'
+
+/** Call it before the device edits the note, and its result afterward, which announces what was done. */
+export async function prepareUndo(
+  { bridge, notices, sessions }: Services,
+  id: NoteId,
+): Promise<(done: string, result: Renamed) => void> {
+  await Promise.all([whenOpened(sessions.open(id)), sent(sessions, id)])
+  const owner = (): HistoryOwner => {
+    const session = sessions.open(id)
+    return historyOwner(session.state) ?? session
+  }
+  const before = owner().state
+  return (done, { updated, undo }) => {
+    const text = withUpdatedLinks(done, updated)
+    if (undo === null) return notices.notify(text)
+    let isSpent = false
+    const takeBack = async (): Promise<ErrorMessage> => {
+      isSpent = true
+      await sent(sessions, id)
+      const error = await errorMessageOf(bridge.call('links/undo', { undo }))
+      owner().change((state) => rewindHistory(state, step, before))
+      return error
+    }
+    const action = undoAction(() => {
+      const undoing = takeBack()
+      // The next Ctrl+Z needs the text that comes back.
+      keysWaitFor(undoing.then(() => true))
+      return undoing
+    })
+    notices.notify(text, action)
+    const notice = notices.nextUndo()
+    const step: OutsideStep = () => {
+      if (isSpent) return false
+      isSpent = true
+      void notices.undo(notice)
+      return true
+    }
+    owner().change((state) => recordOutsideStep(state, step))
+  }
+}
