@@ -1,5 +1,4 @@
 /** The labels of footnotes and of reference links, which mean something only within their own note. Pure. */
-import type { SyntaxNode } from '@lezer/common'
 import type { Edit } from '../../../../src-shared/markdown/edits.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -17,7 +16,7 @@ export interface Label extends Span {
 
 export function labelsOf(text: string): readonly Label[] {
   const labels: Label[] = []
-  const add = (node: SyntaxNode, brackets: Span, fallback = ''): void => {
+  const add = (node: Span & { readonly name: string }, brackets: Span, fallback = ''): void => {
     const name = text.slice(brackets.from, brackets.to).slice(1, -1) || fallback
     labels.push({
       from: node.from,
