@@ -56,6 +56,8 @@ export interface ChangedTask {
   readonly key: string
   /** That of its next occurrence, after a check. */
   readonly nextKey: string | null
+  /** The day of that occurrence, if it has one. */
+  readonly nextDate: string | null
   /** For `tasks/undo`. */
   readonly undo: TaskUndo
 }
@@ -75,6 +77,8 @@ export const tasksRequest = z.strictObject({
   withoutArchived: z.boolean().optional(),
   /** Only the tasks that are due on these days, or between them. */
   days: z.strictObject({ first: calendarDay, last: calendarDay }).optional(),
+  /** `by` and `days` go by the day in the agenda instead of the due date. */
+  agenda: z.boolean().optional(),
   /** Only the tasks that have a `remindAt`. */
   remindsOnly: z.boolean().optional(),
 })

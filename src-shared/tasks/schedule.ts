@@ -37,6 +37,28 @@ export function rescheduled(line: string, { day, time, rule }: ScheduleChange): 
   return rule === undefined ? result : withRule(result, rule)
 }
 
+type PlannedField = 'scheduled' | 'start'
+
+/** Whether the task's time and rule belong to this date. */
+export function isLeading(fields: TaskFields, name: PlannedField): boolean {
+  return regularTimesOf(fields).due === null && fields[name] === (fields.scheduled ?? fields.start)
+}
+
+/** Like `rescheduled`, for the scheduled or the start date. */
+export function replanned(
+  line: string,
+  name: PlannedField,
+  { day, ...rest }: ScheduleChange,
+): string {
+  const result = rescheduled(line, rest)
+  const fields = fieldsIn(result)
+  const field = fields[name]
+  if (field === null || day === undefined) return result
+  const snooze = isLeading(fields, name) ? fields.snooze : null
+  if (day === null) return without(result, [field, snooze])
+  return without(shifted(result, [field], daysBetween(field.date, day)), [snooze])
+}
+
 function withDay(line: string, day: string | null): string {
   const fields = fieldsIn(line)
   const { due, alarm } = fields

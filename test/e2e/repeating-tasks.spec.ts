@@ -52,3 +52,16 @@ test('keys that follow a check wait until the rules have loaded', async ({ edito
   release()
   await expect.poll(async () => undated(await editor.saved())).toBe(`${checked}\n- [ ] Tea`)
 })
+
+test('a query names the next occurrence, and shows it once the pointer has left', async ({
+  editor,
+  page,
+}) => {
+  await editor.open(`Health\n\n${open}\n\n~~~tasks\nnot done\n~~~\n\nEnd`)
+  const box = page.locator('.list-task-box')
+  await box.click()
+  await expect(page.locator('.notice')).toContainText(/The next one is on (2 Mar|Mar 2,) 2027/)
+  await page.mouse.move(0, 0)
+  await expect(box).toHaveAccessibleName(/03-02/)
+  await expect(box).not.toBeChecked()
+})

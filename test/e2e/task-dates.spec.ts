@@ -144,3 +144,24 @@ test('the agenda draws formulas, postpones and repeats, the calendar moves a tas
   await expect(pickerOf(page)).toHaveCount(0)
   await expect(dayOf(page, '2027-05-21')).toContainText('Pills')
 })
+
+test('a scheduled day takes a time and places its task, unless that has a due date', async ({
+  page,
+  note,
+}) => {
+  const rest = '\n- [ ] Rent ⏳ 2027-06-01 📅 2027-06-05'
+  await note.open(`Home\n\n- [ ] Sow ⏳ 2027-05-14${rest}`)
+  for (const chip of ['⏳ 2027-05-14', '⏳ 2027-06-01']) {
+    await page.locator('.task-chip', { hasText: chip }).click()
+    await pickerOf(page).getByLabel('Date in words').fill('tomorrow 3pm')
+    await press(page, 'Enter')
+  }
+  await expect(pickerOf(page)).toContainText('This date can’t have a time.')
+  await press(page, 'Escape')
+  await note.becomes(`Home\n\n- [ ] Sow ⏰ 15:00 ⏳ 2027-05-15${rest}`)
+  await runCommand(page, 'Show tasks')
+  await expect(page.locator('.tasks section')).toHaveText([/^Next 7 daysSow/, /^LaterRent/])
+  await runCommand(page, 'Show calendar')
+  await dayOf(page, '2027-05-15').getByText('Sow').dragTo(dayOf(page, '2027-05-18'))
+  await note.becomes(`Home\n\n- [ ] Sow ⏰ 15:00 ⏳ 2027-05-18${rest}`)
+})

@@ -9,7 +9,7 @@ import {
   lineAt,
   nextOccurrence,
 } from '../../../src-shared/tasks/checking.ts'
-import { fieldsIn } from '../../../src-shared/tasks/fields.ts'
+import { fieldsIn, referenceOf } from '../../../src-shared/tasks/fields.ts'
 import { isOpen, statusOf } from '../../../src-shared/tasks/line.ts'
 import { editBetween } from '../../../src-shared/tasks/writing.ts'
 import { checkedTask, type KeyedTask, keyedTasks } from '../../core/derived/note-tasks.ts'
@@ -79,5 +79,6 @@ function changeOf(
     (each) => each && next !== null && isSameOccurrence(each.text, next),
   )
   const undo = { key, before: text.slice(from, task.to), after: edited.slice(from, end) }
-  return { edits, key, nextKey: following?.key ?? null, undo }
+  const nextDate = following ? referenceOf(fieldsIn(following.text)) : null
+  return { edits, key, nextKey: following?.key ?? null, nextDate, undo }
 }

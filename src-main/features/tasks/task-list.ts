@@ -5,6 +5,8 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ListedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
+import type { Schedule } from '../../../src-shared/tasks/schedule.ts'
 import { openTasksOf, type TextTask } from '../../core/derived/note-tasks.ts'
 
 export interface TaskPorts {
@@ -61,12 +63,7 @@ export class TaskList {
         }),
       ),
     )
-    if (by === 'due')
-      tasks.sort(
-        (a, b) =>
-          compareCodeUnits(a.due ?? last, b.due ?? last) ||
-          compareCodeUnits(a.dueTime ?? last, b.dueTime ?? last),
-      )
+    if (by === 'due') tasks.sort((a, b) => comparePlaces(placeOf(a, request), placeOf(b, request)))
     const page = tasks.slice(0, limit)
     const rules = page.some(({ rule }) => rule !== null)
       ? await import('../../../src-shared/tasks/recurrence.ts')
@@ -86,11 +83,23 @@ export class TaskList {
 /** Sorts after all dates and times. */
 const last = 'z'
 
-function isWanted(
-  { due, remindAt, status }: TextTask,
-  { days, remindsOnly, inProgress }: TasksRequest,
-): boolean {
-  if (status === 'inProgress' && !inProgress) return false
-  if (remindsOnly && remindAt === null) return false
-  return days === undefined || (due !== null && due >= days.first && due <= days.last)
+type Place = Pick<Schedule, 'day' | 'time'>
+
+function placeOf(task: TextTask, { agenda }: TasksRequest): Place {
+  return agenda ? agendaScheduleOf(task) : { day: task.due, time: task.dueTime }
+}
+
+function comparePlaces(a: Place, b: Place): number {
+  return (
+    compareCodeUnits(a.day ?? last, b.day ?? last) ||
+    compareCodeUnits(a.time ?? last, b.time ?? last)
+  )
+}
+
+function isWanted(task: TextTask, request: TasksRequest): boolean {
+  const { days, remindsOnly, inProgress } = request
+  if (task.status === 'inProgress' && !inProgress) return false
+  if (remindsOnly && task.remindAt === null) return false
+  const { day } = placeOf(task, request)
+  return days === undefined || (day !== null && day >= days.first && day <= days.last)
 }

@@ -4,6 +4,7 @@ import { pushTo } from '../../../src-shared/base/collections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
+import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button, classes, IconButton, ShowMore } from '../../ui/button.tsx'
@@ -44,7 +45,7 @@ export function CalendarPage({ before, openDay }: CalendarPageProps) {
     days: { first: days[0] ?? today, last: days.at(-1) ?? today },
   })
   const byDay = new Map<string | null, Row[]>()
-  for (const task of tasks.rows ?? []) pushTo(byDay, task.due, task)
+  for (const task of tasks.rows ?? []) pushTo(byDay, agendaScheduleOf(task).day, task)
   const openOn = (day: string) => byDay.get(day)?.filter((task) => !tasks.isDone(task)) ?? []
   const labelFor = (day: string) => (noted.has(day) ? t('Open daily note') : t('Create daily note'))
   const opening = (day: string) => (event: MouseEvent) => openDay(day, whereFor(event))
@@ -55,7 +56,7 @@ export function CalendarPage({ before, openDay }: CalendarPageProps) {
     if (tasks.isDone(task) || (press.target as Element).closest('.task-box, .menu')) return
     dragToDay(press, {
       calendar: page.current,
-      drop: (day) => day !== task.due && void tasks.reschedule(task, { day }),
+      drop: (day) => day !== agendaScheduleOf(task).day && void tasks.reschedule(task, { day }),
     })
   }
   const describe = (day: string): readonly string[] => {
@@ -142,13 +143,18 @@ function DayEntries({
           title={escapeBidi(task.words)}
           onPointerDown={(press) => drag(task, press)}
         >
-          {task.dueTime === null ? null : <time>{task.dueTime} </time>}
+          <EntryTime task={task} />
           <TaskWords task={task} />
         </span>
       ))}
       <MoreInDay count={tasks.length - shown.length} />
     </>
   )
+}
+
+function EntryTime({ task }: { readonly task: Row }) {
+  const { time } = agendaScheduleOf(task)
+  return time === null ? null : <time>{time} </time>
 }
 
 interface DayTasksProps {

@@ -1,6 +1,7 @@
 import { Repeat } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
+import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
 import type { Priority } from '../../../src-shared/tasks/fields.ts'
 import { classes } from '../../ui/button.tsx'
 import { formatDue, formatMinute, usualRules } from './due-labels.ts'
@@ -20,8 +21,9 @@ interface TaskDetailsProps {
 
 /** What a task's line says besides its words and when it is due. */
 export function TaskDetails({ task, today }: TaskDetailsProps) {
-  const { status, priority, start, scheduled, due, dueTime, remindAt, rule, ruleUnderstood } = task
-  const remindsApart = remindAt !== null && remindAt !== `${due}T${dueTime}`
+  const { status, priority, start, scheduled, remindAt, rule, ruleUnderstood } = task
+  const { day, time } = agendaScheduleOf(task)
+  const remindsApart = remindAt !== null && remindAt !== `${day}T${time}`
   return (
     <>
       {status === 'inProgress' && <span className="task-started">{t('In progress')}</span>}

@@ -1,6 +1,7 @@
 /** Arranges the rows of the Tasks view. */
 
 import type { TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
 import { addDays } from '../../../src-shared/time/local-time.ts'
 import type { Row } from './task-rows.ts'
 
@@ -27,7 +28,7 @@ export function groupTasks(
 ): readonly TaskGroup[] {
   const groups = new Map<string, Row[]>(by === 'due' ? periods.map((key) => [key, []]) : [])
   for (const task of tasks) {
-    const key = by === 'note' ? task.noteId : periodOf(task.due, today)
+    const key = by === 'note' ? task.noteId : periodOf(agendaScheduleOf(task).day, today)
     const group = groups.get(key) ?? []
     groups.set(key, group)
     group.push(task)

@@ -1,6 +1,7 @@
 import { AlarmClock, CalendarPlus } from 'lucide-react'
 import type { MouseEvent, PointerEvent } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button, classes, IconButton } from '../../ui/button.tsx'
@@ -84,12 +85,19 @@ export function TaskRow(props: TaskRowProps) {
 function DueButton({ task, tasks, today, namesNote }: TaskRowProps) {
   const services = { dialogs: useDialogs(), notices: useNotices() }
   const blocked = useReadOnlyReason()
-  const { due, dueTime, rule } = task
+  const schedule = agendaScheduleOf(task)
+  const { day: due, time: dueTime, rule } = schedule
   const pick = ({ currentTarget }: MouseEvent): void =>
     openPicker(services, {
       at: currentTarget.getBoundingClientRect(),
-      schedule: { day: due, time: dueTime, rule },
-      save: (change) => void tasks.reschedule(task, change),
+      schedule,
+      isPlanned: task.due === null && due !== null,
+      // A new time ends a snooze, which would take the task off the day that the picker shows.
+      save: (change) =>
+        void tasks.reschedule(
+          task,
+          rule && change.time !== undefined ? { day: due, ...change } : change,
+        ),
     })
   const label = t('Set due date or reminder…')
   if (due === null)

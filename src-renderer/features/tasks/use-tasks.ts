@@ -9,6 +9,7 @@ import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { sidebarCountsOf } from '../../notes/browse.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
+import { checkNotice } from '../../notes/task-notices.ts'
 import { undoAction, useNotices } from '../../ui/announce.ts'
 import { useSelected } from '../../ui/store.ts'
 import { formatDay } from '../../ui/time.ts'
@@ -37,7 +38,12 @@ export function useTasks(request: TasksRequest): Tasks {
   const notices = useNotices()
   const { write, ...list } = useRows(request)
   /** `done`: the change checks or unchecks the task. */
-  const change = async (task: Row, notice: string, send: Send, done?: boolean): Promise<void> => {
+  const change = async (
+    task: Row,
+    notice: (changed: ChangedTask) => string,
+    send: Send,
+    done?: boolean,
+  ): Promise<void> => {
     const written = await write(task, done ?? false, send)
     if (!written.ok) return notices.notify(written.error, null, [task.noteId])
     if (written.value === null) return
@@ -48,30 +54,33 @@ export function useTasks(request: TasksRequest): Tasks {
       )
       return undone.ok ? null : undone.error
     }
-    notices.notify(notice, undoAction(takeBack), [task.noteId])
+    notices.notify(notice(written.value), undoAction(takeBack), [task.noteId])
   }
   return {
     ...list,
     tick: (task, done) => {
       const today = localTimeOf(new Date()).date
-      const notice = done ? t('Checked a task.') : t('Unchecked a task.')
       return change(
         task,
-        notice,
+        (changed) => checkNotice(done, changed),
         (named) => bridge.call('tasks/tick', { ...named, done, repeat: true, today }),
         done,
       )
     },
     postpone: (task, until, shown) =>
-      change(task, t('Reminder: {time}', { time: shown }), (named) =>
-        bridge.call('tasks/postpone', { ...named, until, withKeys: true }),
+      change(
+        task,
+        () => t('Reminder: {time}', { time: shown }),
+        (named) => bridge.call('tasks/postpone', { ...named, until, withKeys: true }),
       ),
     reschedule: (task, parts) => {
       const notice = parts.day
         ? t('Moved a task to {date}.', { date: formatDay(parts.day, 'dayOfYear') })
         : t('Changed a task.')
-      return change(task, notice, (named) =>
-        bridge.call('tasks/reschedule', { ...named, ...parts }),
+      return change(
+        task,
+        () => notice,
+        (named) => bridge.call('tasks/reschedule', { ...named, ...parts }),
       )
     },
   }
@@ -88,7 +97,7 @@ function useRows(request: TasksRequest) {
   const archived = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).archive)
   const { data } = useCall(
     'tasks/list',
-    { ...request, dataNotes: true, inProgress: true },
+    { ...request, dataNotes: true, inProgress: true, agenda: true },
     {
       follows: { event: 'links', gapMs: linksGapMs },
       version: archived,

@@ -41,3 +41,24 @@ test('tasks are sorted by their times within a day, and can be limited to days o
   ])
   expect(await listed({ remindsOnly: true })).toEqual(['05-01 9:30', '05-01 14:00', '05-03 08:00'])
 })
+
+test('only the agenda places a task on its scheduled day, or on the day to which it is postponed', async () => {
+  const ports: TaskPorts = {
+    candidates: async () => ['week'],
+    note: (id) => ({ id, notebook: null, pending: 0, index: 1, createdAt: '' }) as NoteSummary,
+    tasks: async () => null,
+    text: async () => `- [ ] Pills 💤 2027-05-03 09:00 ⏰ 09:00 🔁 every day 📅 2027-05-01
+- [ ] Rent ⏳ 2027-04-01 📅 2027-05-02
+- [ ] Sow ⏳ 2027-05-01`,
+    pause: () => null,
+  }
+  const listed = async (request: object) =>
+    (await new TaskList().page(ports, { by: 'due', limit: 9, ...request })).tasks.map(
+      ({ words }) => words,
+    )
+  const days = { first: '2027-05-01', last: '2027-05-01' }
+  expect(await listed({})).toEqual(['Pills', 'Rent', 'Sow'])
+  expect(await listed({ days })).toEqual(['Pills'])
+  expect(await listed({ agenda: true })).toEqual(['Sow', 'Rent', 'Pills'])
+  expect(await listed({ agenda: true, days })).toEqual(['Sow'])
+})

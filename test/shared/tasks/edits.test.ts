@@ -5,11 +5,17 @@ import { checkTask, undoTaskChange } from '../../../src-main/features/tasks/task
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { tasksOf } from '../../../src-shared/markdown/structure.ts'
+import { agendaScheduleOf, rescheduledInAgenda } from '../../../src-shared/tasks/agenda.ts'
 import { checkEdits, nextOccurrence } from '../../../src-shared/tasks/checking.ts'
 import { dueIn } from '../../../src-shared/tasks/due.ts'
 import { fieldsIn, wordsIn } from '../../../src-shared/tasks/fields.ts'
 import { nextDay } from '../../../src-shared/tasks/recurrence.ts'
-import { postponed, rescheduled, scheduleOf } from '../../../src-shared/tasks/schedule.ts'
+import {
+  postponed,
+  replanned,
+  rescheduled,
+  scheduleOf,
+} from '../../../src-shared/tasks/schedule.ts'
 
 const calendar = { today: '2027-03-05', nextDay }
 const runs = { seed: Number(process.env.SEED ?? 1), numRuns: Number(process.env.RUNS ?? 100) }
@@ -178,4 +184,31 @@ test('a check touches one task, a retry adds nothing, and Undo restores the text
     }),
     runs,
   )
+})
+
+test.each([
+  ['scheduled', '⏳'],
+  ['start', '🛫'],
+] as const)('the %s date takes a time', (name, sign) => {
+  const change = { day: '2027-03-02', time: '15:00' }
+  expect(replanned(`Sow ${sign} 2027-03-01`, name, change)).toBe(`Sow ⏰ 15:00 ${sign} 2027-03-02`)
+})
+
+test('a task that is moved in the agenda stands on that day, and keeps its words', () => {
+  const remindsLater = fc.constant(`${pills(1)} ⏰ 2027-03-02 09:00`)
+  const day = '2027-03-04'
+  fc.assert(
+    fc.property(
+      fc.oneof({ arbitrary: body, weight: 9 }, remindsLater),
+      fc.boolean(),
+      (line, isPostponed) => {
+        const before = (isPostponed && postponed(line, '2027-03-07T10:00')) || line
+        const after = rescheduledInAgenda(before, { day })
+        expect(agendaScheduleOf(openTasksOf(`- [ ] ${after}`)[0]).day).toBe(day)
+        expect(wordsIn(after)).toBe(wordsIn(before))
+      },
+    ),
+    runs,
+  )
+  expect(rescheduledInAgenda('Sow ⏳ 2027-03-01', { day })).toBe(`Sow ⏳ ${day}`)
 })

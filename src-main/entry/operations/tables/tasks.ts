@@ -16,8 +16,9 @@ import {
   string,
   stringOrNull,
 } from '../../../../src-shared/ipc/public-schema.ts'
+import { rescheduledInAgenda } from '../../../../src-shared/tasks/agenda.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
-import { postponed, rescheduled } from '../../../../src-shared/tasks/schedule.ts'
+import { postponed } from '../../../../src-shared/tasks/schedule.ts'
 import { isLocalMinute, isTimeOfDay, localTimeOf } from '../../../../src-shared/time/local-time.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
@@ -131,7 +132,7 @@ export const taskOperations = [
     rescheduling,
     ({ id, key, ...parts }, device, { wait }) =>
       change(device, id, wait, (text) =>
-        rewriteTask(text, key, (line) => rescheduled(line, parts)),
+        rewriteTask(text, key, (line) => rescheduledInAgenda(line, parts)),
       ),
     ({ task }) => task,
   ),

@@ -18,6 +18,8 @@ import './date-picker.css'
 export interface PickerRequest {
   readonly at: DOMRectInit
   readonly schedule: Schedule
+  /** The day is the scheduled or the start date. */
+  readonly isPlanned?: boolean
   readonly isDayOnly?: boolean
   /** Gets only the parts that the user has changed. */
   save(change: ScheduleChange): void
@@ -31,6 +33,7 @@ type DatePickerProps = PickerRequest & DialogProps & { readonly read: DateReader
 export function DatePicker({
   at,
   schedule,
+  isPlanned,
   isDayOnly,
   read,
   save,
@@ -38,11 +41,16 @@ export function DatePicker({
   onClose,
 }: DatePickerProps) {
   const form = useRef<HTMLFormElement>(null)
-  const { month, words, isUnread, day, time, type, setTime } = useDayAndTime(schedule, read)
+  const { month, words, isUnread, day, time, type, setTime } = useDayAndTime(
+    schedule,
+    read,
+    isDayOnly,
+  )
   const [typedRule, setRule] = useState(schedule.rule ?? '')
   const rule = typedRule.trim() || null
   const isRuleRefused = rule !== null && rule !== schedule.rule && !isRuleUnderstood(rule, day)
-  const unread = isUnread ? t('This isn’t understood as a date.') : null
+  const refusedTime = isDayOnly && time !== null ? t('This date can’t have a time.') : null
+  const unread = isUnread ? t('This isn’t understood as a date.') : refusedTime
   const problem = unread ?? (isRuleRefused ? t('This rule isn’t understood.') : null)
   const close = (): void => {
     onEnd?.()
@@ -60,7 +68,7 @@ export function DatePicker({
     if (problem === null) finish({ day, time, rule })
   }
   return (
-    <Popup label={isDayOnly ? t('Date') : t('Due date')} at={at} onClose={close}>
+    <Popup label={isPlanned ? t('Date') : t('Due date')} at={at} onClose={close}>
       <form
         ref={form}
         className={classes('date-picker', day === null && 'is-undated')}
@@ -70,8 +78,8 @@ export function DatePicker({
           <input
             data-first={isTouch() ? undefined : ''}
             aria-label={t('Date in words')}
-            aria-invalid={isUnread}
-            placeholder={t('Type a date, such as “tomorrow 3pm”')}
+            aria-invalid={unread !== null}
+            placeholder={isDayOnly ? t('Date in words') : t('Type a date, such as “tomorrow 3pm”')}
             autoComplete="off"
             value={words}
             onChange={({ target }) => type(target.value)}
@@ -133,7 +141,7 @@ export function DatePicker({
 }
 
 /** Typed words stand in for what was picked, until they are deleted or something else is picked. */
-function useDayAndTime(schedule: Schedule, read: DateReader) {
+function useDayAndTime(schedule: Schedule, read: DateReader, isDayOnly = false) {
   const [words, setWords] = useState('')
   const [picked, setPicked] = useState({ day: schedule.day, time: schedule.time })
   const withWords = (typed: string) => {
@@ -147,7 +155,7 @@ function useDayAndTime(schedule: Schedule, read: DateReader) {
   const worded = withWords(words)
   const current = worded ?? picked
   const pick = (part: Partial<typeof picked>): void => {
-    setPicked({ ...current, ...part })
+    setPicked({ ...(isDayOnly ? picked : current), ...part })
     setWords('')
   }
   const weeks = useCall('daily/settings', null).data?.weeks

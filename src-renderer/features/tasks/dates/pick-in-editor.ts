@@ -2,15 +2,16 @@
 import { ChangeSet, type EditorState, type Line, type Transaction } from '@codemirror/state'
 import { type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { fieldsIn, without } from '../../../../src-shared/tasks/fields.ts'
+import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 import { taskLineOf } from '../../../../src-shared/tasks/line.ts'
 import {
+  isLeading,
+  replanned,
   rescheduled,
   type ScheduleChange,
   scheduleOf,
 } from '../../../../src-shared/tasks/schedule.ts'
-import { editBetween, shifted } from '../../../../src-shared/tasks/writing.ts'
-import { daysBetween } from '../../../../src-shared/time/local-time.ts'
+import { editBetween } from '../../../../src-shared/tasks/writing.ts'
 import { setLineKind } from '../../../editor/formatting/block-commands.ts'
 import { lineMarks } from '../../../editor/line-marks.ts'
 import { isLocked } from '../../../editor/preview/mode.ts'
@@ -26,8 +27,6 @@ export const changesWhilePicking = ViewPlugin.define(() => ({
     this.changes &&= this.changes.compose(changes)
   },
 }))
-
-type PlannedField = 'scheduled' | 'start'
 
 export function pickInEditor(
   services: PickerServices,
@@ -54,12 +53,14 @@ export function pickInEditor(
     write(view, found, planned ? replanned(before, planned, change) : rescheduled(before, change))
   }
   const { left, top, bottom } = view.coordsAtPos(at) ?? view.dom.getBoundingClientRect()
+  const fields = fieldsIn(text)
+  const isDayOnly = planned !== null && !isLeading(fields, planned)
+  const schedule = isDayOnly ? { day: null, time: null, rule: null } : scheduleOf(text)
   openPicker(services, {
     at: { x: left, y: top, height: bottom - top },
-    schedule: planned
-      ? { day: fieldsIn(text)[planned]?.date ?? null, time: null, rule: null }
-      : scheduleOf(text),
-    isDayOnly: planned !== null,
+    schedule: planned ? { ...schedule, day: fields[planned]?.date ?? null } : schedule,
+    isPlanned: planned !== null,
+    isDayOnly,
     save,
     onEnd: () => {
       tracker.changes = null
@@ -78,14 +79,6 @@ function asTask(state: EditorState, line: Line): string | null {
   setLineKind('task', false)({ state: listed, dispatch })
   const made = listed.doc.line(line.number)
   return taskOn(listed, made) === null ? null : made.text
-}
-
-function replanned(line: string, name: PlannedField, { day }: ScheduleChange): string {
-  const field = fieldsIn(line)[name]
-  if (field === null || day === undefined) return line
-  return day === null
-    ? without(line, [field])
-    : shifted(line, [field], daysBetween(field.date, day))
 }
 
 /** A cursor at the line's end stays there, so that Enter starts the next task. In a task without words, it waits for them. */

@@ -1,4 +1,5 @@
 /** The tasks of a Dataview query in a list. A tick changes the task's own note. */
+
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ChangedTask } from '../../../../src-shared/ipc/daily.ts'
@@ -6,6 +7,7 @@ import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { isOpen, statusOf } from '../../../../src-shared/tasks/line.ts'
 import { localTimeOf } from '../../../../src-shared/time/local-time.ts'
 import { type ErrorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
+import { checkNotice } from '../../../notes/task-notices.ts'
 import { undoAction, useNotices } from '../../../ui/announce.ts'
 import { classes } from '../../../ui/button.tsx'
 import { cellText, rowKey } from '../cells/cell-text.ts'
@@ -69,7 +71,7 @@ export function useTaskTicks({ refresh, isHeld }: View): TaskTicks {
     }
     if (!notices.report(await write(after, before), [id])) return
     const undo = undoAction(() => write(before, after))
-    notices.notify(done ? t('Checked a task.') : t('Unchecked a task.'), undo, [id])
+    notices.notify(checkNotice(done, change), undo, [id])
   }
   return { stateOf, toggle: (row) => void toggle(row) }
 }
