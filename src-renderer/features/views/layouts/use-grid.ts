@@ -6,6 +6,7 @@
 import {
   type KeyboardEvent,
   type MouseEvent,
+  type PointerEvent,
   useCallback,
   useId,
   useLayoutEffect,
@@ -106,7 +107,10 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
   useLayoutEffect(() => follow(held.key), [follow, held.key])
   const [edited, setEdited] = useState<string | null>(null)
   if (edited !== null && (edited !== key || !hasFocus)) setEdited(null)
-  useRowsInUse(view, { pointed: usePointedIn(element), edited, cursor: hasFocus ? key : null })
+  // A task that was clicked stays only while the mouse is on it, or it would hold back its next occurrence.
+  const [isClicked, setClicked] = useState(false)
+  const keepsRow = hasFocus && !(isClicked && row?.task !== undefined)
+  useRowsInUse(view, { pointed: usePointedIn(element), edited, cursor: keepsRow ? key : null })
 
   const cellId = ({ line, column }: GridPosition): string => `${id}-${line}-${column}`
   const cellAt = (position: GridPosition): HTMLElement | null =>
@@ -201,6 +205,9 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
       'aria-label': result.views[result.index]?.name,
       'aria-rowcount': lines.length,
       'aria-activedescendant': drawn.items.length > 0 ? cellId(cursor) : undefined,
+      onPointerDownCapture: ({ pointerType, button }: PointerEvent): void =>
+        setClicked(pointerType === 'mouse' && button === 0),
+      onKeyDownCapture: (): void => setClicked(false),
       onMouseDown: (event: MouseEvent): void => {
         const position = positionOf(event)
         if (position !== null) moveTo(position, false)
