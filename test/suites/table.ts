@@ -118,7 +118,6 @@ export const slow = [
   'features/backup/encryption.test.ts',
   'features/backup/schedule.test.ts',
   'core/data-dir/recover.test.ts',
-  'features/daily/',
   'features/export/zip-round-trip.test.ts',
   'features/guests/rights.test.ts',
   'features/guests/syncing.test.ts',
