@@ -21,7 +21,7 @@ export interface Tasks {
   readonly total: number
   /** Open tasks beyond the limit. */
   readonly more: number
-  /** Changes when `rows` come to show a change that was made here. */
+  /** Changes when `rows` come to show a task that was moved or repeated here. A plain tick moves no row. */
   readonly ownChanges: number
   isDone(task: Row): boolean
   tick(task: Row, done: boolean): Promise<void>
@@ -109,14 +109,16 @@ function useRows(request: TasksRequest) {
   const rows = useRef<readonly Row[]>([])
   const shown = useRef({ data: null as typeof data, pending, ownChanges: 0 })
   const queue = useRef<Promise<unknown>>(Promise.resolve())
+  const rewrites = useRef(0)
   const hasWritten = shown.current.pending !== pending
   // During a write, a response may have the task's old key or its new one.
   if (pending.length === 0 && (hasWritten || shown.current.data !== data)) {
     rows.current = nextRows(data?.tasks ?? [], rows.current, (id) => ticked.current.has(id))
-    shown.current = { data, pending, ownChanges: shown.current.ownChanges + Number(hasWritten) }
+    shown.current = { data, pending, ownChanges: rewrites.current }
   }
   const open = new Set(rows.current.filter(({ isListed }) => isListed).map(({ id }) => id))
   const record = ({ id, isDone }: Pending, { key }: ChangedTask): void => {
+    if (!rows.current.some((row) => row.id === id && row.key === key)) rewrites.current += 1
     rows.current = rows.current.map((row) => (row.id === id ? { ...row, key } : row))
     if (isDone) ticked.current.add(id)
     else ticked.current.delete(id)
