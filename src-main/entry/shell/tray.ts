@@ -40,7 +40,11 @@ export class TrayIcon {
     this.#image = join(built, 'icons', platform === 'darwin' ? 'trayTemplate.png' : 'tray.png')
     this.#platform = platform
     this.#actions = actions
-    void this.#waitForPanel(0)
+  }
+
+  /** Resolves after the first look for a panel, when the icon is made. */
+  start(): Promise<void> {
+    return this.#waitForPanel(0)
   }
 
   async #waitForPanel(looks: number): Promise<void> {
