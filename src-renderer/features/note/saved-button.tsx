@@ -71,7 +71,7 @@ export function SavedButton({ note: summary }: { readonly note: NoteSummary }) {
 
 /** Safari before 26 has no anchor positioning. */
 function placeBelowButton(card: HTMLElement): void {
-  const button = card.previousElementSibling?.getBoundingClientRect()
+  const button = card.closest('.saved')?.querySelector('button')?.getBoundingClientRect()
   if (button === undefined) return
   card.style.setProperty('--button-bottom', `${button.bottom}px`)
   card.style.setProperty('--button-right', `${innerWidth - button.right}px`)
