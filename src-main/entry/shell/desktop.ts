@@ -148,8 +148,6 @@ export class DesktopApp {
       quit: () => app.quit(),
     })
     this.#tray.setStatus(await link.device.status())
-    await this.#tray.start()
-    if (this.#ending !== null) return
     await link.importInbox()
     const { startReminders } = await import('./reminders.ts')
     if (this.#ending !== null) return

@@ -31,8 +31,8 @@ export class TrayIcon {
   readonly #platform: string
   readonly #actions: TrayActions
   #tray: Tray | null = null
-  /** A panel was there when the icon was made. Otherwise Electron never offers it to one. */
-  #isHosted = false
+  /** A panel was there when the icon was made. Otherwise Electron never offers it to one. Null: not known yet. */
+  #isHosted: boolean | null = null
   #isRemoved = false
   #status: Status | null = null
 
@@ -40,11 +40,8 @@ export class TrayIcon {
     this.#image = join(built, 'icons', platform === 'darwin' ? 'trayTemplate.png' : 'tray.png')
     this.#platform = platform
     this.#actions = actions
-  }
-
-  /** Resolves after the first look for a panel, when the icon is made. */
-  start(): Promise<void> {
-    return this.#waitForPanel(0)
+    this.#create()
+    void this.#waitForPanel(0)
   }
 
   async #waitForPanel(looks: number): Promise<void> {
@@ -57,8 +54,9 @@ export class TrayIcon {
   async show(): Promise<boolean> {
     const hasPanel = await isTrayVisible(this.#platform)
     if (this.#isRemoved) return false
-    if (this.#tray === null || (hasPanel && !this.#isHosted)) {
-      this.#isHosted = hasPanel
+    this.#isHosted ??= hasPanel
+    if (hasPanel && !this.#isHosted) {
+      this.#isHosted = true
       this.#create()
     }
     return hasPanel

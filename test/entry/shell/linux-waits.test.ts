@@ -48,7 +48,6 @@ test.each([
 test('the looks for a panel end, and a later panel gets a new icon on request', async () => {
   isTrayVisible.mockResolvedValue(false)
   const tray = new TrayIcon('dist', 'linux', {})
-  await tray.start()
   await vi.runAllTimersAsync()
   expect(isTrayVisible).toHaveBeenCalledTimes(panelWaitsMs.length + 1)
   const [unseen] = icons
