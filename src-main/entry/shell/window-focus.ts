@@ -43,5 +43,9 @@ function showAgainUnlessFocused(window: BrowserWindow): void {
 /** On X11, Electron misses the focus of a window that the window manager restores, and drops keys until a click. */
 export function focusWhenRestored(window: BrowserWindow): void {
   if (process.platform !== 'linux' || isWayland()) return
-  window.on('restore', () => window.webContents.focus())
+  const focus = (): void => {
+    if (!window.isDestroyed() && !window.isMinimized()) window.webContents.focus()
+  }
+  // Not within the event, during which the window may be closing.
+  window.on('restore', () => setImmediate(focus))
 }
