@@ -5,6 +5,7 @@ import { connect } from 'node:net'
 import { Readable } from 'node:stream'
 import type { Routes } from '../operations/operations.ts'
 import { type ChannelAddress, readApiFile, readChannelFile } from './api-file.ts'
+import { type AssistantConnection, clientHeader, connectionHeader } from '../../../src-shared/ipc/assistants.ts'
 
 export type ApiAddress = ChannelAddress | { readonly api: string; readonly token: string }
 
@@ -40,11 +41,22 @@ interface Upload {
   readonly signal?: AbortSignal
 }
 
+/** Keeps a client's name within the size of a header. */
+const sentNameLengthMax = 256
+
 export class ApiClient {
   readonly address: ApiAddress
+  readonly #headers: OutgoingHttpHeaders
 
-  constructor(address: ApiAddress) {
+  constructor(address: ApiAddress, headers: OutgoingHttpHeaders = {}) {
     this.address = address
+    this.#headers = headers
+  }
+
+  /** A client whose changes the device records, so that they can be taken back. */
+  actingFor({ id, client }: AssistantConnection): ApiClient {
+    const name = encodeURIComponent(client.slice(0, sentNameLengthMax).toWellFormed())
+    return new ApiClient(this.address, { [connectionHeader]: id, [clientHeader]: name })
   }
 
   /** `params` go into the route's path or its query. A `Readable` body is sent as it is, any other as JSON. Throws an `ApiError`. */
@@ -73,6 +85,7 @@ export class ApiClient {
     const { address } = this
     const { body, signal } = upload
     const headers = {
+      ...this.#headers,
       ...upload.headers,
       ...(typeof body === 'string' && { 'content-length': Buffer.byteLength(body) }),
       authorization: `Bearer ${address.token}`,
