@@ -3,9 +3,13 @@ import { stat } from 'node:fs/promises'
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
 import { connect } from 'node:net'
 import { Readable } from 'node:stream'
+import {
+  type AssistantConnection,
+  clientHeader,
+  connectionHeader,
+} from '../../../src-shared/ipc/assistants.ts'
 import type { Routes } from '../operations/operations.ts'
 import { type ChannelAddress, readApiFile, readChannelFile } from './api-file.ts'
-import { type AssistantConnection, clientHeader, connectionHeader } from '../../../src-shared/ipc/assistants.ts'
 
 export type ApiAddress = ChannelAddress | { readonly api: string; readonly token: string }
 
@@ -55,7 +59,7 @@ export class ApiClient {
 
   /** A client whose changes the device records, so that they can be taken back. */
   actingFor({ id, client }: AssistantConnection): ApiClient {
-    const name = encodeURIComponent(client.slice(0, sentNameLengthMax).toWellFormed())
+    const name = encodeURIComponent(client.slice(0, sentNameLengthMax).replace(/\p{Cs}/gu, ''))
     return new ApiClient(this.address, { [connectionHeader]: id, [clientHeader]: name })
   }
 

@@ -4,7 +4,7 @@ import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { sharesRepeatingTask, sharesScene } from '../../../src-shared/merging/live-data.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
-import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
+import { withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import {
   type Changes,
   invert,
@@ -13,8 +13,6 @@ import {
   type Section,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
-import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
-import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
 import { composed, type Replacement, replacementsOf } from './replacements.ts'
 
 export interface Reverted {
@@ -54,25 +52,6 @@ export function reverted(
     return { changes: diff(now, merge(texts.after, texts.before, now, kind).text), isOverlapping }
   }
   return { changes: shifted(undoing, kept, now.length), isOverlapping: false }
-}
-
-/** Undoes a change of which only the texts are known, by a merge. */
-export function revertedByMerge(
-  change: TextChange,
-  now: string,
-  rewrites: readonly Rewrite[],
-  isShared: boolean,
-  kind: DataKind | null,
-): { readonly changes: Changes; readonly hasConflict: boolean } {
-  const edited = withConcurrentEdits(change, now, kind)
-  const { before, after } = isShared ? edited : change
-  const { text, conflicts } = merge(
-    ...followingRewrites([after, now, before], rewrites, kind),
-    kind,
-  )
-  // A similar sentence from the same device may be a new one, so both stay.
-  const isDoubtful = !isShared && edited !== change
-  return { changes: diff(now, text), hasConflict: conflicts.length > 0 || isDoubtful }
 }
 
 function overlap(

@@ -7,9 +7,14 @@ import { isInNotebook } from '../../../../src-shared/notes/scope.ts'
 import { displayTitleOf } from '../../../../src-shared/notes/title.ts'
 import type { NoteTexts } from '../../../core/derived/note-texts.ts'
 import type { NoteMetadata, NotesView } from '../../../core/notes/reading/notes-view.ts'
+import {
+  aspectsBetween,
+  type Content,
+  contentOf,
+  pastContent,
+} from '../../../core/undoing/contents.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
-import { aspectsBetween, type Content, contentOf, pastContent } from './contents.ts'
 import type { PastNotes } from './past-notes.ts'
 import type { Collection } from './timelines.ts'
 

@@ -13,6 +13,8 @@ import { type Edit, offloaded } from '../../../core/notes/writes/planned-edit.ts
 import { pushRestoration, restoringText } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/requests/errors.ts'
+import { type Content, contentOf, undone, withContent } from '../../../core/undoing/contents.ts'
+import { revertedByMerge } from '../../../core/undoing/reverted-texts.ts'
 import {
   type Document,
   dataKindOfDocument,
@@ -24,9 +26,7 @@ import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { isEditedByOthers } from '../current-text.ts'
 import { forgotten, notHere } from '../history-view.ts'
 import { oldestShownRev } from '../past-texts.ts'
-import { revertedByMerge } from '../reverted.ts'
 import { type ChangePorts, hasWaitingText, type Plan, planOf, touchedSince } from './changes.ts'
-import { type Content, contentOf, undone, withContent } from './contents.ts'
 import { arrivedLater, type PastNotes } from './past-notes.ts'
 
 /** Older restorations can no longer be undone, because each keeps the texts that it replaced. */

@@ -1,7 +1,7 @@
 /** The past of a note whose history file is given. */
 import { expect, test, vi } from 'vitest'
 import { stateAt, textIn } from '../../../../src-main/core/notes/reading/note-state.ts'
-import { pastContent } from '../../../../src-main/features/history/past/contents.ts'
+import { pastContent } from '../../../../src-main/core/undoing/contents.ts'
 import { Past, pastIdleMs } from '../../../../src-main/features/history/past/past.ts'
 import { frameLength, keptLengthMax } from '../../../../src-main/features/history/past/timelines.ts'
 import { noOffload } from '../../../../src-main/logic/scheduling/offload.ts'

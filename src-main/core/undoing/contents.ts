@@ -1,31 +1,22 @@
 /** What restoring sets of a note, and the edits that do it. */
 
-import type { Aspect } from '../../../../src-shared/ipc/past.ts'
-import {
-  namesOf,
-  pathOf,
-  remembering,
-  renamedField,
-} from '../../../../src-shared/links/note-names.ts'
+import type { Aspect } from '../../../src-shared/ipc/past.ts'
+import { namesOf, pathOf, remembering, renamedField } from '../../../src-shared/links/note-names.ts'
 import {
   type FieldValues,
   fieldNames,
   fieldsIn,
   fieldsWithDefaults,
   settingsOf,
-} from '../../../../src-shared/notes/fields.ts'
-import { displayTitleOf } from '../../../../src-shared/notes/title.ts'
-import { readDocument } from '../../../core/link-index/note-reader.ts'
-import type { NoteMetadata } from '../../../core/notes/reading/notes-view.ts'
-import {
-  settingEdit,
-  tagsEditBetween,
-  withMetadataEdits,
-} from '../../../core/notes/writes/metadata-edit.ts'
-import type { Edited } from '../../../core/notes/writes/planned-edit.ts'
-import type { Document } from '../../../logic/edits/document.ts'
-import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
-import { editedTags } from '../../../logic/replicated/apply.ts'
+} from '../../../src-shared/notes/fields.ts'
+import { displayTitleOf } from '../../../src-shared/notes/title.ts'
+import type { Document } from '../../logic/edits/document.ts'
+import type { MetadataEdit } from '../../logic/edits/metadata-edits.ts'
+import { editedTags } from '../../logic/replicated/apply.ts'
+import { readDocument } from '../link-index/note-reader.ts'
+import type { NoteMetadata } from '../notes/reading/notes-view.ts'
+import { settingEdit, tagsEditBetween, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
+import type { Edited } from '../notes/writes/planned-edit.ts'
 
 export interface Content extends FieldValues {
   readonly text: string
