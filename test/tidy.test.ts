@@ -455,6 +455,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/export': deviceModule('export', 'yazl', 'fflate'),
   'src-main/features/tasks': deviceModule('tasks'),
   'src-main/features/activity': deviceModule('activity'),
+  'src-main/features/assistants': deviceModule('assistants'),
   'src-main/features/drafts': deviceModule('drafts'),
   'src-main/features/links': deviceModule('links'),
   'src-main/features/import/apply': deviceModule('import'),

@@ -66,6 +66,11 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
       })
     case 'notes-restored':
       return message('activity.notes-restored', 'Restored {notes} from a backup', { notes })
+    case 'assistant':
+      return message('activity.assistant', '{client} changed {notes}', {
+        client: event.assistant?.client || message('activity.unnamed-assistant', 'An assistant'),
+        notes,
+      })
     case 'attachments':
       return message(
         'activity.attachments',

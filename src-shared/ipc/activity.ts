@@ -1,6 +1,7 @@
 /** The activity log: what happened on this device and in its group, as kinds and ids. */
 
 import type { DeviceId, NoteId } from '../base/ids.ts'
+import type { AssistantConnection } from './assistants.ts'
 
 /** The log keeps this many events, and drops the oldest. */
 export const activityEventsMax = 1_000
@@ -18,6 +19,7 @@ const noteKinds = [
   'deleted',
   'versions-deleted',
   'notes-restored',
+  'assistant',
 ] as const
 
 const problemKinds = [
@@ -85,6 +87,8 @@ export interface ActivityEvent {
   readonly count: number
   /** The first `activityNotesMax`. */
   readonly notes: readonly NoteId[]
+  /** Only for the kind `assistant`. */
+  readonly assistant?: AssistantConnection
 }
 
 export interface ActivityPage<Event = ActivityEvent> {

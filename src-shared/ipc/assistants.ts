@@ -6,6 +6,7 @@ import type { FieldValues } from '../notes/fields.ts'
 /** The HTTP headers that mark a request. The client's name is percent-encoded. */
 export const connectionHeader = 'quire-connection'
 export const clientHeader = 'quire-client'
+export const connectionIdPattern = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
 /** One run of an assistant's client. */
 export interface AssistantConnection {

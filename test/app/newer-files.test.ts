@@ -363,6 +363,16 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
     await house.stop(device)
     expect(planted.isUnchanged()).toBe(true)
   },
+  'assistants/*.json': async (dir, name, version) => {
+    const connection = '3f2b8c1e-5a47-4d09-9c63-7e1f0a2b4c5d'
+    const planted = plant(dir, name.replace('*', `${connection}.${noteId}`), version)
+    const device = await house.start('Laptop', dir)
+    expect(await run(device, 'assistants/list', null)).toEqual({ connections: [] })
+    const writes = (await device.member()).writes(undefined, { id: connection, client: '' })
+    expect((await writes.appendText(noteId, 'More', wait)).ok).toBe(false)
+    await house.stop(device)
+    expect(planted.isUnchanged()).toBe(true)
+  },
   'a backup': async (dir, _, version) => {
     const device = await house.start('Laptop', dir)
     const folder = await house.newDir()

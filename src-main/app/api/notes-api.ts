@@ -69,6 +69,11 @@ export class NotesApi {
     this.#ports = ports
   }
 
+  /** The same API on another view of the membership. */
+  on(member: NotesPorts['member']): NotesApi {
+    return new NotesApi({ ...this.#ports, member })
+  }
+
   /** The top of the list, pinned notes first. */
   async first(option: DataNotesOption | null = null): Promise<readonly FirstRow[]> {
     return (await this.#ports.member()).view.first(option)

@@ -10,6 +10,7 @@ import { DiscoveryState } from '../../core/cluster/discovery/discovery-state.ts'
 import type { DeviceSettings } from '../../core/data-dir/device-settings.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import { Activity } from '../../features/activity/activity.ts'
+import { Assistants } from '../../features/assistants/assistants.ts'
 import { BackupApi } from '../../features/backup/backup-api.ts'
 import { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
 import { FileApi } from '../../features/files/file-api.ts'
@@ -93,6 +94,7 @@ export class Device {
   readonly pairing: PairingApi
   readonly group: GroupApi
   readonly activity: Activity
+  readonly assistants: Assistants
   readonly guests: GuestHost
   readonly phones: Phones
   readonly #settings: StoredSettings
@@ -110,11 +112,20 @@ export class Device {
       presence: () => this.windows.presence(),
       summary: (id) => this.#memberships.current.view.displaySummary(id),
     })
+    this.assistants = new Assistants({
+      disk,
+      clock,
+      random,
+      member: () => this.member(),
+      changed: () => this.activity.assistantsChanged(),
+      warn: (error) => log.warn(`assistants: ${String(error)}`),
+    })
     this.activity = new Activity({
       disk,
       clock,
       log,
       mirror: () => this.mirror.status,
+      assistants: () => this.assistants.events(),
       changed: () => this.#events.emit({ name: 'activity', event: null }),
     })
     this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
@@ -256,6 +267,7 @@ export class Device {
     if (!opened.ok) return opened
     this.#memberships.begin()
     this.#events.begin()
+    this.assistants.start()
     this.activity.follow(this.#memberships.current)
     if (this.#memberships.current.files.loss !== null) this.activity.record({ kind: 'edits-lost' })
     this.#startLinks(this.#memberships.current)
@@ -317,6 +329,7 @@ export class Device {
     await this.drafts.close()
     await this.#discovery.close()
     await this.#memberships.close()
+    await this.assistants.close()
     await this.activity.close()
     await this.pairing.closePort()
     this.#events.close()
@@ -385,6 +398,7 @@ export class Device {
     return new CurrentMembership({
       ...this.#ports,
       contents: this.#contents,
+      recorder: this.assistants,
       guests: this.guests,
       name: () => this.#settings.current.name,
       isPresenceOn: () => this.#settings.current.presence,
@@ -400,10 +414,12 @@ export class Device {
         applied: (...change) => this.#events.applied(...change),
         entry: (applied, index) => {
           this.activity.applied(applied, index)
+          this.assistants.applied(applied)
           this.phones.logGrew()
         },
         snapshot: () => {
           this.activity.restored()
+          this.assistants.sweep()
           this.drafts.check()
           this.phones.logGrew()
         },
@@ -462,8 +478,10 @@ export class Device {
       this.activity.erase()
       this.phones.erase()
       this.drafts.erase()
+      this.assistants.erase()
     } else this.activity.record({ kind: now.isAlone() ? 'recovered' : 'joined' })
     this.activity.follow(now)
+    this.assistants.sweep()
     this.#startLinks(now)
     this.#ports.log.info(`app: this device is ${now.selfId} now`)
     this.#events.emit({ name: 'device', event: { id: now.selfId } })

@@ -60,7 +60,7 @@ export function noteListeners(
     amend: (before, after, at) => withFormerName(features().links, before, after, at),
     revisionOf: (id, text) => features().historyView.revisionOf(id, text),
     history: (id) => features().historyView.commands(id),
-    watchCreation: () => features().links.watchCreation(),
+    watchCreation: (connection) => features().links.watchCreation(connection),
   }
 }
 

@@ -39,6 +39,7 @@ export interface MembershipsPorts
     | 'isPresenceOn'
     | 'tickMs'
     | 'limits'
+    | 'recorder'
   > {
   readonly disk: HostDisk
   readonly listener: PeerListener

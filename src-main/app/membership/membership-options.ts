@@ -11,6 +11,7 @@ import type { Removal } from '../../core/cluster/conf-state.ts'
 import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
+import type { Recorder } from '../../core/notes/writes/recorder.ts'
 import type { TextLimits } from '../../core/state/text-eviction.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
@@ -53,6 +54,8 @@ export interface MemberOptions {
   /** Whether presence (open notes and cursors) is sent and shown. */
   readonly isPresenceOn: () => boolean
   readonly events: MemberEvents
+  /** Absent: no assistant writes here. */
+  readonly recorder?: Recorder
   /** Document versions start above this, so that none repeats a version that a window remembers. */
   readonly versionFloor: number
   /** The shell's warnings, for the diagnostics. */

@@ -1,4 +1,5 @@
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
 import type { NoteSource } from '../../core/note-files/note-outlines.ts'
@@ -14,7 +15,7 @@ import { Proposer } from '../../core/notes/documents/proposer.ts'
 import { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
 import { memberProgress } from '../../core/notes/renaming/member-progress.ts'
 import { serveUnlogged } from '../../core/notes/renaming/rename-feed.ts'
-import { Writes, type WritesPorts } from '../../core/notes/writes/writes.ts'
+import { type Created, Writes, type WritesPorts } from '../../core/notes/writes/writes.ts'
 import { StateSaver } from '../../core/state/state-saver.ts'
 import { TextEviction } from '../../core/state/text-eviction.ts'
 import { currentMembers, isTombstoned } from '../../logic/replicated/members/table.ts'
@@ -24,8 +25,8 @@ import type { ReplicationParts } from './replication-parts.ts'
 export type NoteParts = Readonly<ReturnType<typeof createNoteParts>>
 
 /** None is called before the membership is complete. */
-export interface NoteListeners
-  extends Required<Pick<WritesPorts, 'amend' | 'revisionOf' | 'watchCreation'>> {
+export interface NoteListeners extends Required<Pick<WritesPorts, 'amend' | 'revisionOf'>> {
+  watchCreation(connection?: AssistantConnection): Created
   /** A note's pending edits have changed. */
   edited(id: NoteId): void
   halt(error: unknown): void
@@ -40,7 +41,7 @@ export function createNoteParts(
   { edited, halt, history, ...hooks }: NoteListeners,
 ) {
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
-  const { identity, disk, clock, random, log, offload, events } = options
+  const { identity, disk, clock, random, log, offload, events, recorder } = options
   const state = () => machine.state
   const writeBlocker = () => self.writeBlocker()
   const proposalBlocker = () => self.proposalBlocker()
@@ -135,8 +136,8 @@ export function createNoteParts(
     needsReplay: () =>
       !parts.history.isDurable || renames.lateArrivals.hasArrivals || isDifference(self.failure),
   })
-  /** `by`: the requesting window, which may undo the writes. */
-  const writes = (by?: WindowId): Writes =>
+  /** `by`: the requesting window, which may undo the writes. `connection`: the assistant for which they are recorded. */
+  const writes = (by?: WindowId, connection?: AssistantConnection): Writes =>
     new Writes({
       documents,
       clock,
@@ -145,6 +146,9 @@ export function createNoteParts(
       proposalBlocker,
       by,
       ...hooks,
+      watchCreation: () => hooks.watchCreation(connection),
+      record: connection && recorder && ((planned) => recorder.record(connection, planned)),
+      purged: () => recorder?.sweep(),
       isAlone: () =>
         currentMembers(state().members).length < 2 && !self.isGuest && !parts.guests.hasAny(),
       load: (id) => texts.load(id),

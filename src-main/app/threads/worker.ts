@@ -6,7 +6,7 @@ import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
 import { decodedMarkdown } from '../../core/note-files/markdown-file.ts'
-import { revertedByMerge } from '../../core/undoing/reverted-texts.ts'
+import { revertedByMerge, revertedInTurn } from '../../core/undoing/reverted-texts.ts'
 import { remergedData } from '../../features/history/data-notes/remerge-data.ts'
 import { reinsertion } from '../../features/history/deleted/reinsertion.ts'
 import { cardReinsertion } from '../../features/history/deleted/returning-cards.ts'
@@ -51,6 +51,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   returnedPassages,
   reverted,
   revertedByMerge,
+  revertedInTurn,
   textHash,
   walked,
   writeJson,

@@ -72,6 +72,7 @@ export const inboxDir = 'inbox'
 export const activityDir = 'activity'
 export const phonesDir = 'phones'
 export const draftsDir = 'drafts'
+export const assistantsDir = 'assistants'
 
 /** Other directories that may hold user text, keys or traces of notes. Listed explicitly, because Quire must not delete files that it did not write. */
 const wipedDirs = [
@@ -83,6 +84,7 @@ const wipedDirs = [
   activityDir,
   phonesDir,
   draftsDir,
+  assistantsDir,
 ] as const
 
 /** Call before opening anything else. Completes an interrupted switch, or discards a join that has no invitation. */

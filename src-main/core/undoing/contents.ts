@@ -10,7 +10,7 @@ import {
   settingsOf,
 } from '../../../src-shared/notes/fields.ts'
 import { displayTitleOf } from '../../../src-shared/notes/title.ts'
-import type { Document } from '../../logic/edits/document.ts'
+import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
 import type { MetadataEdit } from '../../logic/edits/metadata-edits.ts'
 import { editedTags } from '../../logic/replicated/apply.ts'
 import { readDocument } from '../link-index/note-reader.ts'
@@ -32,6 +32,12 @@ export function contentOf(note: NoteMetadata, text: string): Content {
   const { title, tags, trashed, updatedAt, fields } = note
   const isRenamed = fields[renamedField] === true
   return { text, title, isRenamed, tags, trashed, updatedAt, ...fieldsWithDefaults(fields) }
+}
+
+/** Null: the note is deleted. */
+export function contentIn(document: Document): Content | null {
+  const draft = draftOfDocument(document)
+  return draft === null || draft.purged ? null : contentOf(draft, document.text)
 }
 
 /**

@@ -1,28 +1,81 @@
 /** Undoes changes of which only the texts are known. */
 
+import { countsOf } from '../../../src-shared/base/collections.ts'
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
-import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
-import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
+import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { followingRewrites, type Texts } from '../../logic/edits/rewrites/follow.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
 
-/** Undoes a change of which only the texts are known, by a merge. */
+export interface RevertedText {
+  /** Applies to today's text. */
+  readonly changes: Changes
+  readonly hasConflict: boolean
+}
+
+/** Undoes one change by a merge. `winner`: whose value a property keeps if both have changed it. */
 export function revertedByMerge(
   change: TextChange,
   now: string,
   rewrites: readonly Rewrite[],
   isShared: boolean,
   kind: DataKind | null,
-): { readonly changes: Changes; readonly hasConflict: boolean } {
+  winner: 'before' | 'now' = 'before',
+): RevertedText {
   const edited = withConcurrentEdits(change, now, kind)
   const { before, after } = isShared ? edited : change
   const { text, conflicts } = merge(
-    ...followingRewrites([after, now, before], rewrites, kind),
+    ...followingRewrites(
+      winner === 'now' ? [after, before, now] : [after, now, before],
+      rewrites,
+      kind,
+    ),
     kind,
   )
   // A similar sentence from the same device may be a new one, so both stay.
   const isDoubtful = !isShared && edited !== change
   return { changes: diff(now, text), hasConflict: conflicts.length > 0 || isDoubtful }
+}
+
+/** Undoes changes, given oldest first, and keeps what was written between and after them. Without a conflict, nothing of them is left. */
+export function revertedInTurn(
+  made: readonly TextChange[],
+  now: string,
+  rewrites: readonly Rewrite[],
+  kind: DataKind | null,
+): RevertedText {
+  let text = now
+  let hasConflict = false
+  for (const change of made.toReversed()) {
+    const texts = followingRewrites([change.after, change.before, text], rewrites, kind)
+    const [after, before, later] = texts
+    const reverted = revertedByMerge({ before, after }, later, [], true, kind, 'now')
+    text = splice(later, reverted.changes)
+    hasConflict ||= reverted.hasConflict || !hasBothChanges(texts, text)
+  }
+  return { changes: diff(now, text), hasConflict }
+}
+
+/**
+ * In a merge, an edit silently wins over a deletion: a line that the undo would remove stays if somebody has reworded it. This finds
+ * such cases by counting words. A word that both sides add, or remove, may be the same one.
+ */
+function hasBothChanges(texts: Texts, merged: string): boolean {
+  if (new Set(texts).size < texts.length) return true
+  const counts = [...texts, merged].map(wordCounts)
+  return [...new Set(counts.flatMap((each) => [...each.keys()]))].every((word) => {
+    const [base = 0, one = 0, other = 0, result = 0] = counts.map((each) => each.get(word))
+    const apart = one + other - base
+    const isAlike = (one - base) * (other - base) > 0
+    const shared = one > base ? Math.max(one, other) : Math.min(one, other)
+    return isAlike ? (result - apart) * (result - shared) <= 0 : result === apart
+  })
+}
+
+/** Without the numbers of lists, which a merge may change. */
+function wordCounts(text: string): ReadonlyMap<string, number> {
+  const words = /[\p{Ideographic}\p{So}]|[^\s\p{P}\p{S}\p{Ideographic}]+/gu
+  return countsOf(text.replace(/^[ \t>]*\d+[.)] /gm, '').match(words) ?? [])
 }

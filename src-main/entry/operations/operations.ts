@@ -1,5 +1,6 @@
 /** All tables, and the types that the window and the HTTP client take from them. */
 import { activityOperations } from './tables/activity.ts'
+import { assistantOperations } from './tables/assistants.ts'
 import { backupOperations } from './tables/backups.ts'
 import { clipOperations } from './tables/clips.ts'
 import { dailyOperations } from './tables/daily.ts'
@@ -42,6 +43,7 @@ export const operations = [
   ...backupOperations,
   ...statusOperations,
   ...activityOperations,
+  ...assistantOperations,
   ...pairingOperations,
   ...deviceOperations,
   ...phoneOperations,

@@ -7,6 +7,7 @@ import type { ApiError } from '../../core/requests/errors.ts'
 import type { HttpCaller, Operation, Route } from '../operations/operation.ts'
 import { operations } from '../operations/operations.ts'
 import { unwrap } from '../operations/problem.ts'
+import { deviceFor } from './assistant-requests.ts'
 import { readJson } from './body.ts'
 import { openApiRoute } from './openapi.ts'
 import { json, publicFields } from './responses.ts'
@@ -24,7 +25,7 @@ export function addRoutes(app: Api, device: Device, ports: StreamPorts): void {
   for (const route of allRoutes(ports)) {
     const [method = '', path = ''] = route.name.split(' ')
     const pattern = path.replace(/\{\+.*/, '*').replace(/\{(\w+)\}/g, ':$1')
-    app.on(method, pattern, (http) => respond(route, device, http))
+    app.on(method, pattern, (http) => respond(route, deviceFor(device, route, http.req), http))
   }
 }
 

@@ -1,7 +1,11 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
-import { type ActivityPage, activityEventsMax } from '../../../src-shared/ipc/activity.ts'
+import {
+  type ActivityEvent,
+  type ActivityPage,
+  activityEventsMax,
+} from '../../../src-shared/ipc/activity.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import type { MemberTable } from '../../../src-shared/members/member.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
@@ -32,6 +36,8 @@ export interface ActivityPorts {
   readonly clock: Clock
   readonly log: Pick<Log, 'warn'>
   mirror(): MirrorStatus | null
+  /** The events of assistants, newest first. They follow from the records for undo, and are not stored here. */
+  assistants?(): Promise<readonly ActivityEvent[]>
   /** The events have changed. */
   changed(): void
 }
@@ -44,6 +50,7 @@ export class Activity {
   readonly #file: ActivityFile
   readonly #updates: Coalesced
   readonly #saves: Coalesced
+  readonly #notices: Coalesced
   #followed: { readonly parts: Parts; readonly arrivals: Arrivals; situation: Situation } | null =
     null
   /** The member table as last observed. */
@@ -64,6 +71,7 @@ export class Activity {
     this.#updates = new Coalesced(ports.clock, updateGapMs, () => {
       void this.#inTurn(() => this.#update())
     })
+    this.#notices = new Coalesced(ports.clock, updateGapMs, () => ports.changed())
     this.#saves = new Coalesced(ports.clock, saveGapMs, () => {
       void this.#inTurn(() => this.#save())
     })
@@ -118,13 +126,23 @@ export class Activity {
     this.check()
   }
 
+  assistantsChanged(): void {
+    this.#notices.request()
+  }
+
   /** Includes everything up to this call. */
-  list(limit = activityEventsMax): Promise<ActivityPage> {
-    return this.#inTurn(async () => {
+  async list(limit = activityEventsMax): Promise<ActivityPage> {
+    const events: ActivityEvent[] = await this.#inTurn(async () => {
       await this.#update()
       const { all } = await this.#loaded()
-      return { events: all.slice(-limit).reverse().map(withoutPosition), total: all.length }
+      return all.map(withoutPosition).reverse()
     })
+    const derived = await this.#ports.assistants?.().catch((error: unknown) => this.#warn(error))
+    for (const event of derived ?? []) {
+      const older = events.findIndex(({ at }) => at < event.at)
+      events.splice(older < 0 ? events.length : older, 0, event)
+    }
+    return { events: events.slice(0, limit), total: Math.min(events.length, activityEventsMax) }
   }
 
   /** Forgets everything so far. */
@@ -143,6 +161,7 @@ export class Activity {
     this.#stopAwaiting()
     this.#updates.close()
     this.#saves.close()
+    this.#notices.close()
     await this.#inTurn(() => this.#update().then(() => this.#save()))
   }
 

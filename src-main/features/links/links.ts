@@ -4,6 +4,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type NoteId, newEpoch, newNoteId } from '../../../src-shared/base/ids.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import type { RenameProgress } from '../../../src-shared/ipc/status.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
@@ -48,7 +49,7 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   composer(): Promise<Composer>
   progress(): RenameProgress | undefined
   /** For `Writes`, which every local creation goes through: a new note may take a former name that links still use. */
-  watchCreation(): Created
+  watchCreation(by?: AssistantConnection): Created
   /** Resolves when the rename in progress is saved or refused. */
   settled(): Promise<void>
   /** Starts the background work, once the membership is the device's own. */
@@ -68,7 +69,7 @@ export interface LinksPorts extends Pick<RenamesPorts, 'progressed'> {
   readonly attachments: Attachments
   readonly renames: BulkRenames
   readonly conditions: ConditionWaiter
-  writes(): Writes
+  writes(window?: undefined, by?: AssistantConnection): Writes
   bases(): {
     plan(renaming?: Renaming, change?: NameChange, files?: FileMoves | null): Promise<RenamePlan>
     planRestoring(change: NameChange): Promise<RenamePlan>
@@ -122,7 +123,7 @@ export function createLinks(member: LinksPorts): Links {
     isFile: (link, origin) =>
       splitNoteEnding(link.path).ending === '' &&
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
-    write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
+    write: (id, edit, by) => member.writes(undefined, by).change(id, edit, { ms: 0 }),
     writeFile: (file) => replaceText(member, file),
     hashOf: (path) => member.attachments.at(path)?.hash,
     withFiles: async ({ changes, repairs }, things) => {
@@ -190,7 +191,7 @@ export function createLinks(member: LinksPorts): Links {
     },
     progress: () => runner.progress,
     titles: new TypedTitles(ports, renames),
-    watchCreation: () => watchCreation(ports, runner),
+    watchCreation: (by) => watchCreation(ports, runner, by),
     settled: () => runner.settled(),
     start: (emit) => {
       index.start(emit)

@@ -1,6 +1,7 @@
 import {
   ArchiveRestore,
   ArrowDownToLine,
+  Bot,
   ChevronRight,
   CircleCheck,
   GitMerge,
@@ -38,6 +39,7 @@ const icons: Readonly<Record<ActivityKind, LucideIcon>> = {
   trashed: Trash2,
   deleted: Trash2,
   'versions-deleted': Trash2,
+  assistant: Bot,
   attachments: Paperclip,
   online: Wifi,
   offline: WifiOff,

@@ -178,11 +178,17 @@ export class Documents {
 
   /** `requested`: the preferred id. If it is taken, the note gets a new one. */
   create(note: Omit<Creation, 'at'>, requested: NoteId | null = null): Outcome<OpenNote, string> {
+    const created = this.planCreation(note, requested)
+    return created.ok ? ok(this.#notes.addUnsaved(created.value)) : created
+  }
+
+  /** The document that `create` would make. */
+  planCreation(note: Omit<Creation, 'at'>, requested: NoteId | null): Outcome<Document, string> {
     const isFree = requested !== null && !this.isGiven(requested)
     const noteId = isFree ? requested : newNoteId(this.#ports.random)
     const opening = { noteId, client: this.#ports.client, version: this.#notes.nextVersion() }
     const created = createDocument(opening, { ...note, at: this.#ports.clock.wall() })
-    return created.ok ? ok(this.#notes.addUnsaved(created.value)) : fail(created.error.reason)
+    return created.ok ? created : fail(created.error.reason)
   }
 
   /**

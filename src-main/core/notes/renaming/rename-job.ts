@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import { connectionIdPattern } from '../../../../src-shared/ipc/assistants.ts'
 import { notNow } from '../../requests/errors.ts'
 
 /** Limit on the renames that wait for their plan, and on those that wait for the group. */
@@ -14,6 +15,10 @@ export const tooManyRenames = notNow(
     '{count} renames are already waiting to sync. Try again when your other devices are online.',
     { count: renameJobsMax },
   ),
+)
+
+export const rewritesAttachments = notNow(
+  'This would rewrite a canvas or a base that is an attachment, which could not be taken back. Ask the user to do it in Quire.',
 )
 
 export const notStored = userError(
@@ -111,6 +116,8 @@ export const renameJobSchema = plan.extend({
   /** `requested`: nothing has changed. `planned`: the edits are being made. `saved`: they are in the outbox. `done`: the group has them. */
   stage: z.enum(['requested', 'planned', 'saved', 'done']),
   entry: renameEntrySchema.optional(),
+  /** The assistant's connection for which the job's writes are recorded. */
+  by: z.object({ id: z.string().regex(connectionIdPattern), client: z.string() }).optional(),
 })
 
 export type RenameJob = Readonly<z.infer<typeof renameJobSchema>>

@@ -2,7 +2,7 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
-import type { Document } from '../../../logic/edits/document.ts'
+import { type Document, isPurged } from '../../../logic/edits/document.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import type { Creation } from '../../../logic/edits/opening.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
@@ -15,6 +15,7 @@ import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, keepingDate, withMetadataEdits, withTrashRecord } from './metadata-edit.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
+import type { Confirm, NoteChange } from './recorder.ts'
 import { restoringText } from './restoring.ts'
 import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
@@ -41,6 +42,10 @@ export interface WritesPorts {
   amend?(before: Document, after: Document, at: string): Document
   /** Called before notes are created. Its result gets their ids once they are saved, and queues the repair of links. */
   watchCreation?(): Created
+  /** For the writes of an assistant; see `Recorder`. */
+  readonly record?: ((planned: NoteChange) => Promise<Outcome<Confirm, ApiError>>) | undefined
+  /** A permanent deletion is saved here. */
+  purged?(): void
 }
 
 export type Created = (ids: readonly NoteId[]) => void
@@ -61,6 +66,28 @@ export class Writes {
 
   /** `id`: the preferred id, used if it is free. */
   async create(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId | null = null): Promise<Result> {
+    const { documents, record } = this.#ports
+    if (record === undefined) return this.#create(note, wait, id)
+    const planned = documents.planCreation(note, id)
+    if (!planned.ok) return fail(doesNotFit(planned.error))
+    const { noteId } = planned.value
+    const change = { before: null, after: planned.value }
+    await documents.writeOrder.enter(noteId)
+    try {
+      // Somebody else may open today's note before the record is written, or meanwhile.
+      if (documents.isGiven(noteId)) return this.#again(noteId, wait)
+      const confirm = await record(change)
+      if (!confirm.ok) return confirm
+      const isTaken = documents.isGiven(noteId)
+      const written = isTaken ? this.#again(noteId, wait) : this.#create(note, wait, noteId)
+      await confirm.value(!isTaken && documents.isGiven(noteId) ? change : null)
+      return written
+    } finally {
+      documents.writeOrder.leave(noteId)
+    }
+  }
+
+  async #create(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId | null): Promise<Result> {
     const error = this.#ports.writeBlocker()
     if (error !== null) return fail(error)
     const created = this.#ports.documents.create(note, id)
@@ -189,7 +216,9 @@ export class Writes {
   }
 
   async #edit(id: NoteId, wait: Wait, change: Edit, amend = this.#amending()): Promise<Result> {
-    const { documents, clock } = this.#ports
+    const { documents, clock, record } = this.#ports
+    let recorded: { readonly at: string; readonly confirm: Confirm } | undefined
+    let made: NoteChange | null = null
     const earlier = documents.writeOrder.enter(id)
     if (earlier !== null) await earlier
     try {
@@ -201,10 +230,19 @@ export class Writes {
         if (unread !== null) return fail(unread)
         const open = documents.find(id)
         if (open === null) return fail(noSuchNote)
-        const at = clock.wall()
+        const at: string = recorded?.at ?? clock.wall()
         const changed = change(open.document, at)
         if (!(changed instanceof Promise) && changed.ok) {
           const amended = amend(open.document, changed.value, at)
+          const planned = { before: open.document, after: amended }
+          if (record !== undefined && recorded === undefined && amended !== open.document) {
+            documents.release(open)
+            const confirm = await record(planned)
+            if (!confirm.ok) return confirm
+            recorded = { at, confirm: confirm.value }
+            continue // the edit is made anew, on what was typed meanwhile
+          }
+          made = planned
           // Not awaited: the document has the edit at once, and the next write need not wait for the group.
           return this.#submit(open, this.#signed(open.document, amended), wait)
         }
@@ -213,6 +251,7 @@ export class Writes {
         await changed
       }
     } finally {
+      if (recorded !== undefined) await recorded.confirm(made)
       documents.writeOrder.leave(id)
     }
   }
@@ -259,6 +298,7 @@ export class Writes {
       open.waiters.delete(waiter)
       return fail(notSaved) // the proposer has reported the error
     }
+    if (isPurged(document)) this.#ports.purged?.()
     if (fate === null && wait.ms > 0) {
       await new Promise<void>((resolve) => {
         const stopClock = this.#ports.clock.after(wait.ms, resolve)

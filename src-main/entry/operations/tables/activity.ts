@@ -37,6 +37,7 @@ const activityEvent = named('ActivityEvent', () => ({
   isProblem: boolean,
   reason: z.enum(activityReasons).nullable(),
   device: z.object({ id: string, name: stringOrNull }).nullable(),
+  assistant: z.object({ id: string, client: string }).optional(),
   count: int,
   notes: z.array(z.object({ id: string, title: stringOrNull, dataKind: dataKindSchema })),
 }))

@@ -13,14 +13,9 @@ import { type Edit, offloaded } from '../../../core/notes/writes/planned-edit.ts
 import { pushRestoration, restoringText } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/requests/errors.ts'
-import { type Content, contentOf, undone, withContent } from '../../../core/undoing/contents.ts'
+import { type Content, contentIn, undone, withContent } from '../../../core/undoing/contents.ts'
 import { revertedByMerge } from '../../../core/undoing/reverted-texts.ts'
-import {
-  type Document,
-  dataKindOfDocument,
-  draftOfDocument,
-  rewritesOf,
-} from '../../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { isEditedByOthers } from '../current-text.ts'
@@ -213,11 +208,6 @@ function planUndo(document: Document, change: TextChange, rev: number) {
     length: Math.max(text.length, change.before.length),
     finish,
   }
-}
-
-function contentIn(document: Document): Content | null {
-  const draft = draftOfDocument(document)
-  return draft === null || draft.purged ? null : contentOf(draft, document.text)
 }
 
 const waiting: ApiError = userError(

@@ -3,6 +3,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import type { AssistantConnection } from '../../../../src-shared/ipc/assistants.ts'
 import type { Renamed } from '../../../../src-shared/ipc/links.ts'
 import { type NotePath, namesOf } from '../../../../src-shared/links/note-names.ts'
 import { validateTitle } from '../../../../src-shared/notes/replicated/command-check.ts'
@@ -34,6 +35,7 @@ export const undosMax = 20
 export class NoteRenames {
   readonly #ports: RenamesPorts
   readonly #runner: RenameRunner
+  readonly #by: AssistantConnection | undefined
   readonly #undos = new Map<string, () => Promise<Result>>()
   /** Moving the notes back undoes the latest move exactly. */
   #latest: {
@@ -41,9 +43,15 @@ export class NoteRenames {
     readonly preferred: readonly LinkRepair[]
   } | null = null
 
-  constructor(ports: RenamesPorts, runner: RenameRunner) {
+  constructor(ports: RenamesPorts, runner: RenameRunner, by?: AssistantConnection) {
     this.#ports = ports
     this.#runner = runner
+    this.#by = by
+  }
+
+  /** Renames whose writes are recorded as this assistant's. */
+  actingFor(connection: AssistantConnection): NoteRenames {
+    return new NoteRenames(this.#ports, this.#runner, connection)
   }
 
   /** `name` null: back to the name that the note's file or first line gives it. */
@@ -121,10 +129,10 @@ export class NoteRenames {
 
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
     const { undo: reverse, renaming, ...plan } = await this.plan(requests, options)
-    const updated = await this.#runner.run(
-      await this.#ports.withFiles(plan, { renaming }),
-      options.write,
-    )
+    const updated = await this.#runner.run(await this.#ports.withFiles(plan, { renaming }), {
+      write: options.write,
+      by: this.#by,
+    })
     if (!updated.ok) return updated
     const preferred = undoing(plan.repairs)
     const back = options.undo ?? this.change.bind(this)

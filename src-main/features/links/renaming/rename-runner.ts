@@ -2,6 +2,7 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { AssistantConnection } from '../../../../src-shared/ipc/assistants.ts'
 import type { RenameProgress } from '../../../../src-shared/ipc/status.ts'
 import { isSamePath, type NotePath, namesOf } from '../../../../src-shared/links/note-names.ts'
 import type { NewText } from '../../../core/attachments/text-files.ts'
@@ -13,6 +14,7 @@ import {
   type RenameJob,
   type RenamePlan,
   renameJobsMax,
+  rewritesAttachments,
   type Subject,
   tooManyRenames,
 } from '../../../core/notes/renaming/rename-job.ts'
@@ -43,7 +45,7 @@ export interface RenamesPorts extends PlanPorts {
   readonly clock: Clock
   readonly bulk: BulkRenames
   /** Resolves when the edit is saved here. */
-  write(id: NoteId, edit: Edit): Promise<Done>
+  write(id: NoteId, edit: Edit, by?: AssistantConnection): Promise<Done>
   /** The plan with what the rename changes in bases, in canvases and in the links to files. */
   withFiles(plan: RenamePlan, things: RenamedThings): Promise<RenamePlan>
   writeFile(file: NewText): Promise<Done>
@@ -61,6 +63,11 @@ export interface RenamesPorts extends PlanPorts {
   /** `progress` has changed. */
   progressed(): void
   warn(error: unknown): void
+}
+
+interface RunOptions extends Pick<RenameJob, 'by'> {
+  /** Makes the change itself, in place of the plan's notebooks. */
+  readonly write?: (() => Promise<Done>) | undefined
 }
 
 /** A quicker rename shows no progress. */
@@ -136,11 +143,12 @@ export class RenameRunner {
     return this.inTurn(work).finally(() => this.#requests--)
   }
 
-  /** Call in turn, with a plan for notes. `write` makes the change itself, in place of the plan's notebooks. */
-  async run(plan: RenamePlan, write?: () => Promise<Done>): Promise<Updated> {
+  /** Call in turn, with a plan for notes. */
+  async run(plan: RenamePlan, { write, by }: RunOptions = {}): Promise<Updated> {
     const error = this.#ports.writeBlocker()
     if (error !== null) return fail(error)
-    const job = plannedJob({ id: this.#ports.newToken(), subject: { kind: 'notes' } }, plan)
+    if (by !== undefined && plan.files.length > 0) return fail(rewritesAttachments)
+    const job = plannedJob({ id: this.#ports.newToken(), subject: { kind: 'notes' }, by }, plan)
     // Without the file a crash leaves some links unrepaired, and former names keep those working.
     await this.#store(job)
     return this.#advance(job, write === undefined ? {} : { apply: write })
@@ -206,6 +214,7 @@ export class RenameRunner {
     const named = await this.#name(
       isApplied ? job.changes.map(withoutNotebook) : job.changes,
       isApplied,
+      job.by,
     )
     if (!named.ok) return named
     // The rename stands if a file cannot be written.
@@ -223,23 +232,31 @@ export class RenameRunner {
   }
 
   /** `keepsDate`: another write has made the change, and has set the time of the note's last edit. */
-  async #name(changes: readonly PathChange[], keepsDate: boolean): Promise<Done> {
+  async #name(
+    changes: readonly PathChange[],
+    keepsDate: boolean,
+    by: RenameJob['by'],
+  ): Promise<Done> {
     const results = await Promise.all(
       changes.map(({ id, wishes: edits }) =>
-        this.#ports.write(id, (document, at) => {
-          const updatedAt = keepsDate ? draftOfDocument(document)?.updatedAt : undefined
-          return withMetadataEdits(
-            document,
-            updatedAt === undefined ? edits : [...edits, { kind: 'dates', updatedAt }],
-            at,
-          )
-        }),
+        this.#ports.write(
+          id,
+          (document, at) => {
+            const updatedAt = keepsDate ? draftOfDocument(document)?.updatedAt : undefined
+            return withMetadataEdits(
+              document,
+              updatedAt === undefined ? edits : [...edits, { kind: 'dates', updatedAt }],
+              at,
+            )
+          },
+          by,
+        ),
       ),
     )
     return results.find((result) => !result.ok && result.error.kind !== 'not-found') ?? ok(null)
   }
 
-  async #repair({ id: jobId, repairs }: RenameJob): Promise<Updated> {
+  async #repair({ id: jobId, repairs, by }: RenameJob): Promise<Updated> {
     const updated = new Set<NoteId>()
     const slice = this.#ports.slices()
     const onProgress = this.#progressFrom(50)
@@ -250,7 +267,7 @@ export class RenameRunner {
         if (after.ok && after.value !== document && repair.kind !== 'bases') updated.add(repair.id)
         return after
       }
-      writing.push(this.#ports.write(repair.id, edit))
+      writing.push(this.#ports.write(repair.id, edit, by))
       onProgress(writing.length, repairs.length)
       await slice()
     }
@@ -287,7 +304,7 @@ export class RenameRunner {
    * While this device was offline, another note may have taken the same path. That one keeps it, with its links, and the links
    * that were rewritten here are told apart.
    */
-  async #yieldTakenPaths({ changes, repairs }: RenamePlan): Promise<void> {
+  async #yieldTakenPaths({ changes, repairs, by }: RenameJob): Promise<void> {
     const { index, indexOf, now } = this.#ports
     await index.named()
     const requests = changes.flatMap(({ id, to, rivals }) => {
@@ -305,7 +322,7 @@ export class RenameRunner {
     if (requests.length === 0) return
     await index.read()
     const earlier = repairs.filter((repair) => 'rewrites' in repair)
-    await this.run(await planRename(this.#ports, requests, { earlier }))
+    await this.run(await planRename(this.#ports, requests, { earlier }), { by })
   }
 
   #isAt(id: NoteId, path: NotePath): boolean {
@@ -315,11 +332,11 @@ export class RenameRunner {
 }
 
 function plannedJob(
-  { id, subject }: Pick<RenameJob, 'id' | 'subject'>,
+  { id, subject, by }: Pick<RenameJob, 'id' | 'subject' | 'by'>,
   plan: RenamePlan,
 ): RenameJob {
   const { changes, repairs, files } = plan
-  return { id, subject, stage: 'planned', changes, repairs, files }
+  return { id, subject, stage: 'planned', changes, repairs, files, ...(by && { by }) }
 }
 
 function withoutText({ ready: _ready, ...repair }: PlannedRepair): PlannedRepair {

@@ -6,19 +6,24 @@
  * log then finds that the name is no longer a former one.
  */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { AssistantConnection } from '../../../../src-shared/ipc/assistants.ts'
 import type { Repair } from '../../../core/notes/renaming/rename-job.ts'
 import type { Created } from '../../../core/notes/writes/writes.ts'
 import { repairOf } from './rename-plan.ts'
 import type { RenameRunner, RenamesPorts } from './rename-runner.ts'
 
 /** Call before notes are created, and call the result with their ids. */
-export function watchCreation(ports: RenamesPorts, runner: RenameRunner): Created {
+export function watchCreation(
+  ports: RenamesPorts,
+  runner: RenameRunner,
+  by?: AssistantConnection,
+): Created {
   const since = ports.appliedIndex()
   const repair = async (ids: readonly NoteId[]): Promise<void> => {
     if (ids.length === 0 || !(await ports.committed(ids))) return
     await runner.inTurn(async () => {
       const repairs = await planRepairs(ports, ids, since)
-      if (repairs.length > 0) await runner.run({ changes: [], repairs, files: [] })
+      if (repairs.length > 0) await runner.run({ changes: [], repairs, files: [] }, { by })
     })
   }
   return (ids) => void repair(ids).catch(ports.warn)

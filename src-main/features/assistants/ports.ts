@@ -1,0 +1,30 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
+import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import type { Writes } from '../../core/notes/writes/writes.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+
+/** What this module needs of the current membership. */
+export interface RecordedNotes {
+  readonly selfId: DeviceId
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly documents: Pick<Documents, 'pending'>
+  readonly view: Pick<NotesView, 'metadata' | 'summary'>
+  readonly links: { settled(): Promise<void> }
+  readonly offload: Offload
+  writes(): Writes
+}
+
+export interface AssistantsPorts {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly random: Random
+  member(): Promise<RecordedNotes>
+  /** The records have changed. */
+  changed(): void
+  warn(error: unknown): void
+}

@@ -1,0 +1,124 @@
+/** The edit that takes a record's changes back [AS2], at most once [AS3]. */
+
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { type UndoResult, undoResults } from '../../../src-shared/ipc/assistants.ts'
+import { splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { withMetadataEdits, withTrashRecord } from '../../core/notes/writes/metadata-edit.ts'
+import { type Edit, type Edited, offloaded } from '../../core/notes/writes/planned-edit.ts'
+import { pushRestoration } from '../../core/notes/writes/restoring.ts'
+import { isStepMade, withRecords } from '../../core/notes/writes/rewrites.ts'
+import { noSuchNote } from '../../core/requests/errors.ts'
+import {
+  aspectsBetween,
+  type Content,
+  contentIn,
+  undone,
+  withContent,
+} from '../../core/undoing/contents.ts'
+import { type RevertedText, revertedInTurn } from '../../core/undoing/reverted-texts.ts'
+import {
+  type Document,
+  dataKindOfDocument,
+  neverMapped,
+  rewritesOf,
+} from '../../logic/edits/document.ts'
+import { revAfter, withoutSides } from '../../logic/edits/queue.ts'
+import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
+import { stepRecord } from '../../logic/edits/rewrites/records.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
+import { type NoteRecord, runsOf, type Step, withoutUnmade } from './note-record.ts'
+
+interface UndoOptions {
+  readonly offload: Offload
+  /** The connection's other notes stay as they are. */
+  readonly isAlone: boolean
+  report(result: UndoResult): void
+}
+
+/** Null: the changes stand. After a kill, only the note may know of the undo. */
+export function earlierUndo(record: NoteRecord, document: Document): UndoResult | null {
+  return (
+    record.undo ?? undoResults.find((each) => isStepMade(document, markOf(record, each))) ?? null
+  )
+}
+
+export function undoEdit(record: NoteRecord, { offload, isAlone, report }: UndoOptions): Edit {
+  return offloaded(offload, (planned) => {
+    const shown = contentIn(planned)
+    if (shown === null) return fail(noSuchNote)
+    const runs = runsOf(withoutUnmade(record, shown))
+    const finish = (document: Document, reverted: RevertedText, at: string): Edited => {
+      const now = contentIn(document)
+      if (now === null) return fail(noSuchNote)
+      const content = withoutRuns(now, runs, reverted)
+      const created = record.isCreated ? runs[0]?.after : undefined
+      const result = reverted.hasConflict ? 'conflict' : resultOf(document, content, created)
+      const target = { ...content, trashed: content.trashed || result === 'trashed' }
+      report(result)
+      const edited = withText(document, target, reverted, at)
+      const set = edited.ok ? withContent(document, edited.value, now, target, at, isAlone) : edited
+      if (!set.ok) return set
+      const trashing = target.trashed ? withTrashRecord(set.value, { kind: 'trash' }, false) : []
+      const placed = withMetadataEdits(set.value, trashing, at)
+      return placed.ok
+        ? withRecords(placed.value, [stepRecord(markOf(record, result))], at)
+        : placed
+    }
+    const args: Parameters<typeof revertedInTurn> = [
+      textChangesOf(runs),
+      shown.text,
+      rewritesOf(planned),
+      dataKindOfDocument(planned),
+    ]
+    return ok({ work: revertedInTurn, args, length: lengthOf(runs) + shown.text.length, finish })
+  })
+}
+
+export function textChangesOf(runs: readonly Step[]): Parameters<typeof revertedInTurn>[0] {
+  return runs.map(({ before, after }) => ({ before: before.text, after: after.text }))
+}
+
+export function lengthOf(runs: readonly Step[]): number {
+  return runs.reduce((sum, { before }) => sum + before.text.length, 0)
+}
+
+export function withoutRuns(
+  now: Content,
+  runs: readonly Step[],
+  { changes }: RevertedText,
+): Content {
+  const content = runs.reduceRight((later, { before, after }) => undone(later, before, after), now)
+  return { ...content, text: splice(now.text, changes) }
+}
+
+/** A link that Quire has repaired in a new note is nobody's edit. */
+function resultOf(document: Document, content: Content, created: Content | undefined): UndoResult {
+  if (created === undefined) return 'undone'
+  const [text] = followingRewrites(
+    [created.text, content.text, ''],
+    rewritesOf(document),
+    dataKindOfDocument(document),
+  )
+  return content.trashed || aspectsBetween({ ...created, text }, content).length === 0
+    ? 'trashed'
+    : 'kept'
+}
+
+function withText(
+  document: Document,
+  target: Content,
+  { changes, hasConflict }: RevertedText,
+  at: string,
+): Edited {
+  // It leaves Trash first, or other devices would report an edit there.
+  const leaving = target.trashed ? [] : withTrashRecord(document, { kind: 'restore' }, true)
+  const outside = withMetadataEdits(document, leaving, at)
+  if (!outside.ok) return outside
+  const merged = hasConflict ? withoutSides(revAfter(document.pending)) : undefined
+  const edited = pushRestoration(outside.value, { changes, merged }, at)
+  return edited.ok ? ok(neverMapped(edited.value)) : edited
+}
+
+function markOf({ token }: NoteRecord, result: UndoResult): string {
+  return `${token} ${result}`
+}
