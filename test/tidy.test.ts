@@ -73,6 +73,7 @@ const layers = [
   ['app'],
   ['entry/operations'],
   ['entry/serve', 'entry/phone'],
+  ['entry/mcp'],
   ['entry/shell', 'entry/cli'],
   ['entry/launch'],
 ].map((names) => names.map((name) => `src-main/${name}`))
@@ -432,7 +433,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['node:zlib'],
   },
   'src-main/core/search': {
-    modules: ['src-shared', 'src-main/logic', 'src-main/core/derived'],
+    modules: ['src-shared', 'src-main/logic', 'src-main/core/derived', 'src-main/core/requests'],
     packages: [],
   },
   'src-main/core/state': deviceModule('state', 'lowdb'),
@@ -551,6 +552,15 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['electron', 'zod', 'node:*'],
   },
+  'src-main/entry/mcp': {
+    modules: [
+      'src-shared',
+      'src-main/app/version.ts',
+      'src-main/core/requests/notebook-limit.ts',
+      'src-main/entry/serve/api-client.ts',
+    ],
+    packages: ['@modelcontextprotocol/sdk', 'zod', 'node:crypto', 'node:stream', 'node:timers'],
+  },
   // Every command loads these files, so they reach a device only through the API or `loadEngine`.
   'src-main/entry/cli': {
     modules: [
@@ -561,6 +571,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/features/import/folder-listing.ts',
       'src-main/features/import/limits.ts',
       'src-main/entry/serve/api-client.ts',
+      'src-main/entry/mcp/server.ts',
       'src-main/entry/operations/note-lookup.ts',
       'src-main/entry/serve/options.ts',
     ],

@@ -5,7 +5,9 @@ import type { MessageParams } from '../i18n/message.ts'
 /** Deep readonly. */
 export type Frozen<T> = T extends string | number | boolean | null | undefined
   ? T
-  : { readonly [K in keyof T]: Frozen<T[K]> }
+  : unknown extends T
+    ? T
+    : { readonly [K in keyof T]: Frozen<T[K]> }
 
 export type Public<Schema extends z.ZodType> = Frozen<z.input<Schema>>
 

@@ -12,6 +12,7 @@ export const quick = [
   'data/',
   'entry/cli/',
   'entry/launch/',
+  'entry/mcp/',
   'entry/operations/',
   'entry/phone/',
   'entry/serve/',

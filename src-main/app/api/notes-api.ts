@@ -33,6 +33,7 @@ import type {
 } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
+import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { SearchRequest } from '../../core/search/search.ts'
 import { type SuggestionRequest, suggest } from '../../core/search/suggestion.ts'
@@ -182,8 +183,8 @@ export class NotesApi {
     return (await this.#writes()).appendText(id, text, wait)
   }
 
-  async edit(id: NoteId, request: EditNote, wait: Wait): Writing {
-    return this.#moving(id, request, wait, (writes, ms) => writes.edit(id, request, ms))
+  async edit(id: NoteId, request: EditNote, wait: Wait, notebooks?: NotebookLimit): Writing {
+    return this.#moving(id, request, wait, (writes, ms) => writes.edit(id, request, ms), notebooks)
   }
 
   /** Tries every edit, and returns the first error. Resolves when all are saved here. */
@@ -237,12 +238,18 @@ export class NotesApi {
     { notebook }: Pick<EditNote, 'notebook'>,
     wait: Wait,
     write: (writes: Writes, wait: Wait) => Writing,
+    notebooks?: NotebookLimit,
   ): Writing {
     const member = await this.#ports.member()
     const writes = member.writes()
     const moves = movesAmong(member.links, [{ id, notebook }])
     if (moves.length === 0) return write(writes, wait)
-    const moved = await withLinksRepaired(member.links, moves, () => write(writes, { ms: 0 }))
+    const moved = await withLinksRepaired(
+      member.links,
+      moves,
+      () => write(writes, { ms: 0 }),
+      notebooks,
+    )
     return moved.ok ? writes.change(id, ok, wait) : moved
   }
 

@@ -16,6 +16,7 @@ import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
 import { keepBest } from '../../../src-shared/notes/list-order.ts'
 import { folded } from '../../../src-shared/notes/scope.ts'
+import { allowsNotebook, type NotebookLimit } from '../requests/notebook-limit.ts'
 import type { IndexedNote, LinkIndex } from './link-index.ts'
 
 /** Starts a loop that gives other work a turn now and then. */
@@ -198,12 +199,14 @@ export async function notesWithOpenTasks(
 export async function tagCounts(
   index: LinkIndex,
   option: DataNotesOption | null,
+  notebooks?: NotebookLimit,
 ): Promise<readonly TagCount[]> {
   await index.read()
   const counts = new Map<string, { tag: string; own: number; count: number }>()
   for (const { trashed, tags, text, names } of index.all()) {
     const all = [...tags, ...(text?.propertyTags ?? []), ...(text?.tags ?? [])]
     if (trashed || all.length === 0 || !isIncluded(names.dataKind, option)) continue
+    if (!allowsNotebook(notebooks, names.folder)) continue
     const isExactByKey = new Map<string, boolean>()
     for (const whole of all) {
       const parts = whole.split('/')

@@ -5,23 +5,22 @@ import { nameFieldsIn } from '../../../src-shared/links/note-names.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { type ExportedNote, exportPaths } from '../note-files/export-paths.ts'
 import type { IndexedNotes } from './indexed-notes.ts'
-import type { LinkIndex } from './link-index.ts'
 import type { NoteReader } from './note-reader.ts'
 
 /** A path depends on all other notes' paths, so they are worked out together, once for each version of the names. */
-const cache = new WeakMap<LinkIndex, { version: number; paths: ReadonlyMap<NoteId, string> }>()
+const cache = new WeakMap<NoteReader, { version: number; paths: ReadonlyMap<NoteId, string> }>()
 
 /** Of the Markdown notes outside the trash. */
 export function notePaths({
   index,
   notes,
 }: Pick<IndexedNotes, 'index' | 'notes'>): ReadonlyMap<NoteId, string> {
-  const known = cache.get(index)
+  const known = cache.get(notes)
   if (known?.version === index.namesVersion) return known.paths
   const all = [...index.names.notes()].flatMap(({ id }) => asExported(notes, id))
   const markdown = all.filter(({ dataKind }) => dataKind === undefined)
   const paths = new Map(exportPaths(markdown).map(({ path, note }) => [note.id, path]))
-  cache.set(index, { version: index.namesVersion, paths })
+  cache.set(notes, { version: index.namesVersion, paths })
   return paths
 }
 

@@ -8,6 +8,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 export type ApiErrorKind =
   | 'malformed' //            400 invalid, or over a limit other than size
   | 'wrong-code' //           403
+  | 'outside-notebooks' //    403 the change would reach beyond the request's notebooks
   | 'not-found' //            404 no such note, or purged
   | 'no-such-file' //         404
   | 'unknown-device' //       404 no such member, or nobody nearby under that ref

@@ -12,6 +12,7 @@ import type { DerivedCache } from '../derived/derived-cache.ts'
 import type { KeyedText } from '../derived/note-texts.ts'
 import type { Segment } from '../derived/segment.ts'
 import { type Slot, slotAt } from '../derived/segment-set.ts'
+import { allowsNote, type NotebookLimit } from '../requests/notebook-limit.ts'
 import { hasBit, type NoteBitset } from './signature-lookup.ts'
 
 export type SearchMetadata = Pick<Note, 'fields' | 'trashed' | 'createdAt' | 'updatedAt' | 'origin'>
@@ -37,13 +38,18 @@ export interface Order {
   readonly lanes: readonly (Segment | null)[]
 }
 
+/** Which notes a search looks at. */
+export interface CandidateOption extends DataNotesOption {
+  readonly notebooks?: NotebookLimit
+}
+
 /** The notes to search. Their order is fixed at the start, but each note is read in its current state. */
 export class Candidates {
   readonly order: Order
   readonly notes: SearchedNotes
-  readonly #option: DataNotesOption
+  readonly #option: CandidateOption
 
-  constructor(order: Order, notes: SearchedNotes, option: DataNotesOption) {
+  constructor(order: Order, notes: SearchedNotes, option: CandidateOption) {
     this.#option = option
     this.order = order
     this.notes = notes
@@ -79,6 +85,7 @@ export class Candidates {
   row(id: NoteId, position = -1): Row | null {
     const metadata = this.notes.metadata(id)
     if (metadata === null || !isIncluded(dataKindOf(metadata.fields), this.#option)) return null
+    if (!allowsNote(this.#option.notebooks, metadata)) return null
     return new Row(this, id, metadata, position)
   }
 

@@ -1,5 +1,4 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { type Age, byAge } from '../../../src-shared/notes/list-order.ts'
@@ -7,7 +6,13 @@ import type { Condition } from '../../../src-shared/notes/query.ts'
 import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { KeyedText } from '../derived/note-texts.ts'
 import { slotAt } from '../derived/segment-set.ts'
-import { Candidates, type Order, type Row, type SearchedNotes } from './candidates.ts'
+import {
+  type CandidateOption,
+  Candidates,
+  type Order,
+  type Row,
+  type SearchedNotes,
+} from './candidates.ts'
 import { Matcher, searchSliceMs } from './matching.ts'
 import { search } from './search.ts'
 import { Lookup, union } from './signature-lookup.ts'
@@ -72,7 +77,7 @@ export class SearchIndex {
   }
 
   /** Every note as it is now, newest first. */
-  async candidates(option: DataNotesOption = { dataNotes: true }): Promise<Candidates> {
+  async candidates(option: CandidateOption = { dataNotes: true }): Promise<Candidates> {
     await this.#ports.derived.load()
     return new Candidates(this.#currentOrder(), this.#ports, option)
   }

@@ -1,5 +1,4 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import {
@@ -11,7 +10,7 @@ import { type Condition, readQuery, wantedTerms } from '../../../src-shared/note
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
 import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
-import type { Candidates, Row } from './candidates.ts'
+import type { CandidateOption, Candidates, Row } from './candidates.ts'
 import { FileMatches, type SearchedFiles } from './file-matches.ts'
 import { type HitOrder, inOrder } from './hit-order.ts'
 import { Matcher, type MatchRequest } from './matching.ts'
@@ -26,7 +25,7 @@ const regexCountBudgetMs = 15_000
 
 const foundNothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
-export interface SearchRequest extends HitOrder, DataNotesOption {
+export interface SearchRequest extends HitOrder, CandidateOption {
   readonly query: string
   /** The query as a regular expression, for titles and texts. Files are not searched then. */
   readonly regex?: SearchRegex | null

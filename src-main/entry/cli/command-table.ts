@@ -7,6 +7,7 @@ import { doctor } from './commands/doctor.ts'
 import { edit } from './commands/edit.ts'
 import { exportNotes } from './commands/export.ts'
 import { importNotes } from './commands/import.ts'
+import { mcp } from './commands/mcp.ts'
 import { list, search, show, tasks } from './commands/read.ts'
 import { restore } from './commands/restore.ts'
 import { service } from './commands/service.ts'
@@ -30,6 +31,7 @@ export const commands: readonly Command[] = [
   tasks,
   view,
   clip,
+  mcp,
   importNotes,
   exportNotes,
   backup,

@@ -9,6 +9,7 @@ import type { Frozen, Public } from '../../../src-shared/ipc/public-schema.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { NotesDevice } from '../../app/guest/notes-device.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
+import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { Parameter } from './parameters.ts'
 
@@ -17,6 +18,8 @@ interface Caller {
   readonly window: WindowId
   /** A route's `wait` parameter. Otherwise a write does not wait for the group, only until it is saved here. */
   readonly wait: Wait
+  /** A route's `within` parameter. */
+  readonly within?: NotebookLimit
 }
 
 export interface HttpCaller extends Caller {
@@ -85,7 +88,7 @@ export interface Operation {
 
 type ValueOf<R> = R extends { ok: true; value: infer V } ? V : Exclude<R, { ok: false }>
 type Values<P> = {
-  [K in Exclude<keyof P, 'wait'>]: P[K] extends Parameter<infer Value> ? Value : never
+  [K in Exclude<keyof P, 'wait' | 'within'>]: P[K] extends Parameter<infer Value> ? Value : never
 }
 type None = Record<never, never>
 

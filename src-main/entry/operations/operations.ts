@@ -11,6 +11,7 @@ import { historyOperations } from './tables/history.ts'
 import { historySearchOperations } from './tables/history-search.ts'
 import { importOperations } from './tables/imports.ts'
 import { linkOperations } from './tables/links.ts'
+import { nameOperations } from './tables/names.ts'
 import { noteOperations } from './tables/notes.ts'
 import { openNoteOperations } from './tables/open-notes.ts'
 import { pairingOperations } from './tables/pairing.ts'
@@ -25,6 +26,7 @@ import { viewOperations } from './tables/views.ts'
 
 export const operations = [
   ...noteOperations,
+  ...nameOperations,
   ...openNoteOperations,
   ...draftOperations,
   ...propertyOperations,

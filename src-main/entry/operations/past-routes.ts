@@ -7,11 +7,13 @@ import { int, named, stringOrNull } from '../../../src-shared/ipc/public-schema.
 import { timeSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { ListNotes } from '../../core/notes/reading/note-list.ts'
+import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import type { PastRow } from '../../features/history/past/past-notes.ts'
 import type { When } from '../../features/history/past/timelines.ts'
 import { invalid, parameter, wholeNumber } from './parameters.ts'
 import { unwrap } from './problem.ts'
 import { publicFile } from './shared-schemas.ts'
+import { requireNoLimit } from './within.ts'
 
 export const momentParams = {
   at: parameter({ type: 'string', format: 'date-time' }, (text, name) => {
@@ -29,7 +31,12 @@ export const moment = named('Moment', () => ({ index: int, at: stringOrNull })).
 export const historyMark = z.enum(historyMarks).optional()
 
 /** Null: the present. */
-export function whenOf(at: string | null = null, index: number | null = null): When | null {
+export function whenOf(
+  at: string | null = null,
+  index: number | null = null,
+  limit?: NotebookLimit,
+): When | null {
+  if (at !== null || index !== null) requireNoLimit(limit, 'a past moment')
   if (at !== null && index !== null) invalid('index', 'either this or `at`')
   if (at !== null) return { at }
   return index === null ? null : { index }

@@ -30,6 +30,7 @@ const rows: Readonly<Record<ProblemKind, Pick<Problem, 'status' | 'title'>>> = {
   'wrong-code': { status: 403, title: 'Wrong code' },
   'foreign-origin': { status: 403, title: 'Origin not allowed' },
   'foreign-host': { status: 403, title: 'Host not allowed' },
+  'outside-notebooks': { status: 403, title: 'Outside the allowed notebooks' },
   'not-found': { status: 404, title: 'Note not found' },
   'no-such-file': { status: 404, title: 'File not found' },
   'unknown-device': { status: 404, title: 'Device not found' },

@@ -25,15 +25,20 @@ export class ApiError extends Error {
 
 export type ApiResult<Name extends keyof Routes> = Routes[Name]['result']
 export type ApiParams<Name extends keyof Routes> = {
-  readonly [Key in Routes[Name]['params']]?: string | number | boolean
+  readonly [Key in Routes[Name]['params']]?: string | number | boolean | readonly string[]
 } & Record<PathParams<Name>, string | number>
+
+/** The routes that take this parameter. */
+export type RouteWith<Param extends string> = {
+  [Name in keyof Routes]: Param extends Routes[Name]['params'] ? Name : never
+}[keyof Routes]
 
 type PathParams<Path> = Path extends `${string}{${infer Key}}${infer Rest}`
   ? (Key extends `+${infer Name}` ? Name : Key) | PathParams<Rest>
   : never
 
 /** Only what the route needs is required. */
-type Arguments<Name extends keyof Routes> = [keyof Routes[Name]['body']] extends [never]
+export type ApiArguments<Name extends keyof Routes> = [keyof Routes[Name]['body']] extends [never]
   ? [PathParams<Name>] extends [never]
     ? [params?: ApiParams<Name>, upload?: Readable]
     : [params: ApiParams<Name>, upload?: Readable]
@@ -66,14 +71,16 @@ export class ApiClient {
   /** `params` go into the route's path or its query. A `Readable` body is sent as it is, any other as JSON. Throws an `ApiError`. */
   async call<Name extends keyof Routes>(
     route: Name,
-    ...rest: Arguments<Name>
+    ...rest: ApiArguments<Name>
   ): Promise<ApiResult<Name>> {
     const [params = {}, body] = rest as [Record<string, unknown>?, unknown?]
     let [method = '', path = ''] = route.split(' ')
     const query = new URLSearchParams()
     for (const [name, value] of Object.entries(params)) {
       const filled = path.replace(new RegExp(`{\\+?${name}}`), encodeURIComponent(String(value)))
-      if (filled === path && value !== undefined) query.set(name, String(value))
+      if (filled === path && value !== undefined) {
+        for (const each of [value].flat()) query.append(name, String(each))
+      }
       path = filled
     }
     const json = { headers: { 'content-type': 'application/json' } }

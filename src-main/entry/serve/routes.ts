@@ -7,6 +7,7 @@ import type { ApiError } from '../../core/requests/errors.ts'
 import type { HttpCaller, Operation, Route } from '../operations/operation.ts'
 import { operations } from '../operations/operations.ts'
 import { unwrap } from '../operations/problem.ts'
+import { requireNote } from '../operations/within.ts'
 import { deviceFor } from './assistant-requests.ts'
 import { readJson } from './body.ts'
 import { openApiRoute } from './openapi.ts'
@@ -32,10 +33,14 @@ export function addRoutes(app: Api, device: Device, ports: StreamPorts): void {
 async function respond(route: Route, device: Device, http: HttpCaller['http']): Promise<Response> {
   const { params = {}, body, output, present, isCreated, isPending } = route
   const read = Object.entries(params).map(([name, each]) => [name, each.read(http.req, name)])
-  const { wait: ms = 0, ...given } = Object.fromEntries(read)
+  const { wait: ms = 0, within, ...given } = Object.fromEntries(read)
   const fields = body && ((await readJson(http.env.incoming, body)) as object)
   const input = { ...fields, ...given } as never
-  const result = await route.run(input, device, { window: 'http', wait: { ms }, http })
+  const isLimited = within !== undefined && 'id' in given
+  if (isLimited) await requireNote(device, within, given.id)
+  const result = await route.run(input, device, { window: 'http', wait: { ms }, within, http })
+  // The note may have been moved out while it was read.
+  if (isLimited && route.name.startsWith('GET')) await requireNote(device, within, given.id)
   if (output === undefined) return result as Response
   const value = (isOutcome(result) ? unwrap(result) : result) as never
   const status = isPending?.(value) ? 202 : isCreated === true || isCreated?.(value) ? 201 : 200

@@ -1,6 +1,6 @@
 /** Finds or creates the note of a day or a week. */
 
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { dateAt } from '../../../src-shared/daily/periodic-names.ts'
 import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'
 import type { DailyNote } from '../../../src-shared/ipc/daily.ts'
@@ -13,6 +13,11 @@ import { type LocalTime, localTimeOf } from '../../../src-shared/time/local-time
 import { type WeekRule, weeksOfRegion } from '../../../src-shared/time/weeks.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Result } from '../../core/requests/errors.ts'
+import {
+  allowsNotebook,
+  beyondLimit,
+  type NotebookLimit,
+} from '../../core/requests/notebook-limit.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { templateMark } from '../../logic/edits/template-creation.ts'
 import { PeriodicNotes } from '../../logic/periodic/periodic-notes.ts'
@@ -31,6 +36,8 @@ interface DayRequest extends Partial<LocalTime> {
   readonly period?: Period
   /** The weeks of the user's region. */
   readonly region?: WeekRule
+  /** A note outside them is refused, and a template outside them is not used. */
+  readonly notebooks?: NotebookLimit
 }
 
 export interface OpenedDay extends DailyNote {
@@ -55,15 +62,20 @@ export async function openDailyNote(
   const key = names.keyOf(date)
   const id = ownId(ports, period, key)
   const existing = view.summary(id)
-  if (existing?.trashed === false) return ok({ id, date, state: 'found', written: null })
-
   // An imported vault has daily notes with other ids.
-  const named = (await namedNotes(ports, periodic)).get(key)
-  if (named !== undefined) return ok({ id: named.id, date, state: 'found', written: null })
-  const template = templateOf(ports, setting)
+  const found =
+    existing?.trashed === false ? existing : (await namedNotes(ports, periodic)).get(key)
+  const notebook = notebookOfPath(periodic.pathOf(date))
+  const isAllowed = (note: { readonly notebook: string | null }): boolean =>
+    allowsNotebook(request.notebooks, note.notebook)
+  if (!isAllowed(found ?? existing ?? { notebook }))
+    return fail(beyondLimit(`The note of that ${period} belongs`))
+  if (found !== undefined) return ok({ id: found.id, date, state: 'found', written: null })
+
+  const chosen = templateOf(ports, setting)
+  const template = chosen !== null && isAllowed(chosen) ? chosen : null
   const text = existing !== null || template === null ? null : await links.notes.text(template.id)
   const title = names.titleOf(date)
-  const notebook = notebookOfPath(periodic.pathOf(date))
   const titleOfDay = (ms: number): string => days.names.titleOf(dateAt(ms))
   const values = { date, time, title, notebook, weeks: names.weeks, titleOfDay }
   const { text: body, ...hints } = fillTemplate(text ?? '', values)

@@ -15,6 +15,7 @@ import { anchorOf, detached, linkNameOf } from '../../../src-shared/links/note-l
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { baseOf, linkedNote } from '../../core/link-index/link-queries.ts'
+import { allowsNote, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import { offloadFor } from '../../logic/scheduling/offload.ts'
 import { sentenceAround } from '../../logic/text/sentences.ts'
 import { type BacklinkPorts, findBacklinks } from './backlinks.ts'
@@ -91,4 +92,20 @@ export async function listLinks(
     return { ...source, target, noteId, ...anchorOf(link), embed }
   })
   return { path, links, backlinks: backlinks.notes }
+}
+
+/** A link to an attachment, or to a note outside the notebooks, becomes a link to nothing. */
+export function linksWithin(
+  { notes }: Pick<BacklinkPorts, 'notes'>,
+  { path, links, backlinks }: NoteLinks,
+  notebooks: NotebookLimit,
+): NoteLinks {
+  const isAllowed = (id: NoteId | null): boolean =>
+    allowsNote(notebooks, id === null ? null : notes.note(id))
+  const nowhere = { target: null, noteId: null, dataKind: undefined }
+  return {
+    path,
+    links: links.map((link) => (isAllowed(link.noteId) ? link : { ...link, ...nowhere })),
+    backlinks: backlinks.filter(({ id }) => isAllowed(id)),
+  }
 }

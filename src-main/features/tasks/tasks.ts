@@ -10,6 +10,7 @@ import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { markdownOfDocument, withMarkdownEdits } from '../../core/notes/writes/replacements.ts'
 import { type ApiError, notNow } from '../../core/requests/errors.ts'
+import { allowsNotebook, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import type { TaskChange } from './task-changes.ts'
 import { TaskList } from './task-list.ts'
 
@@ -22,13 +23,20 @@ export interface TaskParts {
 /** One for each membership, because log indexes start again in another group. */
 const lists = new WeakMap<TaskParts, TaskList>()
 
-export function listTasks(member: TaskParts, request: TasksRequest): Promise<TaskPage> {
+export function listTasks(
+  member: TaskParts,
+  request: TasksRequest,
+  notebooks?: NotebookLimit,
+): Promise<TaskPage> {
   const { view, links } = member
   const list = lists.get(member) ?? new TaskList()
   lists.set(member, list)
   const ports = {
     candidates: () => notesWithOpenTasks(links.index, request),
-    note: (id: NoteId) => view.summary(id),
+    note: (id: NoteId) => {
+      const note = view.summary(id)
+      return note !== null && allowsNotebook(notebooks, note.notebook) ? note : null
+    },
     tasks: async (id: NoteId) => (await links.notes.facts(id))?.tasks ?? null,
     text: (id: NoteId) => links.notes.markdown(id),
     pause: links.slices(),

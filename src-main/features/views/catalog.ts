@@ -29,6 +29,8 @@ export interface CatalogPorts extends IndexedNotes {
   readonly attachments: Pick<Attachments, 'names' | 'records' | 'dataFiles'>
   /** Of a text that is not in memory, in UTF-16 units. */
   storedLength(id: NoteId): number
+  /** The catalog serves one request, and follows no changes. */
+  readonly isTemporary?: boolean
 }
 
 /** How many resolved links are remembered, and how long their names may be. An expression can make up any number. */
@@ -56,6 +58,7 @@ export class Catalog implements Vault {
 
   constructor(ports: CatalogPorts) {
     this.#ports = ports
+    if (ports.isTemporary) return
     ports.index.subscribe((id) => {
       if (id === null) this.#changed = null
       else this.#changed?.add(id)

@@ -11,6 +11,7 @@ import type {
 } from '../../../src-shared/ipc/views.ts'
 import { shortened } from '../../../src-shared/views/faults.ts'
 import { type ApiError, failWith, noSuchNote } from '../../core/requests/errors.ts'
+import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import {
   plainQuery,
   queryPage,
@@ -29,6 +30,7 @@ import type { Work } from '../../logic/evaluator/run.ts'
 import type { Environment } from '../../logic/evaluator/scope.ts'
 import type { Value } from '../../logic/evaluator/values.ts'
 import { Catalog, type CatalogPorts } from './catalog.ts'
+import { limitedPorts } from './limited-ports.ts'
 
 export interface ViewsPorts extends CatalogPorts {
   /** ISO 8601. */
@@ -59,6 +61,12 @@ export class Views {
   constructor(ports: ViewsPorts) {
     this.#ports = ports
     this.#catalog = new Catalog(ports)
+  }
+
+  /** For one request. */
+  within(notebooks: NotebookLimit): Pick<Views, 'plain'> {
+    if (notebooks === undefined) return this
+    return new Views({ ...this.#ports, ...limitedPorts(this.#ports, notebooks) })
   }
 
   /** `locate`: the id of a note, or the key of a query's row, whose position is wanted. */

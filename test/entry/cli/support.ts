@@ -5,7 +5,7 @@ import { runCli } from '../../../src-main/entry/cli/run.ts'
 export interface RunOptions {
   cwd?: string
   env?: Record<string, string>
-  stdin?: string | Buffer
+  stdin?: string | Buffer | Readable
   isTerminal?: boolean
   /** Makes standard input a terminal, at which each prompt gets the next of these keystrokes. */
   typed?: readonly string[]
@@ -33,7 +33,8 @@ export async function quire(args: readonly string[], options: RunOptions = {}) {
     // A command without --data-dir must never reach the notes of whoever runs the tests.
     env: { PATH: process.env.PATH, XDG_CONFIG_HOME: '/dev/null/config', ...env },
     dist: resolve(import.meta.dirname, '../../../dist'),
-    stdin: () => keyboard ?? Readable.from([Buffer.from(stdin)]),
+    stdin: () =>
+      keyboard ?? (stdin instanceof Readable ? stdin : Readable.from([Buffer.from(stdin)])),
     loadEngine: () => import('../../../src-main/entry/cli/engine/entry.ts'),
   }
   const streams = { stdout: stream('stdout'), stderr: stream('stderr'), isStdoutFile: () => false }

@@ -8,6 +8,7 @@ import type { Age } from '../../../../src-shared/notes/list-order.ts'
 import { type Condition, queryLengthMax, readQuery } from '../../../../src-shared/notes/query.ts'
 import type { SearchRegex } from '../../../../src-shared/notes/search-matches.ts'
 import type { ApiError } from '../../requests/errors.ts'
+import type { NotebookLimit } from '../../requests/notebook-limit.ts'
 import { readCursor } from './page-cursor.ts'
 
 export interface ListNotes extends DataNotesOption {
@@ -17,6 +18,7 @@ export interface ListNotes extends DataNotesOption {
   readonly tag: string | null
   /** Absent or null: no filter by notebook. */
   readonly notebook?: string | null
+  readonly notebooks?: NotebookLimit
   /** Null is the same as false. */
   readonly trashed: boolean | null
   /** 1 to `listLimitMax`. */

@@ -45,6 +45,7 @@ import {
 } from '../../cluster/replication/replication-status.ts'
 import type { DerivedCache } from '../../derived/derived-cache.ts'
 import type { ApiError } from '../../requests/errors.ts'
+import { allowsNotebook } from '../../requests/notebook-limit.ts'
 import { type SearchRequest, search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
 import { carriersOf } from '../carrying/carrier-rules.ts'
@@ -208,6 +209,7 @@ export class NotesView {
     const matches = (key: Pick<ListKey, 'id' | 'trashed' | 'tags' | 'notebook'>) =>
       key.trashed === (request.trashed ?? false) &&
       isIncluded(this.dataKind(key.id), request) &&
+      allowsNotebook(request.notebooks, key.notebook) &&
       (tag === null ||
         hasTag(
           { tags: this.#tags(key.id, key.tags), inlineTags: this.#ports.inlineTags(key.id) },
@@ -232,7 +234,7 @@ export class NotesView {
       const note = this.summary(key.id, group)
       if (listed.length === request.limit) return ok({ notes, cursor: cursorAfter(listed) })
       listed.push(key)
-      if (note !== null) notes.push(note)
+      if (note !== null && allowsNotebook(request.notebooks, note.notebook)) notes.push(note)
     }
     return ok({ notes, cursor: null })
   }

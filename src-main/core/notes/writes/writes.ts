@@ -14,6 +14,7 @@ import { awaitedSeqOf, type Fate, type OpenNote, type Waiter } from '../document
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, keepingDate, withMetadataEdits, withTrashRecord } from './metadata-edit.ts'
+import { type Replacement, withPassageReplaced } from './passage.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
 import type { Confirm, NoteChange } from './recorder.ts'
 import { restoringText } from './restoring.ts'
@@ -151,6 +152,16 @@ export class Writes {
 
   appendText(id: NoteId, text: string, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, (document, at) => appended(document, text, at))
+  }
+
+  /** The passage is looked for in the text as it is when the edit is made. */
+  replacePassage(id: NoteId, replacement: Replacement, wait: Wait): Promise<Result> {
+    const isLive = this.#isLive(id)
+    const plan = (document: Document) => {
+      const body = withPassageReplaced(document.text, replacement)
+      return body.ok ? planText(document, { body: body.value, baseRev: null, isLive }) : body
+    }
+    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
   }
 
   changeText(id: NoteId, request: ChangeText, wait: Wait): Promise<Result> {

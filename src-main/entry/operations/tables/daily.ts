@@ -9,6 +9,7 @@ import { isTimeOfDay } from '../../../../src-shared/time/local-time.ts'
 import { openDailyNote } from '../../../features/daily/daily-note.ts'
 import { guest, route } from '../operation.ts'
 import { wait } from '../parameters.ts'
+import { within } from '../within.ts'
 
 const day = z.strictObject({
   date: calendarDay.optional(),
@@ -25,10 +26,11 @@ export const dailyOperations = [
     return ok(note)
   }),
   route('POST /v1/daily', 'Find or create the note of a day or a week', {
-    params: { wait },
+    params: { wait, within },
     body: day,
     output: dailyNote,
-    run: async (request, device, { wait }) => openDailyNote(await device.member(), request, wait),
+    run: async (request, device, { wait, within }) =>
+      openDailyNote(await device.member(), { ...request, notebooks: within }, wait),
     isCreated: ({ state }) => state === 'created',
     isPending: ({ written }) => written?.state === 'saved',
   }),

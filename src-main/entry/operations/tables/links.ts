@@ -26,15 +26,16 @@ import {
   tagCounts,
 } from '../../../core/link-index/link-queries.ts'
 import { noSuchNote, type Result } from '../../../core/requests/errors.ts'
+import type { NotebookLimit } from '../../../core/requests/notebook-limit.ts'
 import { homeIn } from '../../../features/files/link-names.ts'
 import { findBacklinks, findMentions, withSentences } from '../../../features/links/backlinks.ts'
 import { exportLocations } from '../../../features/links/export-locations.ts'
 import { linkMention, nameBlock } from '../../../features/links/link-edits.ts'
-import { listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
+import { linksWithin, listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
 import { cardPaths } from '../../../features/links/renaming/canvas-renames.ts'
 import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
 import { guest, nothing, route } from '../operation.ts'
-import { flag, note, noteWrite } from '../parameters.ts'
+import { flag, note } from '../parameters.ts'
 import {
   dataNotesField,
   dataNotesOption,
@@ -43,6 +44,7 @@ import {
   originSchema,
   saved,
 } from '../shared-schemas.ts'
+import { limitedWrite, within } from '../within.ts'
 
 const graphDepthMax = 3
 
@@ -113,14 +115,14 @@ export const linkOperations = [
     findBacklinks(await linksOf(device), request, withSentences),
   ),
   route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
-    params: { id: note, dataNotes: flag },
+    params: { id: note, dataNotes: flag, within },
     output: noteLinks,
-    run: async ({ id, dataNotes }, device) => {
+    run: async ({ id, dataNotes }, device, { within }) => {
       const { links, attachments } = await device.member()
       await links.settled()
       const locations = (text: string) => exportLocations({ ...links, attachments }, id, text)
       const listed = await listLinks(links, { id, dataNotes }, locations)
-      return listed === null ? fail(noSuchNote) : ok(listed)
+      return listed === null ? fail(noSuchNote) : ok(linksWithin(links, listed, within))
     },
   }),
   // Where the note's title, name or aliases stand without a link.
@@ -170,12 +172,12 @@ export const linkOperations = [
   // `name` null: back to the name that the note's file or first line gives it.
   guest.fallible('links/rename', newName, ({ id, name }, device) => rename(device, id, name)),
   route('POST /v1/notes/{id}/rename', 'Rename a note, and repair the links to it', {
-    params: { ...noteWrite, dataNotes: flag },
+    params: { ...limitedWrite, dataNotes: flag },
     body: z.strictObject({ name: string.trim().min(1).pipe(titleSchema) }),
     output: object(() => ({ id: string, updated: strings, state: saved })),
     isPending,
-    run: async ({ id, name, dataNotes }, device, { wait }) => {
-      const renamed = await rename(device, id, name)
+    run: async ({ id, name, dataNotes }, device, { wait, within }) => {
+      const renamed = await rename(device, id, name, within)
       if (!renamed.ok) return renamed
       const { updated } = renamed.value
       const { documents, writes, view } = await device.member()
@@ -220,8 +222,13 @@ export const linkOperations = [
 ] as const
 
 /** Resolves when all is saved here. */
-async function rename(device: NotesDevice, id: NoteId, name: string | null): Result<Renamed> {
+async function rename(
+  device: NotesDevice,
+  id: NoteId,
+  name: string | null,
+  notebooks?: NotebookLimit,
+): Result<Renamed> {
   const { renames, titles } = await linksOf(device)
   await titles.left(id)
-  return renames.rename(id, name)
+  return renames.rename(id, name, notebooks)
 }

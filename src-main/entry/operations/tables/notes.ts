@@ -45,6 +45,7 @@ import {
   saved,
   written,
 } from '../shared-schemas.ts'
+import { limitedWrite, requireNotebook, within } from '../within.ts'
 
 const title = noteEdit.shape.title
 const noteEdits = z.strictObject({ edits: z.array(noteEdit).max(notesPerRequestMax) })
@@ -115,6 +116,7 @@ export const noteOperations = [
       cursor: text,
       ...momentParams,
       dataNotes: flag,
+      within,
     },
     output: object(() => ({
       notes: z.array(listedNote),
@@ -122,28 +124,30 @@ export const noteOperations = [
       moment,
       complete: boolean.optional(),
     })),
-    run: async ({ at, index, ...asked }, device) => {
+    run: async ({ at, index, ...asked }, device, { within }) => {
       const { notes, files } = device
-      const request = { ...asked, regex: await regexOf(asked) }
-      const when = whenOf(at, index)
+      const request = { ...asked, regex: await regexOf(asked), notebooks: within }
+      const when = whenOf(at, index, within)
       if (when !== null) return listAt(device, when, request)
       const page = await notes.list(request)
       if (!page.ok) return page
-      const rows = page.value.notes.map(async (row) => listed(row, await files.linkedFrom(row.id)))
+      const rows = page.value.notes.map(async (row) =>
+        listed(row, within ? [] : await files.linkedFrom(row.id)),
+      )
       return { notes: await Promise.all(rows), cursor: page.value.cursor }
     },
   }),
   route('GET /v1/notes/{id}', 'Read a note', {
-    params: { id: note, read: oneOf('local', 'linearizable'), ...momentParams },
+    params: { id: note, read: oneOf('local', 'linearizable'), ...momentParams, within },
     output: wholeNote,
-    run: async ({ id, read, at, index }, device) => {
-      const when = whenOf(at, index)
+    run: async ({ id, read, at, index }, device, { within }) => {
+      const when = whenOf(at, index, within)
       const found = await device.notes.read(id, { linearizable: read === 'linearizable' })
       if (!found.ok) return found
       if (when !== null) return readAt(device, when, id)
       const { summary, files, body, draft, pending } = found.value
       const unsent = pending > 0 ? { draft: draft ?? body, pending } : { pending: undefined }
-      return { ...listed(summary, files), body, ...unsent }
+      return { ...listed(summary, within ? [] : files), body, ...unsent }
     },
   }),
 
@@ -152,11 +156,14 @@ export const noteOperations = [
       'notes/create',
       // `dataKind`: for the copy of a canvas or a base.
       newNote.extend({ dataKind: z.enum(['canvas', 'base']).optional() }),
-      (note, { notes }, { wait }) => notes.create(note, wait),
+      (note, { notes }, { wait, within }) => {
+        requireNotebook(within, note.notebook ?? null)
+        return notes.create(note, wait)
+      },
       ({ id }) => ({ id }),
     )
     .route('POST /v1/notes', 'Create a note', {
-      params: { wait },
+      params: { wait, within },
       body: newNote.extend({
         body: body.optional(),
         title: title.transform((title) => title ?? undefined).optional(),
@@ -172,10 +179,17 @@ export const noteOperations = [
       notes.putText(id, { ...note, baseRev, keepsPatchedTags: true }, wait),
   }),
   route('POST /v1/notes/{id}/append', 'Add text to the end of a note', {
-    params: noteWrite,
+    params: limitedWrite,
     body: z.strictObject({ text: string.min(1) }),
     ...written,
     run: ({ id, text }, { notes }, { wait }) => notes.appendText(id, text, wait),
+  }),
+  route('POST /v1/notes/{id}/replace', 'Replace a passage that occurs once in a note', {
+    params: limitedWrite,
+    body: z.strictObject({ find: string.min(1), replace: string }),
+    ...written,
+    run: async ({ id, ...replacement }, device, { wait }) =>
+      (await device.member()).writes().replacePassage(id, replacement, wait),
   }),
   route('POST /v1/notes/{id}/merge', 'Merge the difference between two texts into a note', {
     params: noteWrite,
@@ -184,14 +198,15 @@ export const noteOperations = [
     run: ({ id, ...merge }, { notes }, { wait }) => notes.mergeText(id, merge, wait),
   }),
   route('PATCH /v1/notes/{id}', 'Apply a change set to a note, or set its fields', {
-    params: noteWrite,
+    params: limitedWrite,
     body: patch,
     documentedBody: z.union([textChange, fieldChange]),
     ...written,
-    run: ({ id, ...edit }, { notes }, { wait }) =>
-      'changes' in edit
-        ? notes.changeText(id, edit, wait)
-        : notes.edit(id, { ...edit, isPatch: true }, wait),
+    run: ({ id, ...edit }, { notes }, { wait, within }) => {
+      if ('changes' in edit) return notes.changeText(id, edit, wait)
+      if (edit.notebook !== undefined) requireNotebook(within, edit.notebook)
+      return notes.edit(id, { ...edit, isPatch: true }, wait, within)
+    },
   }),
   guest.write('notes/edit', noteEdit, ({ id, ...edit }, { notes }, { wait }) =>
     notes.edit(id, organizing(edit), wait),
@@ -206,12 +221,12 @@ export const noteOperations = [
   guest.write('notes/purge', deletion, (request, { notes }) => notes.markAll('purge', request)),
   guest.write('notes/restore', noteIds, (request, { notes }) => notes.markAll('restore', request)),
   route('DELETE /v1/notes/{id}', 'Move a note to the trash, or delete it permanently', {
-    params: { ...noteWrite, purge: flag },
+    params: { ...limitedWrite, purge: flag },
     ...written,
     run: ({ id, purge }, { notes }, { wait }) => notes.mark(purge ? 'purge' : 'trash', id, wait),
   }),
   route('POST /v1/notes/{id}/restore', 'Restore a note from the trash', {
-    params: noteWrite,
+    params: limitedWrite,
     ...written,
     run: ({ id }, { notes }, { wait }) => notes.mark('restore', id, wait),
   }),

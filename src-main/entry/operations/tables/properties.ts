@@ -9,8 +9,8 @@ import {
 } from '../../../../src-shared/properties/property-change.ts'
 import { writeProperty } from '../../../core/notes/writes/property-edit.ts'
 import { guest } from '../operation.ts'
-import { noteWrite } from '../parameters.ts'
 import { isPending, oneNote, saved } from '../shared-schemas.ts'
+import { limitedWrite } from '../within.ts'
 
 const text = string.max(frontMatterLengthMax)
 const items = z.array(text).max(changedItemsMax)
@@ -45,7 +45,7 @@ export const propertyOperations = [
       writeProperty((await device.member()).writes(), request, wait),
     )
     .route('POST /v1/notes/{id}/properties', 'Set or remove a property of a note', {
-      params: noteWrite,
+      params: limitedWrite,
       output: named('PropertyWrite', () => ({
         id: string,
         rev: int,

@@ -17,6 +17,7 @@ import {
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import { notebookLengthMax, tagLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
+import { allowsNotebook } from '../../../core/requests/notebook-limit.ts'
 import { waitMsMax } from '../../../core/requests/wait.ts'
 import { withCanvases } from '../../../features/files/searched-canvases.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
@@ -25,6 +26,7 @@ import { flag, integer, invalid, oneOf, parameter, required } from '../parameter
 import { ProblemError } from '../problem.ts'
 import { regexOf } from '../regex-query.ts'
 import { dataNotesField } from '../shared-schemas.ts'
+import { requireNoLimit, within } from '../within.ts'
 
 const search = z.strictObject({
   query: string.max(queryLengthMax),
@@ -96,6 +98,7 @@ export const searchOperations = [
       files: flag,
       wait: integer(0, waitMsMax, filesWaitMsDefault),
       dataNotes: flag,
+      within,
     },
     output: object(() => ({
       notes: z.array(z.object({ ...brief, excerpt: string, files: fileHits.optional() })),
@@ -103,10 +106,12 @@ export const searchOperations = [
       unlinkedFiles: fileHits.optional(),
       pendingFiles: int.optional(),
     })),
-    run: async ({ query, limit, regex, sort, reverse, files, dataNotes }, device, { wait }) => {
+    run: async ({ query, limit, regex, sort, reverse, files, dataNotes }, device, caller) => {
+      const { wait, within: notebooks } = caller
+      if (files) requireNoLimit(notebooks, '`files`')
       if (regex && files)
         throw new ProblemError('malformed', 'A regular expression can’t search PDFs.')
-      const request = { query, dataNotes, limit: Math.min(limit + 1, searchLimitMax) }
+      const request = { query, dataNotes, notebooks, limit: Math.min(limit + 1, searchLimitMax) }
       const {
         hits,
         isComplete,
@@ -124,7 +129,8 @@ export const searchOperations = [
       const { view } = await device.member()
       const found = hits.slice(0, limit).flatMap(({ id, excerpt, files: inFiles = [] }) => {
         const note = view.summary(id)
-        return note ? [{ ...note, excerpt, ...(files && { files: inFiles }) }] : []
+        if (note === null || !allowsNotebook(notebooks, note.notebook)) return []
+        return [{ ...note, excerpt, ...(files && { files: inFiles }) }]
       })
       const hasMore = hits.length > limit || !isComplete || unlinkedFiles.length > limit
       const aboutFiles = { unlinkedFiles: unlinkedFiles.slice(0, limit), pendingFiles: unreadFiles }
@@ -132,11 +138,12 @@ export const searchOperations = [
     },
   }),
   route('GET /v1/lookup', 'Find the notes that a title or an id names', {
-    params: { name: required(titleOrId), dataNotes: flag },
+    params: { name: required(titleOrId), dataNotes: flag, within },
     output: object(() => ({ notes: briefNotes, similar: briefNotes })),
-    run: async ({ name, dataNotes }, device) => {
+    run: async ({ name, dataNotes }, device, { within }) => {
       const byId = isNoteId(name) ? (await device.member()).view.summary(name) : null
-      const all = byId ? [byId] : await device.notes.all({ dataNotes })
+      const known = byId ? [byId] : await device.notes.all({ dataNotes })
+      const all = known.filter(({ notebook }) => allowsNotebook(within, notebook))
       const found = matchNotes(all, name)
       return { notes: found, similar: found.length === 0 ? similarNotes(all, name) : [] }
     },

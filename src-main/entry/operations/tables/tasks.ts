@@ -30,8 +30,9 @@ import {
 } from '../../../features/tasks/task-changes.ts'
 import { changeTask, listTasks, tickEdit } from '../../../features/tasks/tasks.ts'
 import { guest } from '../operation.ts'
-import { flag, integer, noteWrite, oneOf, segment } from '../parameters.ts'
+import { flag, integer, oneOf, segment } from '../parameters.ts'
 import { oneNote, saved, written } from '../shared-schemas.ts'
+import { limitedWrite, within } from '../within.ts'
 
 const taskKey = string.max(64)
 const oneTask = oneNote.extend({ key: taskKey })
@@ -76,8 +77,8 @@ async function change(
 
 export const taskOperations = [
   guest
-    .call('tasks/list', tasksRequest, async (request, device) =>
-      listTasks(await device.member(), request),
+    .call('tasks/list', tasksRequest, async (request, device, { within }) =>
+      listTasks(await device.member(), request, within),
     )
     .route('GET /v1/tasks', 'List the open tasks outside templates and the trash', {
       params: {
@@ -85,6 +86,7 @@ export const taskOperations = [
         limit: integer(1, tasksLimitMax, 1_000),
         dataNotes: flag,
         inProgress: flag,
+        within,
       },
       output: taskPage,
     }),
@@ -108,7 +110,7 @@ export const taskOperations = [
       ({ task }) => task,
     )
     .route('PATCH /v1/notes/{id}/tasks/{key}', 'Check or uncheck a task', {
-      params: { ...noteWrite, key: segment },
+      params: { ...limitedWrite, key: segment },
       ...written,
       output: z.union([taskWrite, ...written.output.options]),
       present: ({ task, ...write }) =>

@@ -13,6 +13,7 @@ import { rowsPerRequestMax, viewLanguages } from '../../../../src-shared/ipc/vie
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { guest, route } from '../operation.ts'
+import { within } from '../within.ts'
 
 const count = int.min(0)
 const language = z.enum(viewLanguages)
@@ -74,6 +75,7 @@ export const viewOperations = [
     (await viewsOf(device)).properties(request),
   ),
   route('POST /v1/views/query', 'Evaluate a view over the properties of the notes', {
+    params: { within },
     body: z.strictObject({
       source: string,
       language: language.nullish(),
@@ -81,8 +83,8 @@ export const viewOperations = [
       this: noteIdSchema.nullish(),
     }),
     output: plainView,
-    run: async ({ source, language, view, this: note }, device) =>
-      (await viewsOf(device)).plain({
+    run: async ({ source, language, view, this: note }, device, { within }) =>
+      (await viewsOf(device)).within(within).plain({
         source,
         language: language ?? undefined,
         view: view ?? undefined,

@@ -4,6 +4,7 @@ import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import type { NoteReader } from '../../../core/link-index/note-reader.ts'
 import type { ApiError } from '../../../core/requests/errors.ts'
+import type { NotebookLimit } from '../../../core/requests/notebook-limit.ts'
 import type { NoteRenames } from './note-renames.ts'
 import type { TypedTitles } from './typed-titles.ts'
 
@@ -38,7 +39,8 @@ export async function withLinksRepaired(
   { renames }: Ports,
   moves: readonly Move[],
   write: () => Promise<Outcome<unknown, ApiError>>,
+  notebooks?: NotebookLimit,
 ): Promise<Outcome<null, ApiError>> {
-  const written = await (moves.length === 0 ? write() : renames.change(moves, { write }))
+  const written = await (moves.length === 0 ? write() : renames.change(moves, { write, notebooks }))
   return written.ok ? ok(null) : written
 }

@@ -8,8 +8,14 @@ import type { Renamed } from '../../../../src-shared/ipc/links.ts'
 import { type NotePath, namesOf } from '../../../../src-shared/links/note-names.ts'
 import { validateTitle } from '../../../../src-shared/notes/replicated/command-check.ts'
 import type { NameRequest } from '../../../core/link-index/name-changes.ts'
+import type { RenamePlan } from '../../../core/notes/renaming/rename-job.ts'
 import { doesNotFit } from '../../../core/notes/writes/metadata-edit.ts'
 import { type ApiError, noSuchNote, notNow } from '../../../core/requests/errors.ts'
+import {
+  allowsNote,
+  beyondLimit,
+  type NotebookLimit,
+} from '../../../core/requests/notebook-limit.ts'
 import {
   type LinkRepair,
   type NotesPlan,
@@ -23,6 +29,8 @@ import type { Done, RenameRunner, RenamesPorts } from './rename-runner.ts'
 type Result = Outcome<Renamed, ApiError>
 
 export interface RenameOptions extends Precedents {
+  /** The change is refused if it would rewrite anything outside them. */
+  readonly notebooks?: NotebookLimit
   /** See `RenameRunner.run`. */
   write?(): Promise<Done>
   /** Replaces the usual undo, which reverses the requests. */
@@ -55,7 +63,7 @@ export class NoteRenames {
   }
 
   /** `name` null: back to the name that the note's file or first line gives it. */
-  rename(id: NoteId, name: string | null): Promise<Result> {
+  rename(id: NoteId, name: string | null, notebooks?: NotebookLimit): Promise<Result> {
     const title = name?.trim() ?? null
     const error = validateTitle(title)
     if (error !== null) return Promise.resolve(fail(doesNotFit(error)))
@@ -64,7 +72,8 @@ export class NoteRenames {
       await index.read()
       const note = notes.note(id)
       const names = index.get(id)?.names
-      if (note === null || names === undefined) return fail(noSuchNote)
+      if (note === null || names === undefined || !allowsNote(notebooks, note))
+        return fail(noSuchNote)
       const path = { folder: names.folder, name: title ?? '' }
       const isUnchanged = title === names.name
       const others = [
@@ -74,7 +83,7 @@ export class NoteRenames {
       if (!isUnchanged && others.some((other) => other.id !== id)) return fail(nameTaken(path))
       const isRenamed =
         title !== null && !(isUnchanged && namesOf({ ...note, title: '' }).name !== '')
-      return this.#run([{ id, naming: { title, isRenamed } }], {})
+      return this.#run([{ id, naming: { title, isRenamed } }], { notebooks })
     })
   }
 
@@ -127,12 +136,18 @@ export class NoteRenames {
     )
   }
 
+  #staysWithin({ changes, repairs, files }: RenamePlan, notebooks: NotebookLimit): boolean {
+    if (notebooks === undefined) return true
+    const touched = [...changes, ...repairs].map(({ id }) => this.#ports.notes.note(id))
+    return files.length === 0 && touched.every((note) => allowsNote(notebooks, note))
+  }
+
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
     const { undo: reverse, renaming, ...plan } = await this.plan(requests, options)
-    const updated = await this.#runner.run(await this.#ports.withFiles(plan, { renaming }), {
-      write: options.write,
-      by: this.#by,
-    })
+    const whole = await this.#ports.withFiles(plan, { renaming })
+    if (!this.#staysWithin(whole, options.notebooks))
+      return fail(beyondLimit('This would rewrite links'))
+    const updated = await this.#runner.run(whole, { write: options.write, by: this.#by })
     if (!updated.ok) return updated
     const preferred = undoing(plan.repairs)
     const back = options.undo ?? this.change.bind(this)

@@ -1,0 +1,77 @@
+/** All that a tool can ask of the device: routes that take `within`, which is always sent. */
+import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
+import {
+  type ApiArguments,
+  type ApiClient,
+  ApiError,
+  type ApiResult,
+  type RouteWith,
+} from '../serve/api-client.ts'
+
+export interface DeviceConnection {
+  readonly api: ApiClient
+  /** The device was opened for this call, and talks to no other device. */
+  readonly isOffline: boolean
+  /** How long a write waits for the other devices, in ms. */
+  readonly wait: number
+}
+
+type LimitedRoute = RouteWith<'within'>
+type WriteRoute = Extract<LimitedRoute, RouteWith<'wait'>> &
+  `${'POST' | 'PATCH' | 'DELETE'} ${string}`
+
+/** Serves one call of a tool. */
+export class DeviceAccess {
+  readonly notebooks: NotebookLimit
+  readonly #connection: DeviceConnection
+
+  constructor(connection: DeviceConnection, notebooks: NotebookLimit) {
+    this.#connection = connection
+    this.notebooks = notebooks
+  }
+
+  read<Name extends Exclude<LimitedRoute, WriteRoute>>(
+    route: Name,
+    ...rest: ApiArguments<Name>
+  ): Promise<ApiResult<Name>> {
+    return this.#call(route, rest, {})
+  }
+
+  /** A lost answer is not reported as `disconnected`, which would have the call repeated. */
+  async write<Name extends WriteRoute>(
+    route: Name,
+    ...rest: ApiArguments<Name>
+  ): Promise<ApiResult<Name>> {
+    try {
+      return await this.#call(route, rest, { wait: this.#connection.wait })
+    } catch (error) {
+      if (error instanceof ApiError && !['disconnected', 'broken'].includes(error.kind)) throw error
+      throw new Error(
+        'Quire gave no answer, so the change may or may not have been saved. Look at the note before you repeat the call.',
+      )
+    }
+  }
+
+  /** The answer to a write. */
+  saved(
+    written: { readonly id: string; readonly state?: string | undefined },
+    details: object = {},
+  ): string {
+    const when = this.#connection.isOffline
+      ? 'the next time Quire runs'
+      : 'when the other devices are online'
+    const status =
+      written.state === 'saved' ? `Saved on this device. It will sync ${when}.` : 'Saved.'
+    return JSON.stringify({ status, id: written.id, ...details })
+  }
+
+  #call<Name extends LimitedRoute>(
+    route: Name,
+    rest: ApiArguments<Name>,
+    more: object,
+  ): Promise<ApiResult<Name>> {
+    const [params, body] = rest as [object?, unknown?]
+    const limited = [{ ...params, ...more, within: this.notebooks }, body] as unknown
+    return this.#connection.api.call(route, ...(limited as ApiArguments<Name>))
+  }
+}

@@ -1,0 +1,91 @@
+/** How tools name, fetch and describe notes. */
+import { tagsOf } from '../../../src-shared/notes/scope.ts'
+import type { ApiParams, ApiResult } from '../serve/api-client.ts'
+import type { DeviceAccess } from './device-access.ts'
+import { choicesMax } from './limits.ts'
+
+export type BriefNote = ApiResult<'GET /v1/lookup'>['notes'][number]
+type NotePage = ApiResult<'GET /v1/notes'>
+
+const notesPerRequest = 10_000
+
+/** As the command line does, and then by what answers show: a canvas or a base, a link, or a file's path. Never guesses. */
+export async function findNote(device: DeviceAccess, name: string): Promise<BriefNote> {
+  const bare =
+    name
+      .replace(/^!?\[\[([^|#]+).*\]\]$/, '$1')
+      .replace(/\.md$/i, '')
+      .trim() || name
+  let similar: readonly BriefNote[] = []
+  for (const spelling of new Set([name, bare])) {
+    for (const dataNotes of [false, true]) {
+      const found = await device.read('GET /v1/lookup', { name: spelling, dataNotes })
+      const [note, other] = found.notes
+      if (other !== undefined)
+        throw new Error(
+          `${found.notes.length} notes have that name. Pass one of these ids: ${choices(found.notes)}`,
+        )
+      if (note !== undefined) return note
+      similar = found.similar
+    }
+  }
+  const hint =
+    similar.length === 0
+      ? 'Find it with search_notes or list_notes.'
+      : `Similar titles: ${choices(similar)}`
+  throw new Error(`No note has that title or id. ${hint}`)
+}
+
+export async function findWritableNote(device: DeviceAccess, name: string): Promise<BriefNote> {
+  const note = await findNote(device, name)
+  if (note.trashed) throw new Error('That note is in Trash. Call restore_note first.')
+  return note
+}
+
+/** `body` includes the edits that have not reached the other devices. */
+export async function fetchNote(
+  device: DeviceAccess,
+  id: string,
+): Promise<ApiResult<'GET /v1/notes/{id}'>> {
+  const note = await device.read('GET /v1/notes/{id}', { id })
+  return { ...note, body: note.draft ?? note.body }
+}
+
+export async function fetchNotes(
+  device: DeviceAccess,
+  filter: ApiParams<'GET /v1/notes'>,
+  count = Number.POSITIVE_INFINITY,
+): Promise<NotePage['notes']> {
+  let notes: NotePage['notes'] = []
+  for (let cursor: string | null = ''; cursor !== null && notes.length < count; ) {
+    const limit = Math.min(notesPerRequest, count - notes.length)
+    const page: NotePage = await device.read('GET /v1/notes', {
+      ...filter,
+      dataNotes: true,
+      limit,
+      cursor,
+    })
+    notes = notes.concat(page.notes)
+    cursor = page.cursor
+  }
+  return notes
+}
+
+export function describeNote(
+  note: BriefNote & { readonly inlineTags?: readonly string[] },
+): object {
+  const { id, title, notebook, dataKind, trashed, updatedAt } = note
+  return {
+    id,
+    title,
+    notebook,
+    kind: dataKind,
+    tags: tagsOf(note),
+    trashed: trashed || undefined,
+    updatedAt,
+  }
+}
+
+function choices(notes: readonly BriefNote[]): string {
+  return JSON.stringify(notes.slice(0, choicesMax), ['id', 'title', 'notebook', 'updatedAt'])
+}

@@ -1,0 +1,162 @@
+/** Properties, tags, names, notebooks and Trash. */
+import { z } from 'zod'
+import { tagsMax, titleLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { hasName } from '../../../../src-shared/notes/scope.ts'
+import { fetchNote, findNote, findWritableNote } from '../notes.ts'
+import {
+  nameArgument,
+  noteArgument,
+  notebookArgument,
+  tagArgument,
+  textArgument,
+  tool,
+} from '../tool.ts'
+
+const propertyName = nameArgument.describe('The property’s name')
+const tags = z.array(tagArgument).max(tagsMax).default([])
+
+export const setProperty = tool({
+  name: 'set_property',
+  title: 'Set a property',
+  description:
+    'Sets one property in a note’s front matter, and leaves the others as they are written.',
+  effect: 'changes',
+  isIdempotent: true,
+  input: {
+    note: noteArgument,
+    name: propertyName,
+    value: z
+      .union(
+        [textArgument, z.number(), z.boolean(), z.array(textArgument)],
+        'expected a string, a number, a boolean or a list of strings',
+      )
+      .describe('A date is "YYYY-MM-DD", and a link "[[Title]]". A list replaces the whole list'),
+  },
+  async run({ note, name, value }, device) {
+    const { id } = await findWritableNote(device, note)
+    const change = { kind: 'set', value } as const
+    const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
+    return device.saved(written, { unchanged: written.unchanged })
+  },
+})
+
+export const removeProperty = tool({
+  name: 'remove_property',
+  title: 'Remove a property',
+  description: 'Removes one property from a note’s front matter.',
+  effect: 'changes',
+  isIdempotent: true,
+  input: { note: noteArgument, name: propertyName },
+  async run({ note, name }, device) {
+    const { id } = await findWritableNote(device, note)
+    const change = { kind: 'remove' } as const
+    const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
+    return device.saved(written, { unchanged: written.unchanged })
+  },
+})
+
+export const editTags = tool({
+  name: 'edit_tags',
+  title: 'Add or remove tags',
+  description:
+    'Adds and removes tags of a note, and keeps its other tags. A #tag within the text is removed with edit_note.',
+  effect: 'changes',
+  isIdempotent: true,
+  input: { note: noteArgument, add: tags, remove: tags },
+  async run({ note: name, add, remove }, device) {
+    if (add.length + remove.length === 0) throw new Error('Name a tag in `add` or `remove`.')
+    const { id, tags, inlineTags } = await fetchNote(
+      device,
+      (await findWritableNote(device, name)).id,
+    )
+    const inText = remove.filter((tag) => hasName(inlineTags, tag))
+    if (inText.length > 0)
+      throw new Error(
+        `Nothing was changed, because the text has #${inText.join(', #')}. Remove that with edit_note first.`,
+      )
+    const removed = tags.filter((tag) => hasName(remove, tag) && !add.includes(tag))
+    const added = add.filter((tag) => !hasName(tags, tag) || hasName(removed, tag))
+    const written = await device.write(
+      'POST /v1/notes/{id}/tags',
+      { id },
+      { add: added, remove: removed },
+    )
+    return device.saved(written, { added, removed })
+  },
+})
+
+export const renameNote = tool({
+  name: 'rename_note',
+  title: 'Rename a note',
+  description: 'Gives a note a new title, and updates the links to it in other notes.',
+  effect: 'changes',
+  isIdempotent: true,
+  input: {
+    note: noteArgument,
+    title: z
+      .string()
+      .trim()
+      .min(1)
+      .max(titleLengthMax)
+      .describe('Without a notebook or a file ending'),
+  },
+  async run({ note, title }, device) {
+    const { id } = await findWritableNote(device, note)
+    const written = await device.write(
+      'POST /v1/notes/{id}/rename',
+      { id, dataNotes: true },
+      { name: title },
+    )
+    return device.saved(written, { notesWithUpdatedLinks: written.updated.length })
+  },
+})
+
+export const moveNote = tool({
+  name: 'move_note',
+  title: 'Move a note',
+  description: 'Moves a note to another notebook, and updates the links that this would break.',
+  effect: 'changes',
+  isIdempotent: true,
+  input: {
+    note: noteArgument,
+    notebook: notebookArgument.describe(
+      'Such as "Work/Clients". A new name makes that notebook, and "" means none',
+    ),
+  },
+  async run({ note, notebook }, device) {
+    const { id } = await findWritableNote(device, note)
+    return device.saved(
+      await device.write('PATCH /v1/notes/{id}', { id }, { notebook: notebook || null }),
+    )
+  },
+})
+
+export const trashNote = tool({
+  name: 'trash_note',
+  title: 'Move a note to Trash',
+  description:
+    'Moves a note to Trash, from where it can be restored. Only the user can delete it permanently.',
+  effect: 'changes',
+  input: { note: noteArgument },
+  async run({ note }, device) {
+    const { id } = await findNote(device, note)
+    return device.saved(await device.write('DELETE /v1/notes/{id}', { id }))
+  },
+})
+
+export const restoreNote = tool({
+  name: 'restore_note',
+  title: 'Restore a note from Trash',
+  description: 'Takes a note out of Trash.',
+  effect: 'adds',
+  isIdempotent: true,
+  input: { note: noteArgument },
+  async run({ note }, device) {
+    const { id, trashed } = await findNote(device, note)
+    if (!trashed)
+      throw new Error(
+        'That note is not in Trash. Get the id of one that is from list_notes with `trashed`.',
+      )
+    return device.saved(await device.write('POST /v1/notes/{id}/restore', { id }))
+  },
+})

@@ -1,0 +1,86 @@
+/** Listing and checking tasks. */
+import { z } from 'zod'
+import { tasksLimitMax } from '../../../../src-shared/ipc/daily.ts'
+import { localTimeOf } from '../../../../src-shared/time/local-time.ts'
+import { ApiError } from '../../serve/api-client.ts'
+import { fetchNotes, findNote, findWritableNote } from '../notes.ts'
+import { pageOf, paging } from '../pages.ts'
+import { dateArgument, noteArgument, tool } from '../tool.ts'
+import { noteFilter } from './finding.ts'
+
+const keyHint = 'Get the task’s current key from list_tasks, or for a done task from run_query.'
+
+export const listTasks = tool({
+  name: 'list_tasks',
+  title: 'List open tasks',
+  description:
+    'Lists the open tasks ("- [ ]" and "- [/]") outside templates and Trash, the earliest due date first. For done tasks, or to filter by a task’s own words or tags, use run_query with the language "tasks".',
+  effect: 'reads',
+  input: {
+    note: noteArgument.optional(),
+    ...noteFilter,
+    dueBy: dateArgument
+      .optional()
+      .describe('Only tasks that are due on or before this day, as YYYY-MM-DD'),
+    ...paging,
+  },
+  async run({ note, notebook, tag, dueBy, ...page }, device) {
+    const named = note === undefined ? null : await findNote(device, note)
+    const notes = notebook || tag ? await fetchNotes(device, { notebook, tag }) : null
+    const ids = notes && new Set(notes.map(({ id }) => id))
+    const { tasks } = await device.read('GET /v1/tasks', {
+      by: 'due',
+      limit: tasksLimitMax,
+      inProgress: true,
+      dataNotes: true,
+    })
+    const rows = tasks
+      .filter(({ noteId }) => named === null || noteId === named.id)
+      .filter(({ noteId }) => ids === null || ids.has(noteId))
+      .filter(({ due }) => dueBy === undefined || (due !== null && due <= dueBy))
+      .map((task) => ({
+        text: task.markdown,
+        inProgress: task.status === 'inProgress' || undefined,
+        due: task.due,
+        dueTime: task.dueTime,
+        scheduled: task.scheduled,
+        start: task.start,
+        priority: task.priority,
+        repeats: task.rule,
+        noteTitle: task.noteTitle,
+        note: task.noteId,
+        task: task.key,
+      }))
+    return pageOf(rows, page, { today: localTimeOf(new Date()).date, total: rows.length })
+  },
+})
+
+export const checkTask = tool({
+  name: 'check_task',
+  title: 'Check or uncheck a task',
+  description:
+    'Checks or unchecks a task. A repeating one gets its next occurrence. To add a task, write a line such as "- [ ] Call Ada 📅 2027-05-01" with append_to_note or edit_note.',
+  effect: 'changes',
+  input: {
+    note: noteArgument,
+    task: z
+      .string()
+      .regex(/^[0-9a-f]{1,64}$/, keyHint)
+      .describe('The `task` key from list_tasks or run_query'),
+    done: z.boolean().default(true).describe('False unchecks it'),
+  },
+  async run({ note, task: key, done }, device) {
+    const { id } = await findWritableNote(device, note)
+    const change = { done, repeat: true, today: localTimeOf(new Date()).date }
+    const written = await device
+      .write('PATCH /v1/notes/{id}/tasks/{key}', { id, key }, change)
+      .catch((error: unknown) => {
+        if (error instanceof ApiError && error.kind === 'not-now') error.message += ` ${keyHint}`
+        throw error
+      })
+    return device.saved(
+      written,
+      'key' in written ? { task: written.key, nextTask: written.nextKey ?? undefined } : {},
+    )
+  },
+})

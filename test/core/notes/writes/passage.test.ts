@@ -1,0 +1,52 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import {
+  countedOccurrencesMax,
+  withPassageReplaced,
+} from '../../../../src-main/core/notes/writes/passage.ts'
+
+const line = fc.constantFrom(
+  '- [ ] milk',
+  '- [x] milk',
+  'Rent 1100',
+  'Rent 1110',
+  '',
+  '$& (a.*) $$',
+  '## Café',
+)
+const lines = fc.array(line, { maxLength: 5 }).map((each) => each.join('\n'))
+
+test('only a passage that occurs once is replaced, and nothing around it changes', () => {
+  fc.assert(
+    fc.property(
+      lines,
+      lines.filter(Boolean),
+      lines,
+      lines,
+      fc.constantFrom('\n', '\r\n'),
+      (before, find, after, replace, lineBreak) => {
+        const around = (passage: string) => `List\n${before}${passage}${after}`
+        const stored = (passage: string) => around(passage).replaceAll('\n', lineBreak)
+        const isOnce = around(find).indexOf(find) === around(find).lastIndexOf(find)
+        expect(withPassageReplaced(stored(find), { find, replace })).toMatchObject(
+          isOnce ? { value: stored(replace) } : { ok: false },
+        )
+      },
+    ),
+    { numRuns: 500 },
+  )
+})
+
+test('a refusal counts overlapping occurrences, up to a limit', () => {
+  const refusal = (count: number) =>
+    JSON.stringify(withPassageReplaced('1'.repeat(count + 1), { find: '11', replace: '' }))
+  expect(refusal(0)).toContain('not found')
+  expect(refusal(countedOccurrencesMax)).toContain(`occurs ${countedOccurrencesMax} times`)
+  expect(refusal(countedOccurrencesMax + 1)).toContain(`more than ${countedOccurrencesMax} times`)
+})
+
+test('mixed line breaks are taken as they are', () => {
+  expect(withPassageReplaced('a\r\nb\nc', { find: 'b\nc', replace: 'c\nb' })).toMatchObject({
+    value: 'a\r\nc\nb',
+  })
+})

@@ -1,0 +1,262 @@
+/** Each tool, through the SDK's client, beside a running device. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import {
+  choicesMax,
+  nameLengthMax,
+  pageLengthMax,
+  pageRowsDefault,
+  pageRowsMax,
+  textLengthMax,
+  valueLengthMax,
+} from '../../../src-main/entry/mcp/limits.ts'
+import { pageOf } from '../../../src-main/entry/mcp/pages.ts'
+import { Household } from '../../app/support/devices.ts'
+import { connectAssistant } from './support.ts'
+import { canvasWith, importVault, startApp } from './vault.ts'
+
+const house = new Household()
+const dir = await house.newDir()
+const app = await startApp(house, dir)
+const assistant = await connectAssistant(dir, ['--write'])
+const { call, refusal } = assistant
+const textOf = async (note: string, more = {}) => (await call('read_note', { note, ...more })).text
+const create = async (text: string, more = {}) => (await call('create_note', { text, ...more })).id
+const column = async (key: string, tool: string, args = {}) =>
+  (await call(tool, args)).results.map((row) => row[key])
+
+beforeAll(() =>
+  importVault(house, dir, {
+    'House/Roof.md':
+      'Ask [[Ada]] about slates. #repair\n\n- [ ] Order slates 📅 2027-03-01\n- [/] Measure\n',
+    'House/Garden/Beds.md': '- [ ] Water 🔁 every week 📅 2027-02-01\n',
+    'House/Board.canvas': canvasWith('- [ ] Paint the shutters'),
+    'Ada.md': '---\nrating: 7\npath: north\n---\nA roofer.\n',
+    'People.md': '![[People.base#Rated]]',
+    'People.base':
+      'filters: rating > 5\nviews:\n  - {name: Names, order: [file.name]}\n  - {name: Rated, order: [rating]}\n',
+    'Agenda.md': '```tasks\ndescription includes slates\n```\n',
+    'Templates/Daily.md': '## Log\n',
+  }),
+)
+
+afterAll(async () => {
+  await assistant.close()
+  await app.quit()
+  await house.close()
+})
+
+test('without --write only the reading tools are listed or run', async () => {
+  const reader = await connectAssistant(dir)
+  const { tools } = await assistant.client.listTools()
+  const writing = tools.filter(({ annotations }) => !annotations?.readOnlyHint)
+  expect((await reader.client.listTools()).tools).toEqual(
+    tools.filter((tool) => !writing.includes(tool)),
+  )
+  for (const { name } of writing)
+    expect(await reader.refusal(name, { note: 'Ada' })).toContain('--write')
+  await expect(reader.call('delete_note')).rejects.toThrow('search_notes')
+  await reader.close()
+})
+
+test('tools carry hints, and each schema is a plain object that names its arguments', async () => {
+  const { tools } = await assistant.client.listTools()
+  expect(Object.fromEntries(tools.map((tool) => [tool.name, tool]))).toMatchObject({
+    search_notes: { inputSchema: { required: ['query'] }, annotations: { readOnlyHint: true } },
+    read_note: { inputSchema: { required: ['note'] } },
+    create_note: { inputSchema: { required: ['text'] }, annotations: { destructiveHint: false } },
+    edit_note: {
+      inputSchema: { required: ['note', 'find', 'replace'] },
+      annotations: { destructiveHint: true },
+    },
+    append_to_note: { inputSchema: { required: ['note', 'text'] } },
+  })
+  for (const { inputSchema } of tools)
+    expect(Object.keys(inputSchema.properties ?? {})).not.toEqual([])
+  expect(JSON.stringify(tools)).not.toContain('$ref')
+})
+
+test('notes, notebooks, tags and links are found', async () => {
+  expect(await column('excerpt', 'search_notes', { query: 'roofer' })).toEqual([
+    expect.stringContaining('A roofer'),
+  ])
+  expect(await column('title', 'list_notes', { tag: '#repair', notebook: 'house/' })).toEqual([
+    'Roof',
+  ])
+  expect((await call('list_notebooks')).results).toContainEqual({ name: 'House', notes: 3 })
+  expect((await call('list_tags')).results).toContainEqual({ name: 'repair', notes: 1 })
+  expect(await column('title', 'list_backlinks', { note: 'Ada' })).toEqual(['Roof'])
+  expect(await column('target', 'list_links', { note: 'Roof' })).toEqual(['Ada.md'])
+})
+
+test('a note is named as on the command line, or as answers show it, and is never guessed', async () => {
+  const { id } = await call('read_note', { note: 'Roof' })
+  for (const note of [id, id.slice(0, 8), 'house/roof', 'House/Roof.md', '[[Roof|the roof]]'])
+    expect(await call('read_note', { note })).toMatchObject({ id })
+  expect(await refusal('read_note', { note: 'Roo' })).toContain(id)
+  const twins = [await create('Twin'), await create('Twin')]
+  for (const twin of twins) expect(await refusal('trash_note', { note: 'Twin' })).toContain(twin)
+})
+
+test('wrong arguments are answered with the right ones, and empty optional ones are ignored', async () => {
+  const misnamed = await refusal('edit_note', { note: 'Ada', oldString: 'A', replace: 'The' })
+  expect(misnamed).toContain('oldString')
+  expect(misnamed).toContain('edit_note {note, find, replace}')
+  expect(await refusal('edit_note', { note: 'Ada', find: 'roofer', replace: null })).toContain(
+    'replace:',
+  )
+  expect(await textOf('Ada', { heading: '', offset: null })).toContain('A roofer.')
+})
+
+test('views and queries give their rows', async () => {
+  expect(await column('file.name', 'run_view', { note: 'People.base' })).toEqual(['Ada'])
+  expect(await column('rating', 'run_view', { note: 'People' })).toEqual([7])
+  expect(await column('path', 'run_view', { note: 'Agenda' })).toEqual(['House/Roof.md'])
+  expect(await refusal('run_view', { note: 'People', view: 'Other' })).toContain('Rated')
+  expect(await refusal('run_view', { note: 'Ada' })).toContain('run_query')
+  const { results } = await call('run_query', {
+    query: 'TABLE path WHERE rating = this.rating',
+    note: 'Ada',
+  })
+  expect(results).toMatchObject([{ path: 'Ada.md', 'path (column)': 'north' }])
+  expect(await refusal('run_query', { query: 'TABLE WHERE (' })).toMatch(/line 1/i)
+})
+
+test('tasks are filtered, checked, repeated and unchecked', async () => {
+  expect(await column('text', 'list_tasks', { note: 'Roof' })).toEqual(['Order slates', 'Measure'])
+  expect(await column('text', 'list_tasks', { dueBy: '2027-02-01' })).toEqual(['Water'])
+  const [{ note, task }] = (await call('list_tasks', { notebook: 'House/Garden' })).results
+  const checked = await call('check_task', { note, task })
+  expect(await column('due', 'list_tasks', { note })).toEqual(['2027-02-08'])
+  await call('check_task', { note, task: checked.task, done: false })
+  expect(await textOf(note)).not.toContain('[x]')
+  for (const wrong of ['0123456789abcdef', 'Water', '..'])
+    expect(await refusal('check_task', { note, task: wrong })).toContain('list_tasks')
+  const equal = await create('Chores\n- [ ] Sweep\n- [ ] Sweep\n')
+  await call('check_task', {
+    note: equal,
+    task: (await column('task', 'list_tasks', { note: equal }))[1],
+  })
+  expect(await textOf(equal)).toBe('Chores\n- [ ] Sweep\n- [x] Sweep\n')
+})
+
+test('a canvas and a base are edited as their source, and stay readable', async () => {
+  expect(await column('kind', 'search_notes', { query: 'shutters' })).toEqual(['canvas'])
+  await call('edit_note', { note: 'Board', find: 'shutters', replace: 'door' })
+  const [task] = await column('task', 'list_tasks', { note: 'Board.canvas' })
+  await call('check_task', { note: 'Board', task })
+  await refusal('edit_note', { note: 'Board', find: 'door', replace: '"' })
+  await refusal('edit_note', { note: 'People.base', find: 'Names', replace: '[' })
+  await refusal('append_to_note', { note: 'Board', text: 'More' })
+  await refusal('set_property', { note: 'People.base', name: 'a', value: 1 })
+  expect(JSON.parse(await textOf('Board')).nodes[0].text).toBe('- [x] Paint the door')
+})
+
+test('an edit changes only its passage, literally, and keeps what was written since the reading', async () => {
+  const note = await create('Costs\n\n# Week 5\n\n**Next (a.*):**\n\nPay\nPay\n')
+  await app.device.notes.appendText(note, 'Typed meanwhile', { ms: 0 })
+  await call('edit_note', { note, find: '# Week 5', replace: '# ✅ Week 5' })
+  await call('edit_note', { note, find: '(a.*):**\n\n', replace: "$& $' $$5:**\n" })
+  expect(await refusal('edit_note', { note, find: 'Pay', replace: '' })).toContain('2 times')
+  expect(await refusal('edit_note', { note, find: 'pay', replace: '' })).toContain('not found')
+  expect(await textOf(note)).toBe(
+    "Costs\n\n# ✅ Week 5\n\n**Next $& $' $$5:**\nPay\nPay\nTyped meanwhile\n",
+  )
+})
+
+test('a property changes without respelling the others', async () => {
+  const others = '---\nheld: 2026-11-05\nwith:\n  - "[[Bo]]"\n'
+  const note = await create(`${others}---\nMinutes`)
+  await call('set_property', { note, name: 'status', value: 'active' })
+  expect(await textOf(note)).toBe(`${others}status: active\n---\nMinutes`)
+  await call('remove_property', { note, name: 'status' })
+  expect(await textOf(note)).toBe(`${others}---\nMinutes`)
+})
+
+test('tags are added and removed in any case, and one in the text is not reported as removed', async () => {
+  const note = await create('Soup\n\n#winter')
+  await call('edit_tags', { note, add: ['#Food', 'quick'] })
+  await call('edit_tags', { note, add: ['Quick'], remove: ['food'] })
+  expect(await refusal('edit_tags', { note, remove: ['winter'] })).toContain('edit_note')
+  expect((await call('read_note', { note })).tags).toEqual(['quick', 'winter'])
+})
+
+test('a note is renamed and moved with its links, trashed and restored', async () => {
+  const note = await create('By train', { title: 'Trip', notebook: 'Plans' })
+  const linking = await create('Year\n\n[[Plans/Trip]]', { notebook: 'Plans' })
+  expect(await refusal('rename_note', { note, title: 'Year' })).toContain('another title')
+  await call('rename_note', { note, title: 'Lyon' })
+  await call('move_note', { note, notebook: 'Done' })
+  expect(await column('target', 'list_links', { note: linking })).toEqual(['Done/Lyon.md'])
+  await call('trash_note', { note })
+  await call('trash_note', { note })
+  expect(await column('id', 'list_notes', { trashed: true })).toEqual([note])
+  expect(await refusal('append_to_note', { note, text: 'x' })).toContain('restore_note')
+  await call('restore_note', { note: 'Lyon' })
+  expect(await refusal('restore_note', { note })).toContain('not in Trash')
+})
+
+test('a daily note is made from the template once', async () => {
+  const { id } = await call('daily_note', { date: '2027-05-01' })
+  await call('daily_note', { date: '2027-05-01', text: 'Met Bo' })
+  expect(await textOf(id)).toBe('## Log\nMet Bo\n')
+})
+
+test('a section is read by its heading, with or without marks, and code is no heading', async () => {
+  const section = '### Gäste\n\n| a |\n|---|\n| `## End` |\n\n```\n## End\n```\n\n'
+  const note = await create(`# Party\n\n## Plan\n\n${section}## End\n`)
+  for (const heading of ['Gäste', '### Gäste', 'Plan#Gäste'])
+    expect(await textOf(note, { heading })).toBe(section)
+  expect(await refusal('read_note', { note, heading: 'Food' })).toContain('### Gäste')
+})
+
+test('the parts of a long note split no character, and add up to its text', async () => {
+  const outline = Array.from({ length: choicesMax + 1 }, (_, at) => `# Day ${at}\n`).join('')
+  const text = `${outline.padEnd(pageLengthMax - 1, 'word ')}😀 end`
+  const note = await create(text)
+  const first = await call('read_note', { note })
+  expect(first.headings.slice(choicesMax)).toEqual(['…and 1 more'])
+  const second = await call('read_note', { note, offset: first.nextOffset })
+  expect([first.text + second.text, second.text, second.nextOffset]).toEqual([
+    text,
+    ' end',
+    undefined,
+  ])
+  expect(await refusal('read_note', { note, offset: text.length + 1 })).toContain(`${text.length}`)
+})
+
+test('pages list each note once', async () => {
+  const ids = await Promise.all(
+    Array.from({ length: pageRowsDefault + 1 }, (_, at) =>
+      create(`Receipt ${at}`, { notebook: 'Tax' }),
+    ),
+  )
+  for (const [tool, args] of Object.entries({
+    list_notes: { notebook: 'Tax' },
+    search_notes: { query: 'receipt' },
+  })) {
+    const first = await call(tool, args)
+    const second = await call(tool, { ...args, offset: first.nextOffset })
+    expect([first.nextOffset, second.nextOffset]).toEqual([pageRowsDefault, undefined])
+    expect([...first.results, ...second.results].map(({ id }) => id).sort()).toEqual(ids.sort())
+  }
+})
+
+test('long values are cut, and long rows end a page early', () => {
+  const page = (rows: object[]) => JSON.parse(pageOf(rows, { offset: 0, limit: pageRowsMax }))
+  const fits = 'x'.repeat(valueLengthMax)
+  expect(page([{ a: fits, b: `${fits}x` }]).results).toEqual([{ a: fits, b: `${fits}…` }])
+  const row = { a: 'x'.repeat(1_000 - '{"a":""}'.length) }
+  expect(page(Array(pageRowsMax).fill(row)).nextOffset).toBe(pageLengthMax / 1_000)
+})
+
+test('arguments are taken up to their limits', async () => {
+  await call('list_notes', { limit: pageRowsMax })
+  expect(await refusal('list_notes', { limit: pageRowsMax + 1 })).toContain(`${pageRowsMax}`)
+  const note = '三'.repeat(nameLengthMax)
+  expect(await refusal('read_note', { note })).toContain('No note')
+  expect(await refusal('read_note', { note: `${note}三` })).toContain(`${nameLengthMax}`)
+  const edit = (length: number) =>
+    refusal('edit_note', { note: 'Ada', find: 'x'.repeat(length), replace: '' })
+  expect(await edit(textLengthMax)).toContain('not found')
+  expect(await edit(textLengthMax + 1)).toContain(`${textLengthMax}`)
+})
