@@ -19,6 +19,7 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { until } from '../../support/headless-device.ts'
 import { samplePdf } from '../../support/sample-pdfs.ts'
+import { spawnAssistant } from '../mcp/support.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
 const folder = mkdtempSync(join(tmpdir(), 'quire-package-'))
@@ -120,6 +121,23 @@ test('the package searches PDFs, with its character maps and without a canvas', 
   writeFileSync(join(folder, 'papers/lease.pdf'), samplePdf('reportlab-chinese'))
   await sh('quire import papers --data-dir pdfs')
   expect(await sh('quire search --files 房租 --data-dir pdfs | cut -f4,7')).toBe('Lease\t2\n')
+})
+
+test('an assistant works while Quire is stopped and running, hears only the protocol, and is undone', async () => {
+  await sh('quire add --data-dir assisted Roof')
+  const args = ['mcp', '--write', '--data-dir', 'assisted']
+  const assistant = await spawnAssistant({ command: 'quire', args, cwd: folder, env })
+  await assistant.call('append_to_note', { note: 'Roof', text: '- [ ] Order slates' })
+  const { child, line, exited } = start('serve', '--data-dir', 'assisted', ...quiet)
+  expect(await line).toContain('"api"')
+  expect(await assistant.call('run_query', { query: 'TASK' })).toMatchObject({ total: 1 })
+  child.kill('SIGTERM')
+  await exited
+  expect(await assistant.call('list_tasks')).toMatchObject({ total: 1 })
+  await assistant.close()
+  expect(await sh('quire mcp --data-dir assisted < /dev/null')).toBe('')
+  expect(await sh('quire mcp --undo --data-dir assisted | cut -f2,3')).toBe('undone\tRoof\n')
+  expect(await sh('quire show Roof --data-dir assisted')).toBe('Roof')
 })
 
 test('two devices start, pair and sync; a tunnel’s Host is served; SIGHUP ends them cleanly', async () => {
