@@ -35,6 +35,7 @@ export function createServices(bridge: WindowBridge): Services {
     notices,
     hasTabs: bridge.shell !== 'phone',
     exists: (id) => store.get().phase === 'loading' || store.get().byId.has(id),
+    latest: store.latest,
     file: (id, filing) => void store.edit({ id, ...filing }).then(notices.report),
   })
   const layout = createLayout()

@@ -83,9 +83,7 @@ export function createNotesStore(
     })
     if (turn !== loads) return
     const missedPurges = [...byId.keys()].filter((id) => !loaded.has(id))
-    // The first list closes the tabs of notes that it lacks, so it must have those created meanwhile.
-    const created = own.flatMap(({ changed }) => changed).filter(({ id }) => !loaded.has(id))
-    byId = new NoteMap(loaded).with(new Map(created.map((note) => [note.id, note])))
+    byId = new NoteMap(loaded)
     store.set({ phase: 'ready', first: [], byId })
     if (missedPurges.length > 0) onPurged(missedPurges)
     applyEvents(own)

@@ -84,12 +84,8 @@ export function createTrash(ports: TrashPorts): Trash {
 
   // After the first list arrives, opens the last used note, else the top of the list, or a draft if there are no notes. Later changes
   // only fill an empty editor: a note deleted on another device stays open until the user leaves it.
-  let isFirst = true
-  store.subscribe(() => {
-    const { phase, byId } = store.get()
-    if (phase === 'loading') return
-    workspace.closeMissing(isFirst)
-    isFirst = false
+  const fillEmptyPane = (): void => {
+    const { byId } = store.get()
     // A phone starts with its list, which is empty until the first sync.
     if (bridge.shell === 'phone' || activePage(workspace.get()).kind !== 'empty') return
     const { sort, isReversed } = browse.get()
@@ -97,6 +93,13 @@ export function createTrash(ports: TrashPorts): Trash {
     const first = rows.find(({ note }) => note.id !== workspace.avoided && !leaving.has(note))
     if (first !== undefined) router.open(first.note.id)
     else if (byId.size === 0) workspace.openDraft(null)
+  }
+  let isFirst = true
+  store.subscribe(() => {
+    if (store.get().phase === 'loading') return
+    void workspace.closeMissing(isFirst).then((hasClosed) => hasClosed && fillEmptyPane())
+    isFirst = false
+    fillEmptyPane()
   })
 
   /** Leaves out notes that were restored or deleted permanently since. */

@@ -78,8 +78,11 @@ export interface Workspace extends Readable<Tabs> {
   move(tab: number, pane: number, index: number): void
   /** Moves the active tab to the other pane. */
   moveBeside(): void
-  /** Closes the tabs of notes that do not exist. A visible one stays unless `evenVisible`: its text may be wanted. */
-  closeMissing(evenVisible: boolean): void
+  /**
+   * Closes the tabs of notes that do not exist, and tells whether there were any. A visible one stays unless `evenVisible`: its text may
+   * be wanted.
+   */
+  closeMissing(evenVisible: boolean): Promise<boolean>
   /** Moves the keyboard focus into the active pane. Keys wait until it is there. */
   focus(): void
   /** Stores the tabs with each cursor, for the next start. */
@@ -98,7 +101,10 @@ interface WorkspacePorts {
   readonly notices: Notices
   /** Without tabs, every page opens in place of the one before. */
   readonly hasTabs: boolean
+  /** By the window's list, which may still lack a new note. */
   exists(id: NoteId): boolean
+  /** Those of these notes that the device has now. */
+  latest(ids: readonly NoteId[]): Promise<ReadonlyMap<NoteId, unknown>>
   file(id: NoteId, filing: Filing): void
 }
 
@@ -106,7 +112,7 @@ interface WorkspacePorts {
 const closedMax = 20
 
 export function createWorkspace(ports: WorkspacePorts): Workspace {
-  const { sessions, notices, hasTabs, exists, file } = ports
+  const { sessions, notices, hasTabs, exists, latest, file } = ports
   const avoided = hungOn()
   const store = createStore(
     mapTabs(loadTabs(), (tab) =>
@@ -289,17 +295,23 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
         if (other === undefined) return addBeside(removeTab(state, tab.key), tab)
         return moveTab(state, tab.key, other.key, other.tabs.length)
       }),
-    closeMissing: (evenVisible) => {
-      const missing = store
-        .get()
-        .panes.flatMap(({ tabs, active }) =>
-          tabs.filter(({ key }) => evenVisible || key !== active),
-        )
-        .filter(({ page }) => !isThere(page))
-      if (missing.length === 0) return
+    closeMissing: async (evenVisible) => {
+      const unlisted = () => noteTabs(store.get(), evenVisible).filter(({ id }) => !exists(id))
+      const ids = unlisted().map(({ id }) => id)
+      if (ids.length === 0) return false
+      const found = await latest(ids)
+      const missing = unlisted().filter(({ id }) => ids.includes(id) && !found.has(id))
+      if (missing.length === 0) return false
       change((state) => missing.reduce((left, { key }) => removeTab(left, key), state))
+      return true
     },
   }
+}
+
+function noteTabs(state: Tabs, evenVisible: boolean): { key: number; id: NoteId }[] {
+  return state.panes
+    .flatMap(({ tabs, active }) => tabs.filter(({ key }) => evenVisible || key !== active))
+    .flatMap(({ key, page }) => (page.kind === 'note' ? [{ key, id: page.id }] : []))
 }
 
 function hasLocation(page: Page): boolean {

@@ -133,3 +133,39 @@ withDevice('Enter in Go to note waits for the notes', async ({ page, device }) =
   await expect(page.locator('.cm-content')).toHaveText('Rye')
   await expect(page.locator('.cm-content')).toBeFocused()
 })
+
+withDevice(
+  'a new note stays open when the first list arrives without it',
+  async ({ page, note }) => {
+    await note.open('Milk')
+    let sendList = (): void => {}
+    const isCreated = new Promise<void>((resolve) => {
+      sendList = resolve
+    })
+    let hasIds = false
+    await page.routeWebSocket(/./, (socket) => {
+      const server = socket.connectToServer()
+      socket.onMessage(async (message) => {
+        if (JSON.parse(String(message)).call === 'notes/summaries') {
+          hasIds = true
+          await isCreated
+        }
+        server.send(message)
+      })
+      // The device batches its events about notes, so they can come later than any response.
+      server.onMessage((message) => {
+        if (JSON.parse(String(message)).hear !== 'notes') socket.send(message)
+      })
+    })
+    await page.reload()
+    await expect.poll(() => hasIds).toBe(true)
+    const milk = page.url()
+    await page.keyboard.press('Alt+n')
+    await page.keyboard.type('First')
+    await expect(page).toHaveURL(({ href, hash }) => hash !== '' && href !== milk)
+    sendList()
+    await expect(page.getByRole('button', { name: /^All notes\D*1/ })).toBeVisible()
+    await page.keyboard.type(' words')
+    await expect(page.locator('.cm-content')).toHaveText('First words')
+  },
+)
