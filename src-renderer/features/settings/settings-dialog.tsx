@@ -70,7 +70,13 @@ export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) 
       >
         <Tabs.List className="settings-tabs" aria-label={t('Settings')} activateOnFocus>
           {pages.map(([id, title, Icon]) => (
-            <Tabs.Tab key={id} value={id} data-first={id === page ? '' : undefined}>
+            <Tabs.Tab
+              key={id}
+              value={id}
+              data-first={id === page ? '' : undefined}
+              // The dialog focuses this tab before it knows its index, and the arrow keys would start from the top.
+              onFocus={(event) => id === page && event.preventBaseUIHandler()}
+            >
               <Icon size={16} aria-hidden /> {title}
             </Tabs.Tab>
           ))}
