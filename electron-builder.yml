@@ -1,11 +1,13 @@
 appId: app.quire.Quire
 productName: Quire
 copyright: MIT, the Quire authors
-# Everything the app runs is bundled into dist; no module travels beside it, and nothing that only a terminal starts.
+# Everything the app runs is bundled into dist; no module travels beside it.
 files:
   - dist/main.js
   - dist/preload.cjs
   - dist/desktop/*.cjs
+  # For `mcp`.
+  - dist/cli/*.cjs
   - dist/icons/**/*
   - dist/renderer/**/*
   - package.json

@@ -591,6 +591,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/entry/cli',
       'src-main/entry/serve',
       'src-main/entry/shell/main.ts',
+      'src-main/entry/shell/mcp-process.ts',
       'src-main/entry/shell/profile.ts',
       'src-main/storage/disk',
       'src-main/storage/wal',

@@ -36,6 +36,7 @@ export const quick = [
   'entry/shell/key-ring.test.ts',
   'entry/shell/linux-waits.test.ts',
   'entry/shell/login-item.test.ts',
+  'entry/shell/mcp-process.test.ts',
   'entry/shell/menu-rules.test.ts',
   'entry/shell/menu.test.ts',
   'entry/shell/navigation.test.ts',

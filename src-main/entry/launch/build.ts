@@ -159,7 +159,7 @@ async function build(into: string): Promise<void> {
   for (const folder of ['headless', 'cli']) loadCached(join(into, folder, 'main.cjs'))
   await writeCaches()
   // Electron has another V8, so the desktop app writes its caches itself.
-  await cached('desktop', { main: join(root, 'src-main/entry/shell/main.ts'), ...workers })
+  await cached('desktop', { main: launch('desktop-program'), ...workers })
   await forNode({
     rolldownOptions: { input: { main: launch('desktop') }, output: { comments: false } },
   })

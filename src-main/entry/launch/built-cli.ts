@@ -4,8 +4,12 @@ import type * as Cli from '../cli/process-main.ts'
 import { loadCached } from './cached-code.ts'
 
 /** Runs a command from the built files in `dist`, and exits. */
-export function runBuiltCli(dist: string, args: readonly string[], cwd: string): Promise<never> {
+export function runBuiltCli(
+  dist: string,
+  args: readonly string[],
+  cwd: string,
+  loadEngine = async () => loadCached(join(dist, 'headless/main.cjs')) as typeof Engine,
+): Promise<never> {
   const { main } = loadCached(join(dist, 'cli/main.cjs')) as typeof Cli
-  const loadEngine = async () => loadCached(join(dist, 'headless/main.cjs')) as typeof Engine
   return main(args, { cwd, dist, loadEngine })
 }

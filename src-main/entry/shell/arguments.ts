@@ -18,6 +18,7 @@ export interface StartRequest {
 
 const quickNoteFlag = '--quick-note'
 export const backgroundFlag = '--background'
+export const noSandboxFlag = '--no-sandbox'
 const addVerb = 'add'
 
 /** Chromium adds and reorders arguments, so each one is searched for at any position. */
@@ -53,6 +54,14 @@ export function argumentsFor(request: StartRequest, own: readonly string[]): str
 export function textToAdd(args: readonly string[]): string | null {
   const [verb] = positionalsOf(args)
   return verb?.value === addVerb ? args.slice(verb.index + 1).join(' ') : null
+}
+
+/** The arguments of `quire mcp`, without Chromium's switches before the verb. Null: the command is not `mcp`. */
+export function mcpArguments(args: readonly string[], from: string): readonly string[] | null {
+  const [verb] = positionalsOf(args)
+  if (verb?.value !== 'mcp') return null
+  const own = args.slice(verb.index).filter((each) => each !== noSandboxFlag)
+  return [...givenOptions(args.slice(0, verb.index), from), ...own]
 }
 
 /** The arguments that are neither an option nor an option's value. */

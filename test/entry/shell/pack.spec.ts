@@ -122,6 +122,7 @@ test('the deb has its menu entry, icons, licenses and nothing that only a termin
   expect(packed).toEqual(
     expect.arrayContaining([
       '/dist/main.js',
+      '/dist/cli/main.cjs',
       '/dist/preload.cjs',
       '/dist/icons/icon.png',
       '/dist/icons/tray.png',
@@ -130,7 +131,9 @@ test('the deb has its menu entry, icons, licenses and nothing that only a termin
   )
   expect(
     packed.filter((name) =>
-      /serve|(?<!renderer\/assets\/)start|demo|stamp|\.map$|node_modules/.test(name),
+      /(?<!dist\/cli\/)serve|(?<!renderer\/assets\/)start|demo|stamp|\.map$|node_modules/.test(
+        name,
+      ),
     ),
   ).toEqual([])
   expect(statSync(join(resources, 'app.asar')).size).toBeLessThan(25_000_000)
