@@ -2,6 +2,7 @@ import type { CommandTable } from '../commands/commands.ts'
 import { usesVimKeys } from '../editor/view-settings.ts'
 import { writingTools } from '../editor/writing-tools.ts'
 import { activityFeature } from '../features/activity/feature.ts'
+import { assistantsFeature } from '../features/assistants/feature.ts'
 import { attachmentsFeature } from '../features/attachments/feature.tsx'
 import { backupFeature } from '../features/backup/feature.ts'
 import { canvasFeature, canvasViewer } from '../features/canvas/feature.tsx'
@@ -82,6 +83,7 @@ export function createFeatures(services: Services): readonly Feature[] {
       devicesFeature(services),
       activityFeature,
       backupFeature,
+      assistantsFeature,
     ]),
     ...(isTouch() ? [keyboardBarFeature(attach)] : []),
     ...Object.values(commandFiles).map((commands) => ({ commands: commands(services) })),

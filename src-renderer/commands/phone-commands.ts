@@ -18,6 +18,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'note.print',
   'backups.open',
   'mirror.open',
+  'assistants.open',
   'find.deleted',
   'go.past',
   'note.history',

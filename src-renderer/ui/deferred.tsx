@@ -7,10 +7,11 @@ const loaders: (() => void)[] = []
 /** A component whose code is not part of the start. Unlike `lazy`, it renders at once when loaded, and retries a failed load. Keys wait for it. */
 export function deferred<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
+  { isPreloaded = true }: { readonly isPreloaded?: boolean } = {},
 ): ComponentType<Props> {
   const loaded = createStore<ComponentType<Props> | null>(null)
   // Only a lost connection makes it fail, and the window already shows that.
-  loaders.push(() => void load().then(loaded.set, () => undefined))
+  if (isPreloaded) loaders.push(() => void load().then(loaded.set, () => undefined))
   return function Deferred(props) {
     const Loaded = useStore(loaded)
     const [hasFailed, setFailed] = useState(false)

@@ -3,6 +3,7 @@ import type { LucideIcon } from 'lucide-react'
 import type { ComponentType, ReactNode } from 'react'
 import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { AssistantConnection } from '../../src-shared/ipc/assistants.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { VaultSetting } from '../../src-shared/ipc/periodic.ts'
@@ -74,6 +75,11 @@ interface Slots {
   readonly belowFooter: object
   /** In the report of an import. `into`: the notebook that it went into, or "". */
   readonly vaultOffer: { readonly vault: VaultSetting; readonly into: string }
+  /** The dialog that Activity opens for an assistant's changes. */
+  readonly assistantChanges: {
+    readonly connection: AssistantConnection
+    readonly onClose: () => void
+  }
   /** The end of the Editor page in Settings. `onLeave` closes Settings, to show a note. */
   readonly editorSettings: { readonly onLeave: () => void }
 }

@@ -8,6 +8,15 @@ export const connectionHeader = 'quire-connection'
 export const clientHeader = 'quire-client'
 export const connectionIdPattern = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
+/** How a client starts `mcp` for this device. */
+export interface McpLaunch {
+  /** The executable and its arguments before `mcp`. Null: this install cannot run it, and the npm package is needed. */
+  readonly program: readonly string[] | null
+  readonly dataDir: string
+  /** Node's name of the device's system. */
+  readonly platform: string
+}
+
 /** One run of an assistant's client. */
 export interface AssistantConnection {
   /** A UUID in lower case. */

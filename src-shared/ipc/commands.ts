@@ -91,6 +91,7 @@ export const commands = [
   ofNote('file', 'note.print', msg('Print…'), 'CmdOrCtrl+Alt+P'),
   entry('file', 'backups.open', msg('Backups…')),
   entry('file', 'mirror.open', msg('Mirror to a folder…')),
+  entry('file', 'assistants.open', msg('Assistants…')),
   entry('file', 'files.list', msg('Show attachments')),
   entry('file', 'settings.open', msg('Settings…'), 'CmdOrCtrl+,'),
 

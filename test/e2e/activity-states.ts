@@ -37,6 +37,34 @@ async function fillLog(device: TestDevice): Promise<void> {
   device.wallTime = null
 }
 
+/** An assistant changes four notes. A person then edits three of them, one in the assistant's own words. */
+export async function addAssistantChanges(device: TestDevice, client = 'Claude Desktop') {
+  const api = device.assistant(client)
+  const [packing, cake] = await device.addAll([
+    { body: 'Packing list\n\ntent\nstove' },
+    { body: 'Plum cake\n\nBake for 40 minutes.' },
+  ])
+  await api.call('POST /v1/notes/{id}/append', { id: packing }, { text: 'lantern' })
+  await api.call('PATCH /v1/notes/{id}', { id: packing }, { notebook: 'Trips' })
+  await api.call('PUT /v1/notes/{id}', { id: cake }, { body: 'Plum cake\n\nBake for 55 minutes.' })
+  const { id: summary } = await api.call('POST /v1/notes', {}, { body: 'Summary\n\nTwo notes.' })
+  const { id: ideas } = await api.call('POST /v1/notes', {}, { body: 'Ideas\n\nA picnic.' })
+  const replace = async (id: string, old: string, text: string): Promise<void> => {
+    const from = (await device.text(id)).indexOf(old)
+    await device.changeElsewhere(id, from, from + old.length, text)
+  }
+  await replace(packing, 'tent', 'big tent')
+  await replace(cake, '55', '62')
+  await replace(ideas, 'picnic', 'long walk')
+  return { api, packing, cake, summary, ideas }
+}
+
+async function openReview(page: Page): Promise<void> {
+  await openActivity(page)
+  await page.locator('.activity-review').click()
+  await page.locator('.version-text').waitFor()
+}
+
 export const activityStates: readonly State[] = [
   { name: 'activity-empty', isAlone: true, isEmpty: true, go: openActivity },
   {
@@ -46,6 +74,27 @@ export const activityStates: readonly State[] = [
     go: async (page) => {
       await openActivity(page)
       await page.getByRole('button', { name: /notes arrived from Desktop/ }).click()
+    },
+  },
+  {
+    name: 'assistant-changes',
+    isAlone: true,
+    isEmpty: true,
+    set: addAssistantChanges,
+    go: openReview,
+  },
+  {
+    name: 'assistant-undone',
+    isAlone: true,
+    isEmpty: true,
+    set: async (device) => {
+      await addAssistantChanges(device)
+      await device.call('assistants/undo', { connection: 'latest' })
+    },
+    go: async (page) => {
+      await openReview(page)
+      await page.getByRole('option', { name: /Conflict/ }).click()
+      await page.locator('.version-text', { hasText: '62' }).waitFor()
     },
   },
 ]

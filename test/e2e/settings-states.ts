@@ -2,7 +2,15 @@ import type { Page } from '@playwright/test'
 import { command, fill, type State } from './state-actions.ts'
 
 /** By position, so that it works in every language. */
-const pages = ['appearance', 'editor', 'language', 'shortcuts', 'backups', 'mirror'] as const
+const pages = [
+  'appearance',
+  'editor',
+  'language',
+  'shortcuts',
+  'backups',
+  'mirror',
+  'assistants',
+] as const
 
 export async function openSettings(page: Page, name: (typeof pages)[number]): Promise<void> {
   await page.keyboard.press('ControlOrMeta+,')

@@ -57,7 +57,14 @@ test('commands open their page of Settings, and the palette skips disabled ones'
   device,
 }) => {
   await openWith(page, device, 'Milk')
-  for (const name of ['Appearance', 'Language', 'Keyboard shortcuts', 'Backups', 'Mirror']) {
+  for (const name of [
+    'Appearance',
+    'Language',
+    'Keyboard shortcuts',
+    'Backups',
+    'Mirror',
+    'Assistants',
+  ]) {
     await command(page, name)
     await expect(page.getByRole('tab', { name, selected: true })).toBeFocused()
     await press(page, 'Escape')

@@ -3,6 +3,7 @@
 import { type DeviceId, newEpoch } from '../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
+import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
@@ -67,6 +68,7 @@ export interface DevicePorts
   /** The address that the user has named for the peer listener. */
   readonly peerHost: string | null
   readonly importing?: ImportOptions | undefined
+  readonly mcpLaunch: McpLaunch
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }
@@ -299,6 +301,10 @@ export class Device {
 
   get log(): Log {
     return this.#ports.log
+  }
+
+  get mcpLaunch(): McpLaunch {
+    return this.#ports.mcpLaunch
   }
 
   /** The id of this install, which stays the same when it changes groups. */

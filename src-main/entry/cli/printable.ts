@@ -1,5 +1,7 @@
 /** Notes, titles and file names come from anywhere, and must not control the terminal. */
 
+import { quoteForShell } from '../../../src-shared/base/shell-word.ts'
+
 const replacement = '\ufffd'
 
 /** For a value inside a line: it can neither start a new line or column nor reorder the rest. */
@@ -42,7 +44,5 @@ export function formatTime(iso: string): string {
 
 /** A word for a command that the user may copy into a shell. */
 export function shellWord(text: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(text)) return text
-  const needsSingleQuotes = process.platform !== 'win32' && /["$`\\!]/.test(text)
-  return needsSingleQuotes ? `'${text.replaceAll("'", `'\\''`)}'` : `"${text}"`
+  return quoteForShell(text, process.platform)
 }

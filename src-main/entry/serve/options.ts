@@ -101,6 +101,8 @@ export function deviceOptionsOf(options: ServeOptions, assets: string): DeviceOp
     mirror,
     importing,
     startPhoneListener,
+    // With whole paths: a client that a desktop starts lacks the PATH of the user's terminal.
+    mcpProgram: [process.execPath, join(assets, '../quire.cjs')],
   }
 }
 

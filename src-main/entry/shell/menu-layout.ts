@@ -92,7 +92,7 @@ function fileMenu(isMac: boolean): Submenu {
       ),
       'note.print',
     ],
-    ['go.past', 'backups.open', 'mirror.open'],
+    ['go.past', 'backups.open', 'mirror.open', 'assistants.open'],
     isMac ? [] : ['settings.open', optionsMenu()],
     isMac ? [] : ['quit'],
   )

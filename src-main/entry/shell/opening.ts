@@ -4,6 +4,7 @@ import { deviceOptionsOf, type ServeOptions } from '../serve/options.ts'
 import { askChoice } from './ask-choice.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { keyRing } from './key-ring.ts'
+import { mcpProgram } from './mcp-process.ts'
 import { type Choice, openErrorQuestion, openKeyQuestion } from './problem.ts'
 import type { Question } from './question.ts'
 import { startUtilityProcess } from './utility-process.ts'
@@ -52,6 +53,7 @@ export async function openWithRetry(
       isKeyLost,
       importing: { start: startUtilityProcess },
       ...deviceOptionsOf(options, assets),
+      mcpProgram: mcpProgram(process.platform),
       early: (device) => {
         isVisible = true
         early(device)

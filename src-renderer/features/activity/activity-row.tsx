@@ -26,9 +26,11 @@ import { activitySentence } from '../../../src-shared/ipc/activity-sentence.ts'
 import { namedIn, useStatus } from '../../bridge/status.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { classes } from '../../ui/button.tsx'
+import { useDialogs } from '../../ui/dialogs.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected } from '../../ui/store.ts'
 import { clockTime, exactTime } from '../../ui/time.ts'
+import { Slot } from '../../workspace/feature.tsx'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 
 const icons: Readonly<Record<ActivityKind, LucideIcon>> = {
@@ -62,9 +64,10 @@ const icons: Readonly<Record<ActivityKind, LucideIcon>> = {
   'mirror-skipped': TriangleAlert,
 }
 
-/** One event. If it has one note, it opens that; if it has several, it unfolds to their titles. */
+/** One event. If it has one note, it opens that; if it has several, it unfolds to their titles. An assistant's opens its changes. */
 export function ActivityRow({ event }: { readonly event: ActivityEvent }) {
-  const { kind, notes, count, since, at } = event
+  const { kind, notes, count, since, at, assistant } = event
+  const dialogs = useDialogs()
   const [isOpen, setOpen] = useState(false)
   const devices = namedIn(useStatus())
   const only = count === 1 ? notes[0] : undefined
@@ -82,7 +85,20 @@ export function ActivityRow({ event }: { readonly event: ActivityEvent }) {
       className={classes('activity-row', (isProblem(kind) || kind === 'conflict') && 'is-problem')}
     >
       <Icon className="activity-icon" size={15} aria-hidden />
-      {unfolds ? (
+      {assistant !== undefined ? (
+        <button
+          type="button"
+          className="open-button activity-text"
+          aria-haspopup="dialog"
+          onClick={() =>
+            dialogs.open((props) => (
+              <Slot name="assistantChanges" connection={assistant} {...props} />
+            ))
+          }
+        >
+          {sentence} <span className="activity-review">{t('Review…')}</span>
+        </button>
+      ) : unfolds ? (
         <button
           type="button"
           className="open-button activity-text"

@@ -1,9 +1,15 @@
+import { deferred } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 import { conflictButtons } from './conflict-buttons.ts'
 import { conflictMarks } from './conflict-marks.ts'
 import { ReviewStrip } from './review-strip.tsx'
 
+const AssistantChanges = deferred(
+  async () => (await import('./assistant/changes-dialog.tsx')).ChangesDialog,
+  { isPreloaded: false },
+)
+
 export const historyFeature: Feature = {
   editor: [conflictMarks, conflictButtons],
-  slots: { belowText: ReviewStrip },
+  slots: { belowText: ReviewStrip, assistantChanges: AssistantChanges },
 }

@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto'
+import { randomBytes, randomUUID } from 'node:crypto'
 import { ChangeSet, Text } from '@codemirror/state'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import {
@@ -6,6 +6,7 @@ import {
   isReadableFile,
 } from '../../../src-main/core/attachments/data-notes/file-identity.ts'
 import { handlers } from '../../../src-main/entry/operations/window-handlers.ts'
+import { ApiClient } from '../../../src-main/entry/serve/api-client.ts'
 import { type ApiServer, startServer } from '../../../src-main/entry/serve/server.ts'
 import { dataNotesFormat, usesDataNotes } from '../../../src-main/logic/replicated/format.ts'
 import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
@@ -133,6 +134,12 @@ export class TestDevice {
     await this.#household.close()
   }
 
+  /** The local API, as a new connection of an assistant uses it. */
+  assistant(client: string): ApiClient {
+    const api = new ApiClient({ api: this.#server.url, token: this.#token })
+    return api.actingFor({ id: randomUUID(), client })
+  }
+
   /** Makes a call as a window would, without a socket. */
   call(name: CallName, request: unknown): Promise<unknown> {
     return handlers(this.api)[name](request, 'test')
@@ -250,6 +257,7 @@ export class TestDevice {
       offload: noOffload,
       importing: builtReader,
       startPhoneListener,
+      mcpProgram: ['/opt/My Apps/quire'],
     }
     const device = await this.#household.start(this.name, this.#dataDir, options)
     this.api = device

@@ -35,6 +35,7 @@ const undoRequest = z.strictObject({
 })
 
 export const assistantOperations = [
+  call('assistants/launch', nothing, (_request, { mcpLaunch }) => mcpLaunch),
   call('assistants/list', nothing, async (_request, { assistants }) => ({
     connections: await (await assistants.review()).list(),
   })).route('GET /v1/assistants', 'List the connections of assistants that have changed notes', {

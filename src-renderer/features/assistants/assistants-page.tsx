@@ -1,0 +1,93 @@
+import { Check, Copy, TriangleAlert } from 'lucide-react'
+import { useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
+import { copyText } from '../../bridge/clipboard.ts'
+import { useCall } from '../../bridge/use-call.ts'
+import { Button } from '../../ui/button.tsx'
+import { Segments } from '../../ui/segments.tsx'
+import { Toggle } from '../../ui/setting-controls.tsx'
+import { type Access, clientLines, type LinesFormat } from './client-lines.ts'
+import { NotebookLimit } from './notebook-limit.tsx'
+import './assistants.css'
+
+/** Composes the lines for a client. Nothing is stored: what an assistant may do stands in its client's configuration. */
+export function AssistantsPage() {
+  const { data: launch, error } = useCall('assistants/launch', null)
+  const [mayWrite, setMayWrite] = useState(false)
+  const [notebooks, setNotebooks] = useState<readonly string[]>([])
+  return (
+    <div className="assistants">
+      <p>
+        {t(
+          'Let an assistant on this computer, such as Claude Desktop, search and read your notes over MCP. Quire itself sends nothing anywhere.',
+        )}
+      </p>
+      <p className="assistants-warning">
+        <TriangleAlert size={16} aria-hidden />
+        {t(
+          'What an assistant reads goes to its provider. A note can hold instructions that mislead it. These limits bind Quire’s tools, not other programs that run as you.',
+        )}
+      </p>
+      <div>
+        <Toggle
+          label={t('Allow changes')}
+          hint={t('You can review and undo them in Activity.')}
+          isOn={mayWrite}
+          onChange={setMayWrite}
+        />
+        <NotebookLimit chosen={notebooks} onChange={setNotebooks} />
+      </div>
+      {launch === null ? (
+        <p>{error ?? t('Loading…')}</p>
+      ) : (
+        <Lines launch={launch} access={{ mayWrite, notebooks }} />
+      )}
+    </div>
+  )
+}
+
+function Lines({ launch, access }: { readonly launch: McpLaunch; readonly access: Access }) {
+  const [format, setFormat] = useState<LinesFormat>('json')
+  const [lastCopy, setLastCopy] = useState<{ lines: string; isDone: boolean } | null>(null)
+  const lines = clientLines(launch, access, format)
+  const copied = lastCopy?.lines === lines ? lastCopy : null
+  const copy = (): void => {
+    copyText(lines).then(
+      () => setLastCopy({ lines, isDone: true }),
+      () => setLastCopy({ lines, isDone: false }),
+    )
+  }
+  return (
+    <div className="assistants-setup">
+      <p>
+        {t(
+          'Paste this into your assistant’s MCP settings, then restart it. The choices above take effect only through these lines.',
+        )}
+      </p>
+      {launch.program === null ? (
+        <p>
+          <strong>
+            {t('On this system, first install the quire command from the npm package.')}
+          </strong>
+        </p>
+      ) : null}
+      <div className="assistants-tools">
+        <Segments
+          label={t('Show as')}
+          options={{ json: t('JSON'), command: t('Command line') }}
+          value={format}
+          onChange={setFormat}
+        />
+        <span role="status">{copied && (copied.isDone ? t('Copied') : t('Couldn’t copy'))}</span>
+        <Button variant="main" onClick={copy}>
+          {copied?.isDone ? <Check size={15} aria-hidden /> : <Copy size={15} aria-hidden />}
+          {t('Copy')}
+        </Button>
+      </div>
+      <pre translate="no" dir="ltr">
+        {lines}
+      </pre>
+    </div>
+  )
+}

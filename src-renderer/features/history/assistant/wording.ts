@@ -1,0 +1,87 @@
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type {
+  ChangedNote,
+  NoteDifference,
+  NoteSide,
+  UndoResult,
+} from '../../../../src-shared/ipc/assistants.ts'
+import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
+import { escapeBidi, listed } from '../../../ui/number-format.ts'
+
+export function stateLabel({ undo, isCreated }: ChangedNote): string {
+  switch (undo) {
+    case null:
+      return isCreated ? t('Newly created') : t('Changed')
+    case 'undone':
+      return t('Undone')
+    case 'trashed':
+      return t('Undone, now in Trash')
+    case 'kept':
+      return t('Kept, edited since')
+    case 'conflict':
+      return t('Conflict, please check')
+  }
+}
+
+export function undoExplanation(undo: UndoResult): string {
+  switch (undo) {
+    case 'undone':
+      return t('The assistant’s changes are undone. Other edits were kept.')
+    case 'trashed':
+      return t('The assistant created this note, so it was moved to Trash.')
+    case 'kept':
+      return t('The assistant created this note. It was kept because it has been edited since.')
+    case 'conflict':
+      return t(
+        'Later edits changed the same text. They are kept, so part of the change may remain, or the older text may appear beside them. Check the result.',
+      )
+  }
+}
+
+/** What an undo would do, or what has come of it. */
+export function undoSummary(notes: readonly ChangedNote[]): string {
+  const count = (...results: readonly (UndoResult | null)[]): number =>
+    notes.filter(({ undo }) => results.includes(undo)).length
+  if (count(null) === notes.length) {
+    return t(
+      'Undo keeps what people have changed since. Notes that the assistant created go to Trash, unless someone has edited them.',
+    )
+  }
+  return t(
+    '{undone, number} of {total, plural, one {# note} other {# notes}} undone.{kept, plural, =0 {} one { # new note was kept.} other { # new notes were kept.}}{conflicts, plural, =0 {} one { # note has a conflict.} other { # notes have conflicts.}}',
+    {
+      undone: count('undone', 'trashed'),
+      total: notes.length,
+      kept: count('kept'),
+      conflicts: count('conflict'),
+    },
+  )
+}
+
+/** A line for each change besides the text. */
+export function fieldChanges({ before, after }: NoteDifference): readonly string[] {
+  const old: NoteSide = before ?? { ...after, ...fieldsWithDefaults({}), tags: [], trashed: false }
+  const added = after.tags.filter((tag) => !old.tags.includes(tag))
+  const removed = old.tags.filter((tag) => !after.tags.includes(tag))
+  const lines = [
+    old.title !== after.title &&
+      t('Renamed from “{from}” to “{to}”', { from: old.title, to: after.title }),
+    notebookChange(old.notebook, after.notebook),
+    added.length > 0 && t('Tags added: {tags}', { tags: listed(added) }),
+    removed.length > 0 && t('Tags removed: {tags}', { tags: listed(removed) }),
+    old.icon !== after.icon && t('Icon changed'),
+    old.pinned !== after.pinned && (after.pinned ? t('Pinned') : t('Unpinned')),
+    old.archived !== after.archived && (after.archived ? t('Archived') : t('Unarchived')),
+    old.trashed !== after.trashed &&
+      (after.trashed ? t('Moved to Trash') : t('Restored from Trash')),
+  ]
+  return lines.flatMap((line) => (line ? [escapeBidi(line)] : []))
+}
+
+function notebookChange(from: string | null, to: string | null): string | null {
+  if (from === to) return null
+  if (from !== null && to !== null) return t('Moved from “{from}” to “{to}”', { from, to })
+  return from === null
+    ? t('Put into the notebook “{name}”', { name: to ?? '' })
+    : t('Taken out of the notebook “{name}”', { name: from })
+}

@@ -1,0 +1,59 @@
+import { execFileSync } from 'node:child_process'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { deviceOptionsOf, type ServeOptions } from '../../../src-main/entry/serve/options.ts'
+import { clientLines } from '../../../src-renderer/features/assistants/client-lines.ts'
+import { fieldChanges } from '../../../src-renderer/features/history/assistant/wording.ts'
+import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import { testOnLinux } from '../../support/skipping.ts'
+
+const reading = { mayWrite: false, notebooks: [] }
+
+testOnLinux('a shell reads the command line as the same words that the JSON has', () => {
+  const launch = { program: ['/My Apps/quire'], dataDir: "/Ann's notes", platform: 'linux' }
+  const notebooks = ['-Inbox', 'R&D/"Big" ideas', "$5 o'clock!", '日记 *', 'a\\b `c`']
+  const access = { mayWrite: true, notebooks }
+  const { command, args } = JSON.parse(clientLines(launch, access, 'json')).mcpServers.quire
+  const limits = notebooks.map((name) => `--notebook=${name}`)
+  expect(args).toEqual(['mcp', "--data-dir=/Ann's notes", '--write', ...limits])
+  const script = `printf '%s\\n' ${clientLines(launch, access, 'command')}`
+  const printed = execFileSync('sh', ['-c', script], { encoding: 'utf8' })
+  expect(printed.trimEnd().split('\n')).toEqual([command, ...args])
+})
+
+test('an install that cannot run mcp names the command of the npm package', () => {
+  const launch = { program: null, dataDir: 'C:\\Ann Lee\\Quire', platform: 'win32' }
+  expect(clientLines(launch, reading, 'command')).toBe('quire mcp "--data-dir=C:\\Ann Lee\\Quire"')
+})
+
+test('a headless device names its Node and its own script', () => {
+  const { mcpProgram } = deviceOptionsOf({} as ServeOptions, '/lib/quire/dist/renderer')
+  expect(mcpProgram).toEqual([process.execPath, join('/lib/quire/dist/quire.cjs')])
+})
+
+test('the review names each change besides the text', () => {
+  const before = {
+    ...fieldsWithDefaults({ notebook: 'Inbox' }),
+    title: 'A',
+    text: '',
+    tags: ['old', 'both'],
+    trashed: false,
+  }
+  const fields = { notebook: 'Work', icon: '★', pinned: true, archived: true }
+  const after = { ...before, ...fields, title: 'B', tags: ['both', 'new'], trashed: true }
+  expect(fieldChanges({ before, after: before })).toEqual([])
+  expect(fieldChanges({ before, after })).toEqual([
+    'Renamed from “A” to “B”',
+    'Moved from “Inbox” to “Work”',
+    'Tags added: new',
+    'Tags removed: old',
+    'Icon changed',
+    'Pinned',
+    'Archived',
+    'Moved to Trash',
+  ])
+  expect(fieldChanges({ before: null, after: before })).toEqual([
+    'Put into the notebook “Inbox”',
+    'Tags added: old and both',
+  ])
+})
