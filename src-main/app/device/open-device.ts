@@ -38,7 +38,7 @@ import type { ChannelOf } from '../../network/transport/channel.ts'
 import { offlineChannel } from '../../network/transport/offline-channel.ts'
 import { tlsChannel } from '../../network/transport/tls-channel.ts'
 import { DiskFailed, type HostDisk } from '../../storage/disk/disk.ts'
-import { lockDirectory } from '../../storage/host/directory-lock.ts'
+import { lockAfterCommands, lockDirectory } from '../../storage/host/directory-lock.ts'
 import { openFileLog } from '../../storage/host/file-log.ts'
 import { NodeDisk, slowSyncMs } from '../../storage/host/node-disk.ts'
 import type { DirectoryLock } from '../../storage/host/ownership.ts'
@@ -115,7 +115,10 @@ export async function openDevice(
   options: DeviceOptions,
 ): Promise<Outcome<Device, DeviceOpenError>> {
   const { dataDir } = options
-  const locked = await lockDirectory(dataDir).catch((thrown: unknown) => ({ thrown }))
+  const locking = options.isOffline
+    ? lockDirectory(dataDir, { isBrief: true })
+    : lockAfterCommands(dataDir)
+  const locked = await locking.catch((thrown: unknown) => ({ thrown }))
   if ('thrown' in locked) return fail(unusable(dataDir, locked.thrown))
   if (!locked.ok) return fail(inUse(dataDir, locked.error.pid))
   const log = await openFileLog(join(dataDir, 'logs'))

@@ -6,7 +6,12 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { retryWhileBusy } from './busy-retry.ts'
 import { lockByFile } from './file-lock.ts'
 import { every } from './intervals.ts'
-import { createOwnerRecord, readOwnerRecord, writeOwnerRecord } from './owner-record.ts'
+import {
+  createOwnerRecord,
+  type OwnerRecord,
+  readOwnerRecord,
+  writeOwnerRecord,
+} from './owner-record.ts'
 import {
   acquireOwnership,
   type DirectoryInUse,
@@ -16,17 +21,42 @@ import {
 import { privateDirectory } from './private-directory.ts'
 import { processMark } from './process-mark.ts'
 
-/** Creates a missing directory; rejects if it cannot be made or read. `lost` is called if another process takes over. */
+/** How long a start waits for commands that have the directory. */
+export const briefOwnerMsMax = 30_000
+/** An owner has no record just after it has taken the lock, and just before it lets go. */
+export const unnamedOwnerMsMax = 2_000
+const retryMs = 50
+
+/** Creates a missing directory; rejects if it cannot be made or read. This process ends if another takes over. */
 export async function lockDirectory(
   path: string,
-  lost: (pid: number | null) => void = endAtOnce,
+  { isBrief = false }: Pick<OwnerRecord, 'isBrief'> = {},
 ): Promise<Outcome<DirectoryLock, DirectoryInUse>> {
   await privateDirectory(path)
-  return acquireOwnership(sharedDirectoryAt(path), lost)
+  return acquireOwnership(sharedDirectoryAt(path, isBrief), endAtOnce)
+}
+
+/** Like `lockDirectory`, but waits for a command to finish. The user cannot know when an assistant makes a call. */
+export async function lockAfterCommands(
+  path: string,
+  now: () => number = () => performance.now(),
+): Promise<Outcome<DirectoryLock, DirectoryInUse>> {
+  const since = now()
+  let namedAt = since
+  for (;;) {
+    const locked = await lockDirectory(path)
+    if (locked.ok) return locked
+    const owner = readOwnerRecord(join(path, 'lock'))
+    const at = now()
+    if (owner !== null) namedAt = at
+    const mayLeave = owner === null ? at - namedAt < unnamedOwnerMsMax : owner.isBrief
+    if (!mayLeave || at - since >= briefOwnerMsMax) return locked
+    await wait(retryMs)
+  }
 }
 
 /** The file `lock` names the owner. Another process creates `lock.ask` to request a heartbeat. */
-function sharedDirectoryAt(path: string): SharedDirectory {
+function sharedDirectoryAt(path: string, isBrief: boolean): SharedDirectory {
   const recordFile = join(path, 'lock')
   const heartbeatFile = join(path, 'lock.ask')
   return {
@@ -40,7 +70,8 @@ function sharedDirectoryAt(path: string): SharedDirectory {
       isRequested
         ? promises.writeFile(heartbeatFile, '', { mode: 0o600 })
         : promises.rm(heartbeatFile, { force: true }),
-    createRecord: (isLocked) => createOwnerRecord(randomBytes(16).toString('hex'), isLocked),
+    createRecord: (isLocked) =>
+      createOwnerRecord(randomBytes(16).toString('hex'), isLocked, isBrief),
     isRunning: async ({ pid, mark }) =>
       pid !== process.pid && mark !== '-' && (await processMark(pid)) === mark,
     renewFiles: () => renewFiles(path),
