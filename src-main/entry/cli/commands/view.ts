@@ -1,6 +1,5 @@
 import { viewLanguages } from '../../../../src-shared/ipc/views.ts'
 import type { ApiResult } from '../../serve/api-client.ts'
-import { findBase, findQuery, readLocal } from '../base-source.ts'
 import { type Command, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import { alignedLines, csvLine, type GridCell } from '../grid-text.ts'
@@ -33,6 +32,7 @@ export const view: Command<{ language?: string; view?: string; this?: string; cs
     if (options.csv && out.isJson) throw usageError('Choose either --csv or --json.')
     const language = viewLanguages.find((each) => each === (options.language ?? 'base'))
     if (language === undefined) throw usageError('--language is base, dataview or tasks.')
+    const { findBase, findQuery, readLocal } = await import('../base-source.ts')
     const local = await readLocal(context, file)
     const result = await withDevice(context, async ({ api }) => {
       const find = () =>
