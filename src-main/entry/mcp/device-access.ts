@@ -20,6 +20,9 @@ type LimitedRoute = RouteWith<'within'>
 type WriteRoute = Extract<LimitedRoute, RouteWith<'wait'>> &
   `${'POST' | 'PATCH' | 'DELETE'} ${string}`
 
+/** A device that has stopped may finish a rename at its next start. */
+const uncertainKinds = ['disconnected', 'broken', 'stopped']
+
 /** Serves one call of a tool. */
 export class DeviceAccess {
   readonly notebooks: NotebookLimit
@@ -45,9 +48,9 @@ export class DeviceAccess {
     try {
       return await this.#call(route, rest, { wait: this.#connection.wait })
     } catch (error) {
-      if (error instanceof ApiError && !['disconnected', 'broken'].includes(error.kind)) throw error
+      if (!(error instanceof ApiError && uncertainKinds.includes(error.kind))) throw error
       throw new Error(
-        'Quire gave no answer, so the change may or may not have been saved. Look at the note before you repeat the call.',
+        `The change may or may not have been saved, so look at the note before you repeat the call. Cause: ${error.message}`,
       )
     }
   }

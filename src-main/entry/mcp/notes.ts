@@ -1,5 +1,5 @@
 /** How tools name, fetch and describe notes. */
-import { tagsOf } from '../../../src-shared/notes/scope.ts'
+import { folded, isSameName, tagsOf } from '../../../src-shared/notes/scope.ts'
 import type { ApiParams, ApiResult } from '../serve/api-client.ts'
 import type { DeviceAccess } from './device-access.ts'
 import { choicesMax } from './limits.ts'
@@ -31,7 +31,7 @@ export async function findNote(device: DeviceAccess, name: string): Promise<Brie
   }
   const hint =
     similar.length === 0
-      ? 'Find it with search_notes or list_notes.'
+      ? 'Find it with search_notes, or follow a link with list_links.'
       : `Similar titles: ${choices(similar)}`
   throw new Error(`No note has that title or id. ${hint}`)
 }
@@ -68,7 +68,21 @@ export async function fetchNotes(
     notes = notes.concat(page.notes)
     cursor = page.cursor
   }
+  if (notes.length === 0 && filter.notebook && !filter.trashed)
+    await checkNotebook(device, String(filter.notebook))
   return notes
+}
+
+/** An empty list for a wrong name would pass for the truth. */
+async function checkNotebook(device: DeviceAccess, notebook: string): Promise<void> {
+  const { notebooks } = await device.read('GET /v1/notebooks', { dataNotes: true })
+  const names = notebooks.map(({ name }) => name)
+  if (names.some((name) => isSameName(name, notebook))) return
+  const similar = names
+    .filter((name) => folded(name).includes(folded(notebook)))
+    .slice(0, choicesMax)
+  const hint = similar.length === 0 ? 'See list_notebooks.' : `Similar: ${JSON.stringify(similar)}`
+  throw new Error(`No note is in a notebook of that name, which must be its whole path. ${hint}`)
 }
 
 export function describeNote(

@@ -85,9 +85,10 @@ export async function openDailyNote(
   const fields = periodic.records
     .slice(0, 1)
     .reduce(withField, { ...toStoredFields({ notebook }), ...templateMark(body) })
+  const creation = { title, body, tags, fields, origin: null }
   const written = await (state === 'restored'
     ? ports.writes().editMetadata(id, { kind: 'restore' }, wait)
-    : ports.writes().createOnce({ title, body, tags, fields, origin: null }, wait, id))
+    : ports.writes().within(request.notebooks).createOnce(creation, wait, id))
   if (!written.ok) return written
   const opened = { id, date, state, written: written.value } as const
   const hasHints = state === 'created' && (hints.cursor !== null || hints.skipped > 0)

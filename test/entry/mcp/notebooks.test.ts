@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { limitNotebooksMax } from '../../../src-main/core/requests/notebook-limit.ts'
 import { findRunningDevice } from '../../../src-main/entry/serve/api-client.ts'
-import { Household, value, wait } from '../../app/support/devices.ts'
+import { Household, until, value, wait } from '../../app/support/devices.ts'
 import { quire } from '../cli/support.ts'
 import { connectAssistant } from './support.ts'
 import { canvasWith, importVault, startApp } from './vault.ts'
@@ -68,10 +68,13 @@ afterAll(async () => {
 })
 
 async function otherNotes() {
-  const all = await device.notes.all({ dataNotes: true })
+  const all = await until('all edits are committed', async () => {
+    const notes = await device.notes.all({ dataNotes: true })
+    return notes.every(({ pending }) => pending === 0) && notes
+  })
   return all
     .filter(({ notebook }) => !notebooks.includes(notebook?.split('/')[0] ?? ''))
-    .map(({ id, rev, index, pending }) => ({ id, rev, index, pending }))
+    .map(({ id, rev, index }) => ({ id, rev, index }))
 }
 
 test('counts, pages and names are those of the notebooks alone', async () => {
@@ -124,6 +127,20 @@ test('a rename or a move that would rewrite another note is refused', async () =
   )
   expect(await limited.refusal('move_note', { note: 'All', notebook: '' })).toContain('"Work"')
   expect(await limited.call('read_note', { note: 'Work/Plan' })).toMatchObject({ text: plan })
+  expect(await otherNotes()).toEqual(before)
+})
+
+test('a new note that takes a former name has links repaired only within the notebooks', async () => {
+  const { id } = await limited.call('create_note', { text: 'Budget' })
+  await unlimited.call('create_note', { text: 'Outside\n\n[[Budget]]' })
+  await limited.call('create_note', { text: 'Inside\n\n[[Budget]]' })
+  await limited.call('edit_note', { note: id, find: 'Budget', replace: 'Costs' })
+  const before = await otherNotes()
+  await limited.call('create_note', { text: 'Budget' })
+  await until('the repair', async () =>
+    (await limited.call('read_note', { note: 'Inside' })).text.includes('Costs'),
+  )
+  await (await device.member()).links.settled()
   expect(await otherNotes()).toEqual(before)
 })
 
@@ -183,7 +200,7 @@ async function samplesFor(tool: string, hiddenId: string): Promise<Samples> {
       hiddenId,
     ],
     query: queries,
-    notebook: ['Work/Deep', 'Workshop', 'Templates', ''],
+    notebook: ['Work/Deep', 'Workshop', 'Templates', 'e', ''],
     title: [`By ${tool}`, 'Diary', 'Twin'],
     find: ['Steps', 'plan'],
     text: ['![[Diary]]'],

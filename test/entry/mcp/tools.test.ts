@@ -88,6 +88,12 @@ test('notes, notebooks, tags and links are found', async () => {
   expect(await column('target', 'list_links', { note: 'Roof' })).toEqual(['Ada.md'])
 })
 
+test('a wrong notebook is not answered with an empty list', async () => {
+  expect(await refusal('list_tasks', { notebook: 'Garden' })).toContain('House/Garden')
+  expect(await refusal('list_notes', { notebook: 'Shed' })).toContain('list_notebooks')
+  expect(await call('list_notes', { notebook: 'House', tag: 'unused' })).toEqual({ results: [] })
+})
+
 test('a note is named as on the command line, or as answers show it, and is never guessed', async () => {
   const { id } = await call('read_note', { note: 'Roof' })
   for (const note of [id, id.slice(0, 8), 'house/roof', 'House/Roof.md', '[[Roof|the roof]]'])

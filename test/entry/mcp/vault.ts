@@ -20,6 +20,11 @@ export async function importVault(house: Household, dir: string, files: Record<s
     writeFileSync(join(folder, name), text)
   }
   expect(await quire(['--data-dir', dir, 'import', folder])).toMatchObject({ code: 0 })
+  const notes = Object.keys(files).filter((name) => /\.(md|canvas|base)$/.test(name))
+  await until('canvases and bases are notes', async () => {
+    const { lines } = await quire(['--data-dir', dir, 'list', '--data-notes'])
+    return lines.length >= notes.length
+  })
 }
 
 export function canvasWith(text: string): string {

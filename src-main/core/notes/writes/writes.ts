@@ -8,6 +8,7 @@ import type { Creation } from '../../../logic/edits/opening.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
 import { type ApiError, noSuchNote } from '../../requests/errors.ts'
+import type { NotebookLimit } from '../../requests/notebook-limit.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../documents/documents.ts'
 import { awaitedSeqOf, type Fate, type OpenNote, type Waiter } from '../documents/open-note.ts'
@@ -43,13 +44,15 @@ export interface WritesPorts {
   amend?(before: Document, after: Document, at: string): Document
   /** Called before notes are created. Its result gets their ids once they are saved, and queues the repair of links. */
   watchCreation?(): Created
+  /** That repair leaves the notes outside these alone. */
+  readonly notebooks?: NotebookLimit
   /** For the writes of an assistant; see `Recorder`. */
   readonly record?: ((planned: NoteChange) => Promise<Outcome<Confirm, ApiError>>) | undefined
   /** A permanent deletion is saved here. */
   purged?(): void
 }
 
-export type Created = (ids: readonly NoteId[]) => void
+export type Created = (ids: readonly NoteId[], notebooks?: NotebookLimit) => void
 
 type Result = Outcome<Written, ApiError>
 
@@ -63,6 +66,10 @@ export class Writes {
 
   constructor(ports: WritesPorts) {
     this.#ports = ports
+  }
+
+  within(notebooks: NotebookLimit): Pick<Writes, 'create' | 'createOnce'> {
+    return notebooks === undefined ? this : new Writes({ ...this.#ports, notebooks })
   }
 
   /** `id`: the preferred id, used if it is free. */
@@ -97,7 +104,7 @@ export class Writes {
     const written = await this.#submit(created.value, created.value.document, wait)
     if (written.ok) {
       this.#batch?.ids.push(written.value.id)
-      report?.([written.value.id])
+      report?.([written.value.id], this.#ports.notebooks)
     }
     return written
   }

@@ -32,7 +32,8 @@ export const mcp: Command<McpOptions> = {
   repeatable: ['notebook'],
   run(context, _args, options) {
     if (!options.undo) return serve(context, options)
-    if (options.write || options.notebook) throw usageError('Use --undo without --write and --notebook.')
+    if (options.write || options.notebook)
+      throw usageError('Use --undo without --write and --notebook.')
     return undoLatest(context)
   },
 }
@@ -68,7 +69,9 @@ async function undoLatest(context: Context): Promise<void> {
   )
   const { notes } = undone
   const rows = notes.map(({ id, title, undo }) =>
-    out.isTerminal && undo !== null ? [displayId(context, id), `${title} (${undoLabels[undo]})`] : [id, undo ?? '', title],
+    out.isTerminal && undo !== null
+      ? [displayId(context, id), `${title} (${undoLabels[undo]})`]
+      : [id, undo ?? '', title],
   )
   out.table(undone, rows)
   const changes = `changes of ${printableField(undone.client) || 'an assistant'}`

@@ -41,11 +41,14 @@ export const runQuery = tool({
   name: 'run_query',
   title: 'Run a query',
   description:
-    'Filters, sorts and groups notes by their properties, or tasks. "dataview" is Dataview’s query language, such as: TABLE author, rating FROM "Books" WHERE rating >= 6 SORT rating DESC. "tasks" is that of Obsidian Tasks, one instruction on each line, such as: done / path includes Work / description includes roof. "base" is the YAML of an Obsidian base. JavaScript is not run.',
+    'Filters, sorts and groups notes by their properties, or tasks. "dataview" is Dataview’s query language, such as: TABLE author, rating FROM "Books" WHERE rating >= 6 SORT rating DESC. "tasks" is that of Obsidian Tasks, one instruction on each line, such as: "done\\npath includes Work\\ndescription includes roof". "base" is the YAML of an Obsidian base. JavaScript is not run.',
   effect: 'reads',
   input: {
     query: z.string().min(1).max(baseLengthMax).describe('Without a code fence'),
-    language: z.enum(viewLanguages).default('dataview'),
+    language: z
+      .enum(viewLanguages)
+      .default('dataview')
+      .describe('Must be given for a tasks query or a base'),
     note: nameArgument
       .optional()
       .describe('The title or id of the note that `this` means in the query'),

@@ -9,6 +9,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { AssistantConnection } from '../../../../src-shared/ipc/assistants.ts'
 import type { Repair } from '../../../core/notes/renaming/rename-job.ts'
 import type { Created } from '../../../core/notes/writes/writes.ts'
+import { allowsNote, type NotebookLimit } from '../../../core/requests/notebook-limit.ts'
 import { repairOf } from './rename-plan.ts'
 import type { RenameRunner, RenamesPorts } from './rename-runner.ts'
 
@@ -19,14 +20,15 @@ export function watchCreation(
   by?: AssistantConnection,
 ): Created {
   const since = ports.appliedIndex()
-  const repair = async (ids: readonly NoteId[]): Promise<void> => {
+  const repair = async (ids: readonly NoteId[], notebooks: NotebookLimit): Promise<void> => {
     if (ids.length === 0 || !(await ports.committed(ids))) return
     await runner.inTurn(async () => {
-      const repairs = await planRepairs(ports, ids, since)
+      const planned = await planRepairs(ports, ids, since)
+      const repairs = planned.filter(({ id }) => allowsNote(notebooks, ports.notes.note(id)))
       if (repairs.length > 0) await runner.run({ changes: [], repairs, files: [] }, { by })
     })
   }
-  return (ids) => void repair(ids).catch(ports.warn)
+  return (ids, notebooks) => void repair(ids, notebooks).catch(ports.warn)
 }
 
 async function planRepairs(
