@@ -3,9 +3,11 @@ import { type KeyboardEvent, useId } from 'react'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ChangedNote } from '../../../../src-shared/ipc/assistants.ts'
+import { useNoteStore } from '../../../notes/notes-store.ts'
 import { classes } from '../../../ui/button.tsx'
 import { first } from '../../../ui/dialog.tsx'
 import { rowForKey } from '../../../ui/keys.ts'
+import { useStore } from '../../../ui/store.ts'
 import { useScrollIntoView } from '../../../ui/use-scroll-into-view.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
 import { stateLabel } from './wording.ts'
@@ -18,6 +20,7 @@ interface ChangedNoteListProps {
 
 export function ChangedNoteList({ notes, chosen, onChoose }: ChangedNoteListProps) {
   const id = useId()
+  const { byId } = useStore(useNoteStore())
   const chosenRow = useScrollIntoView<HTMLDivElement>(chosen)
   const keys = (event: KeyboardEvent): void => {
     const next = notes[rowForKey(event.key, chosen, notes.length) ?? -1]
@@ -56,7 +59,7 @@ export function ChangedNoteList({ notes, chosen, onChoose }: ChangedNoteListProp
             ) : (
               note.undo !== null && <Check size={13} aria-hidden />
             )}
-            {stateLabel(note)}
+            {stateLabel(note, byId.get(note.id)?.trashed === true)}
           </span>
         </div>
       ))}

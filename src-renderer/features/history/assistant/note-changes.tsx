@@ -65,7 +65,7 @@ function Changes({ difference }: { readonly difference: NoteDifference }) {
       {before?.text === after.text ? (
         <p className="history-hint">{t('The text is unchanged.')}</p>
       ) : (
-        <VersionText before={before?.text ?? ''} after={after.text} />
+        <VersionText before={withLineEnd(before?.text ?? '')} after={withLineEnd(after.text)} />
       )}
     </>
   )
@@ -82,5 +82,10 @@ function KeptText({ note: { id }, difference: { before, after } }: KeptTextProps
   const { data, error } = useCall('links/text', { id }, { follows })
   if (data === null) return <p className="history-hint">{error ?? t('Loading…')}</p>
   const base = (before ?? after).text
-  return <VersionText before={base === data ? null : base} after={data} />
+  return <VersionText before={base === data ? null : withLineEnd(base)} after={withLineEnd(data)} />
+}
+
+/** Without it, the last line would be marked as replaced when a line was only appended. */
+function withLineEnd(text: string): string {
+  return text === '' ? text : `${text}\n`
 }

@@ -8,9 +8,10 @@ import type {
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { escapeBidi, listed } from '../../../ui/number-format.ts'
 
-export function stateLabel({ undo, isCreated }: ChangedNote): string {
+export function stateLabel({ undo, isCreated }: ChangedNote, isTrashed: boolean): string {
   switch (undo) {
     case null:
+      if (isTrashed) return t('Moved to Trash')
       return isCreated ? t('Newly created') : t('Changed')
     case 'undone':
       return t('Undone')
