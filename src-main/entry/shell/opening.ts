@@ -28,6 +28,7 @@ export async function openWithRetry(
   { assets, early, parent }: OpeningPorts,
 ): Promise<Device | 'again' | null> {
   const { dataDir } = options
+  const deviceOptions = deviceOptionsOf(options, assets)
   const keyRingErrors = new Set<string>()
   const report = (reason: string): void => {
     if (!keyRingErrors.has(reason)) process.stderr.write(`Quire’s keyring: ${reason}\n`)
@@ -51,8 +52,8 @@ export async function openWithRetry(
       vault,
       caution,
       isKeyLost,
-      importing: { start: startUtilityProcess },
-      ...deviceOptionsOf(options, assets),
+      ...deviceOptions,
+      importing: { ...deviceOptions.importing, start: startUtilityProcess },
       mcpProgram: mcpProgram(process.platform),
       early: (device) => {
         isVisible = true

@@ -1,17 +1,20 @@
 /** The packaged app, on any system: the executable that QUIRE_PACKAGED_APP names, or on Linux one that the test builds. */
-import { spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { promisify } from 'node:util'
 import { expect, test } from '@playwright/test'
 import { readText } from '../../../src-main/entry/launch/read-text.ts'
+import { zipOf } from '../../features/import/exports.ts'
 import { createTestHost, prepareStart } from './support/any-system.ts'
 import { App } from './support/app.ts'
 import { packagedApp } from './support/packaged.ts'
 import { type } from './support/page.ts'
-import { desktopSkipReason } from './support/runtime.ts'
+import { desktopSkipReason, root } from './support/runtime.ts'
 
 const named = process.env.QUIRE_PACKAGED_APP
 
-test('the packaged app starts, saves typed text, and runs its worker thread', async () => {
+test('the packaged app starts, saves typed text, and runs its worker thread and the reader of imports', async () => {
   const reason = named ? null : desktopSkipReason()
   test.info().skip(reason !== null, reason ?? '')
   test.slow()
@@ -36,6 +39,14 @@ test('the packaged app starts, saves typed text, and runs its worker thread', as
     const log = () => readText(join(notes, 'logs/quire.log')) ?? ''
     await app.until('the worker', () => /ran in a thread|the worker thread failed/.test(log()))
     expect(log()).not.toContain('the worker thread failed')
+
+    // The packaged app cannot run as Node, so the reader must be a process of Electron's.
+    const zip = join(place.home, 'Pages.zip')
+    writeFileSync(zip, zipOf({ 'Harbor.html': '<p>A page</p>' }))
+    await app.api()
+    const command = [join(root, 'dist/quire.cjs'), 'import', zip, '--yes', '--data-dir', notes]
+    await promisify(execFile)(process.execPath, command)
+    expect(await app.texts()).toContainEqual(expect.stringContaining('A page'))
   } finally {
     await app.end('SIGKILL') // an orderly quit may ask a question
     await place.close()
