@@ -53,9 +53,21 @@ export function marked(text: string): string {
 
 export function formatText(pattern: string, locale: string, params?: TextParams): string {
   if (!pattern.includes('{')) return pattern
+  const simple = withPlainArguments(pattern, params)
+  if (simple !== null) return simple
   const key = `${locale} ${pattern}`
   const format =
     formats.get(key) ?? new IntlMessageFormat(pattern, locale, undefined, { ignoreTag: true })
   formats.set(key, format)
   return String(format.format(params))
+}
+
+/** Null: the pattern needs the library, whose first use loads the data of all locales and would delay a start. */
+function withPlainArguments(pattern: string, params: TextParams = {}): string | null {
+  const parts = pattern.split(/\{(\w+)\}/).map((part, at) => {
+    if (at % 2 === 1) return params[part]
+    return /['{}<]/.test(part) ? undefined : part
+  })
+  const isPlain = parts.every((part) => typeof part === 'string' || typeof part === 'number')
+  return isPlain ? parts.join('') : null
 }

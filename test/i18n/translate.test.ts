@@ -1,7 +1,9 @@
+import fc from 'fast-check'
+import { IntlMessageFormat } from 'intl-messageformat'
 import { afterEach, expect, test } from 'vitest'
 import { chooseLanguage, pseudoText } from '../../src-shared/i18n/languages.ts'
 import { message, translate } from '../../src-shared/i18n/message.ts'
-import { setLanguage, t, tIn } from '../../src-shared/i18n/translate.ts'
+import { formatText, setLanguage, t, tIn } from '../../src-shared/i18n/translate.ts'
 
 afterEach(() => setLanguage('en', {}))
 
@@ -55,4 +57,26 @@ test.each([
 
 test('the pseudo-language marks a text and makes it 40 % longer', () => {
   expect(pseudoText('Delete all the notes')).toBe('⟦Delete all the notes~~~~~ ⟧')
+})
+
+test('a text with plain arguments is formatted as the library would', () => {
+  const piece = fc.constantFrom('{a}', '{count}', '{gone}', notes, ' x ', "'", '#', '<b>', '{', '}')
+  const value = fc.constantFrom<string | number>('', '{a}', '$&', "it's", 0, 1200, -1.5)
+  const resultOf = (format: () => unknown): string | null => {
+    try {
+      return String(format())
+    } catch {
+      return null
+    }
+  }
+  fc.assert(
+    fc.property(fc.array(piece, { maxLength: 3 }), value, fc.nat(), (pieces, a, count) => {
+      const pattern = `${pieces.join('')}{a}`
+      const library = () => new IntlMessageFormat(pattern, 'de', undefined, { ignoreTag: true })
+      expect(resultOf(() => formatText(pattern, 'de', { a, count }))).toBe(
+        resultOf(() => library().format({ a, count })),
+      )
+    }),
+    { numRuns: 500 },
+  )
 })

@@ -75,7 +75,7 @@ export class Phones {
       const refusal = await this.#turnOn(options)
       if (refusal !== null) return failWith('not-now', refusal)
       const known = this.#admitted().filter(({ lastContact }) => lastContact !== null)
-      if (known.length >= guestsMax) return failWith('not-now', full)
+      if (known.length >= guestsMax) return failWith('not-now', full())
       this.#invitation.open()
       return ok(this.#state())
     })
@@ -279,7 +279,7 @@ export class Phones {
           hostName: this.#ports.name(),
         })
       }
-      return fail(this.#admitted().length >= guestsMax ? full : busy)
+      return fail(this.#admitted().length >= guestsMax ? full() : busy)
     } catch (error) {
       await guests.revoke(id).catch(() => undefined) // the table repeats its write
       return fail(unsaved(causeOf(error)))

@@ -4,11 +4,11 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import { guestsMax } from '../guest-host.ts'
 import { phonesFile, type StoredPhones } from './phones-file.ts'
 
-export const full = message(
-  'phones.full',
-  'A device serves at most {count, number} phones. Remove one first.',
-  { count: guestsMax },
-)
+/** A function, because the first formatted number takes too long for a start. */
+export const full = (): Text =>
+  message('phones.full', 'A device serves at most {count, number} phones. Remove one first.', {
+    count: guestsMax,
+  })
 export const busy = message(
   'phones.busy',
   'This device is changing its group. Try again in a moment.',
