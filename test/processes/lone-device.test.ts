@@ -61,9 +61,11 @@ test('a device that is alone opens nothing on the network, at its first start or
   await house.stop(first)
   const device = await house.start('Laptop', dir, defaults)
   expect([port > 0, portOf(device)]).toEqual([true, port])
+  await vi.dynamicImportSettled()
   expect([onNetwork, multicast]).toEqual([[], { sessions: 0, advertised: [] }])
 
   value(await device.pairing.open())
+  await vi.dynamicImportSettled()
   expect([onNetwork, multicast]).toEqual([[port], { sessions: 1, advertised: ['waiting'] }])
   await device.pairing.close()
   await until('the sockets close', () => device.pairing.port === null && multicast.sessions === 0)
@@ -72,6 +74,7 @@ test('a device that is alone opens nothing on the network, at its first start or
 test('looking for devices starts discovery, but opens no port and announces nothing', async () => {
   const device = await house.start('Laptop', undefined, defaults)
   expect(await device.pairing.nearby()).toEqual([])
+  await vi.dynamicImportSettled()
   expect([onNetwork, multicast]).toEqual([[], { sessions: 1, advertised: [] }])
 })
 
@@ -87,6 +90,7 @@ test('members listen and announce from their start, on another port if theirs is
 
   const again = await house.start('Laptop', dir, defaults)
   expect([again.pairing.port, portOf(again) === takenOnNetwork]).toEqual([portOf(again), false])
+  await vi.dynamicImportSettled()
   expect(multicast.sessions).toBe(2)
   expect(multicast.advertised).toContain('other')
   await house.settled([again, desktop])

@@ -35,7 +35,7 @@ test('a long note is compared, merged, encoded, applied and stored in a thread',
   expect(logs).not.toContain('the worker thread failed')
 })
 
-test('a long note is saved also after an update has replaced the files of the program', async () => {
+test('a long note is saved, backed up and mirrored also after an update has replaced the files of the program', async () => {
   const copy = mkdtempSync(join(tmpdir(), 'quire-program-'))
   onTestFinished(() => rmSync(copy, { recursive: true, force: true }))
   const spawn: DeviceHost['spawn'] = (program, args) => {
@@ -48,6 +48,10 @@ test('a long note is saved also after an update has replaced the files of the pr
   rmSync(join(copy, 'headless'), { recursive: true })
   const made = await device(0).call('POST', '/v1/notes?wait=60000', { body: 'x'.repeat(700_000) })
   expect(made.status).toBe(201)
+  const backup = await device(0).call('POST', '/v1/backups', { folder: join(copy, 'backups') })
+  expect(backup.body).toMatchObject({ verified: true })
+  const mirror = await device(0).call('PUT', '/v1/mirror', { folder: join(copy, 'mirror') })
+  expect(mirror.status).toBe(200)
 })
 
 test('the conflicts of a long note are found in a thread', async () => {

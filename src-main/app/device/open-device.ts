@@ -6,6 +6,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
+import type { BackupInfo } from '../../../src-shared/ipc/backups.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import {
   type DeviceSettings,
@@ -15,12 +16,11 @@ import {
 import { archiveMembership, settleLayout } from '../../core/data-dir/layout.ts'
 import { newerFile } from '../../core/data-dir/recover.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
-import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features/backup/restore.ts'
+import type { RestoreOptions } from '../../features/backup/restore.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { StartListener } from '../../features/guests/phones/listener-port.ts'
 import { StoredPhones } from '../../features/guests/phones/phones-file.ts'
 import type { ImportOptions } from '../../features/import/apply/import.ts'
-import { convertDirectory } from '../../features/upgrade/convert.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import {
   createIdentity,
@@ -59,7 +59,12 @@ import {
 import { createListener, type ListenAddress } from './peer-port.ts'
 
 export type { Device, RestoreOptions }
-export { backupsMeantBy }
+
+const loadRestore = () => import('../../features/backup/restore.ts')
+
+export async function backupsMeantBy(path: string): Promise<readonly BackupInfo[]> {
+  return (await loadRestore()).backupsMeantBy(path)
+}
 
 export interface DeviceOptions {
   readonly dataDir: string
@@ -169,10 +174,12 @@ export async function openLocked(parts: {
   const { isKeyLost = false, isOffline = false } = options
   const ports = { clock, random, vault, name: settings.value.name }
   if (typeof options.restoreFrom === 'string') {
+    const { restoreInto } = await loadRestore()
     const restored = await restoreInto(disk, options.restoreFrom, ports, options.restore)
     if (!restored.ok) return fail(userError('damaged', restored.error))
   }
   if (await isFirstRelease(disk)) {
+    const { convertDirectory } = await import('../../features/upgrade/convert.ts')
     const converted = await convertDirectory(disk, ports)
     if (!converted.ok) return converted
     log.info('app: converted the directory of an earlier release; this device is a group of one')
@@ -185,7 +192,12 @@ export async function openLocked(parts: {
   const channel: ChannelOf = isOffline
     ? offlineChannel
     : (options.channel ?? ((credential) => tlsChannel(clock, credential)))
-  const probing = { channel: channel(identity.value.credential), clock, log }
+  // Testing the port needs no TLS.
+  const probing = {
+    channel: (options.channel ?? offlineChannel)(identity.value.credential),
+    clock,
+    log,
+  }
   const listener = await createListener(options.listen, settings.value.peerPort, probing)
   if (!listener.ok) return listener
   const device = new Device({

@@ -53,11 +53,11 @@ class Thread {
   async #do<A extends readonly unknown[], R>(work: (...args: A) => R, args: A): Promise<R> {
     this.#stopLingering()
     try {
-      // This fails if an update has replaced the program's files since the start.
       const { program, purpose, works } = await import('./worker.ts')
       if (!works.includes(work)) throw new Error(`worker.ts does not list ${work.name}`)
       // Copying the arguments and the result takes a while too, so each gets a turn of its own.
       await sleep(this.#clock, 1)
+      // The thread fails if an update has replaced the program's files since the start.
       this.#worker ??= this.#watched(new Worker(new URL(program), { workerData: purpose }))
       const job = { work: works.indexOf(work), args: packed(args) }
       const result = unpacked(await resultOf<Packed<R>>(this.#worker, job))

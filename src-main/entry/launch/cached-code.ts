@@ -2,7 +2,15 @@
  * Loads built CommonJS files with V8's code cache, because compiling them takes a large part of a start. Node 20 has no such cache for
  * modules (`module.enableCompileCache` came with 22.1). V8 ignores a cache of another version, and compiles as usual.
  */
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import { Script } from 'node:vm'
@@ -16,6 +24,8 @@ interface Loaded {
 }
 
 const loaded = new Map<string, Loaded>()
+/** Files that have not run yet: a descriptor of each, or its bytes. */
+const held = new Map<string, number | Buffer>()
 const ending = '.cache'
 /** A cache begins with a checksum of its source and its code. V8 compares only the source's length, and crashes on damaged code. */
 const sumBytes = 4
@@ -27,7 +37,7 @@ const sumBytes = 4
 export function loadCached(file: string, caches = dirname(file)): unknown {
   const known = loaded.get(file)
   if (known !== undefined) return known.exports
-  const source = readFileSync(file)
+  const source = readSource(file)
   const sourceSum = crc32(source)
   const cacheFile = join(caches, basename(file) + ending)
   const script = new Script(`(function (exports, require, __filename) {${source}\n})`, {
@@ -40,6 +50,27 @@ export function loadCached(file: string, caches = dirname(file)): unknown {
     name.startsWith('.') ? loadCached(join(dirname(file), name), caches) : createRequire(file)(name)
   script.runInThisContext()(exports, require, file)
   return exports
+}
+
+/** Keeps the folder's files within reach, so that code can still be loaded at its first use after an update has replaced them. */
+export function holdFiles(folder: string): void {
+  for (const name of readdirSync(folder)) {
+    const file = join(folder, name)
+    if (!name.endsWith('.cjs') || loaded.has(file) || held.has(file)) continue
+    // On Windows an open file would make the update fail.
+    held.set(file, process.platform === 'win32' ? readFileSync(file) : openSync(file, 'r'))
+  }
+}
+
+function readSource(file: string): Buffer {
+  const kept = held.get(file)
+  held.delete(file)
+  if (typeof kept !== 'number') return kept ?? readFileSync(file)
+  try {
+    return readFileSync(kept)
+  } finally {
+    closeSync(kept)
+  }
 }
 
 function readCache(cacheFile: string, sourceSum: number): Buffer | undefined {

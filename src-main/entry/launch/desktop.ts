@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { prepareMcp } from '../shell/mcp-process.ts'
 import { prepareLaunch } from '../shell/profile.ts'
 import { runBuiltCli } from './built-cli.ts'
-import { loadCached, writeCaches } from './cached-code.ts'
+import { holdFiles, loadCached, writeCaches } from './cached-code.ts'
 import type * as Shell from './desktop-program.ts'
 
 const built = import.meta.dirname
@@ -19,4 +19,9 @@ const launch = prepareLaunch()
 const { codeCache } = launch
 const { main } = loadCached(join(built, 'desktop/main.cjs'), codeCache ?? undefined) as typeof Shell
 
-main(launch, { built, storeCode: codeCache === null ? async () => undefined : writeCaches })
+async function storeCode(): Promise<void> {
+  if (!launch.isPackaged) holdFiles(join(built, 'desktop'))
+  if (codeCache !== null) await writeCaches()
+}
+
+main(launch, { built, storeCode })

@@ -1,4 +1,5 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { CallName } from '../../../src-shared/ipc/calls.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
@@ -26,4 +27,19 @@ export async function runCall(
   if (toWindow === undefined) return result ?? null
   const outcome = result as Outcome<never, unknown>
   return outcome.ok ? ok(toWindow(outcome.value)) : outcome
+}
+
+/** Run while the device still starts. */
+const early: ReadonlySet<string> = new Set<CallName>(['status/alive', 'notes/first-text'])
+
+/** Like `runCall`, on a device that may still be opening its notes [E18]. */
+export async function runWhenOpen(
+  call: WindowCall,
+  device: { whenOpen(): Promise<void> | null },
+  request: unknown,
+  window: WindowId,
+): Promise<unknown> {
+  const opening = early.has(call.name) ? null : device.whenOpen()
+  if (opening !== null) await opening
+  return runCall(call, device, request, window)
 }

@@ -4,7 +4,7 @@ import type { GuestCalls } from '../../../src-shared/ipc/guest.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { Operation, WindowCall } from './operation.ts'
 import { operations } from './operations.ts'
-import { runCall } from './run-call.ts'
+import { runWhenOpen } from './run-call.ts'
 
 export type DeviceCallName = Exclude<CallName, keyof GuestCalls>
 
@@ -15,9 +15,6 @@ export function isCallName(name: unknown): name is DeviceCallName {
   return names.has(name)
 }
 
-/** Run while the device still starts. */
-const early: ReadonlySet<string> = new Set<CallName>(['status/alive', 'notes/first-text'])
-
 export type Handlers = {
   readonly [N in DeviceCallName]: (
     request: unknown,
@@ -27,12 +24,7 @@ export type Handlers = {
 
 /** One handler per call. */
 export function handlers(device: Device): Handlers {
-  const handler =
-    (call: WindowCall) =>
-    async (request: unknown, window: WindowId): Promise<unknown> => {
-      const opening = early.has(call.name) ? null : device.whenOpen()
-      if (opening !== null) await opening
-      return runCall(call, device, request, window)
-    }
+  const handler = (call: WindowCall) => (request: unknown, window: WindowId) =>
+    runWhenOpen(call, device, request, window)
   return Object.fromEntries(calls.map((call) => [call.name, handler(call)])) as Handlers
 }

@@ -2,10 +2,11 @@
 import type { IpcMainInvokeEvent } from 'electron'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import { chosenNotesSchema, describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { handlers, isCallName } from '../operations/window-handlers.ts'
+import { desktopCalls } from '../operations/desktop-calls.ts'
 import { callChannel, channels } from './channels.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { askForFolder, type DialogOwner } from './file-dialogs.ts'
@@ -18,17 +19,13 @@ import { forgetPages } from './pages.ts'
 /** The handlers validate their arguments. */
 export function deviceHandlers(device: Device, settings: SettingsFile): DeviceHandlers {
   const ownerOf = ({ sender }: IpcMainInvokeEvent): DialogOwner => ({ contents: sender, settings })
-  const table = handlers(device)
-  const erase: (typeof table)['devices/erase'] = async (request, window) => {
-    const erased = await table['devices/erase'](request, window)
-    if (erased.ok) await forgetPages()
-    return erased
-  }
-  const callHandlers = { ...table, 'devices/erase': erase }
+  const call = desktopCalls(device)
   return {
     [callChannel]: async (event, name, request) => {
-      if (!isCallName(name)) throw new Error('no such call')
-      return callHandlers[name](request, windowName(event.sender.id))
+      const response = await call(name, request, windowName(event.sender.id))
+      if (name === 'devices/erase' && (response as Calls[typeof name]['result']).ok)
+        await forgetPages()
+      return response
     },
     [channels.export]: (event, ids, title) => exportTo(ownerOf(event), device, ids, title),
     [channels.saveFile]: (event, file) => saveFile(ownerOf(event), device.files, file),

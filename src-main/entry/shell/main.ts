@@ -22,7 +22,7 @@ import { startAgain } from './relaunch.ts'
 export interface Program {
   /** The folder of the built files. */
   readonly built: string
-  /** Stores the code that has been compiled, for the next start. */
+  /** Stores the code that has been compiled, for the next start, and holds on to the code that has not been loaded. */
   storeCode(): Promise<void>
 }
 

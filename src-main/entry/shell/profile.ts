@@ -14,6 +14,8 @@ export interface Launch {
   readonly profile: Outcome<string, unknown>
   /** The folder for the main process's compiled code. Null: it is not stored. */
   readonly codeCache: string | null
+  /** Its files lie in an archive, which Electron keeps open. */
+  readonly isPackaged: boolean
 }
 
 export function prepareLaunch(): Launch {
@@ -25,7 +27,7 @@ export function prepareLaunch(): Launch {
   // The keychain trusts the app's signature, which does not cover code in the profile.
   const isSigned = process.platform === 'darwin' && app.isPackaged
   const codeCache = profile.ok && !isSigned ? join(profile.value, 'Main Code Cache') : null
-  return { args, options, profile, codeCache }
+  return { args, options, profile, codeCache, isPackaged: app.isPackaged }
 }
 
 /** Chromium's profile is next to the notes folder, never inside it: Chromium keeps its files open and manages them itself. */

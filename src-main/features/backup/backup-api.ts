@@ -10,8 +10,8 @@ import { type Refusal, refusalOf } from './advice.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
 import { nullIfDiskFailed } from './data-file.ts'
 import { backupBefore } from './folder.ts'
-import { type OpenedBackup, refuseDamage, withBackup } from './read.ts'
-import { missingNotesIn, notesIn, type RestoreParts, restoreNotes } from './restore-notes.ts'
+import type { OpenedBackup } from './read.ts'
+import type { RestoreParts } from './restore-notes.ts'
 import type { BackupSource } from './write.ts'
 
 /** What backups need of the current membership. */
@@ -50,6 +50,8 @@ export class BackupApi {
 
   contents(path: string, opening: Listing = {}): Promise<Outcome<BackupContents, Refusal>> {
     return this.#open(path, opening, async (backup) => {
+      const { refuseDamage } = await import('./read.ts')
+      const { missingNotesIn, notesIn } = await import('./restore-notes.ts')
       const missing = missingNotesIn(backup)
       const isDamaged = backup.damage !== null
       if (opening.partial !== true) refuseDamage(backup, missing)
@@ -67,6 +69,7 @@ export class BackupApi {
     { wait = { ms: 0 }, ...opening }: Opening & { readonly wait?: Wait } = {},
   ): Promise<Outcome<Restored, Refusal>> {
     return this.#open(path, opening, async (backup) => {
+      const { restoreNotes } = await import('./restore-notes.ts')
       const result = await restoreNotes(backup, this.#parts, ids, opening.partial === true)
       this.#ports.restored?.(result.restored.map(({ id }) => id))
       const writes = (await this.#parts()).writes()
@@ -85,6 +88,7 @@ export class BackupApi {
     { passphrase }: Opening,
     work: (backup: OpenedBackup) => Promise<T>,
   ): Promise<Outcome<T, Refusal>> {
+    const { withBackup } = await import('./read.ts')
     const keys = await this.backups.keys.open()
     return withBackup(path, { keys, passphrase }, work).then(ok, async (error: unknown) =>
       fail(await refusalOf(error, path, keys?.cipher ?? null)),

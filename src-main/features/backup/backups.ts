@@ -23,7 +23,7 @@ import {
   shareKeys,
 } from './folder.ts'
 import { unlock } from './identity-file.ts'
-import { makeBackup } from './make-backup.ts'
+import { clearScratch } from './scratch.ts'
 import {
   type BackupSettings,
   newerSettings,
@@ -32,7 +32,6 @@ import {
   unreadableSettings,
   writeBackupSettings,
 } from './settings.ts'
-import { clearScratch, verifyBackup } from './trial.ts'
 import type { BackupSource } from './write.ts'
 
 const hourMs = 3_600_000
@@ -271,6 +270,7 @@ export class Backups {
     if (isEncrypted && known === null) throw new PassphraseError('unavailable')
     const keys = isEncrypted ? known : null
     const cipher = known?.cipher ?? null
+    const { makeBackup } = await import('./make-backup.ts')
     const about = { createdAt: clock.wall(), device: this.#ports.name(), isScheduled }
     const path = await makeBackup(
       setOf(folder, install),
@@ -283,7 +283,8 @@ export class Backups {
     return this.#infoOf(await backupAt(path, cipher))
   }
 
-  #verify(path: string, keys: BackupKeys | null): Promise<void> {
+  async #verify(path: string, keys: BackupKeys | null): Promise<void> {
+    const { verifyBackup } = await import('./trial.ts')
     const trial = { ...this.#ports, scratch: this.#scratch, signal: this.#closing.signal }
     return verifyBackup(path, { keys }, trial)
   }

@@ -1,6 +1,4 @@
 /** Verifies a backup by a restore into a scratch directory. [K2] */
-import { readdir, rm, unlink } from 'node:fs/promises'
-import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
@@ -20,26 +18,12 @@ import { SetHash } from './manifest.ts'
 import { type OpenedBackup, withBackup } from './read.ts'
 import { indexFileOf, readIndex } from './record-index.ts'
 import { type RestorePorts, writeGroup } from './restore.ts'
+import { clearScratch, deviceDir } from './scratch.ts'
 
 interface TrialPorts extends Pick<RestorePorts, 'clock' | 'random'> {
   /** In the data directory, because the trial writes plain text. */
   readonly scratch: string
   readonly signal: AbortSignal
-}
-
-const deviceDir = 'device'
-/** `rm` starts on all files of a folder at once, and their results then fill one long turn. */
-const removalsAtOnceMax = 64
-
-export async function clearScratch(scratch: string): Promise<void> {
-  const history = join(scratch, deviceDir, 'history')
-  const names = await readdir(history).catch(() => [])
-  while (names.length > 0) {
-    // What stays is left to `rm`, which reports it.
-    const some = names.splice(-removalsAtOnceMax)
-    await Promise.allSettled(some.map((name) => unlink(join(history, name))))
-  }
-  await rm(scratch, { recursive: true, force: true, maxRetries: 3 })
 }
 
 export async function verifyBackup(path: string, access: Access, ports: TrialPorts): Promise<void> {

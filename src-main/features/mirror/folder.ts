@@ -1,9 +1,10 @@
 /** The mirror's folder, which other programs use too. A file is replaced or removed only if it is still what Quire expects. */
 import { join, posix } from 'node:path'
-import { type Text, TextError } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { isLeftOut, isSystemFolder, manifestName } from '../../../src-shared/notes/file-names.ts'
 import { hashOf, sha256 } from '../../storage/contents/content-file.ts'
+import { NewerFile } from '../../storage/disk/json-file.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
 import {
   type Bytes,
@@ -270,4 +271,25 @@ function stampOf({ size, mtimeMs }: FileStats): string {
 export function partsOf(stamp: string): { readonly size: number; readonly modifiedMs: number } {
   const [size = 0, modifiedMs = 0] = stamp.split(' ').map(Number)
   return { size, modifiedMs }
+}
+
+export function messageOf(error: unknown, folder: Text): Text {
+  if (error instanceof MirrorError) return causeOf(error)
+  if (error instanceof NewerFile)
+    return message(
+      'mirror.newer',
+      'Mirroring is paused, because a newer version of Quire wrote {file}. Update Quire on this device.',
+      { file: error.file },
+    )
+  const { code } = error as NodeJS.ErrnoException
+  if (code === 'ENOSPC' || code === 'EDQUOT')
+    return message(
+      'mirror.disk-full',
+      'The disk containing {folder} is full. Free up some space.',
+      { folder },
+    )
+  return message('mirror.failed', '{folder} can’t be updated: {cause}.', {
+    folder,
+    cause: causeOf(error),
+  })
 }

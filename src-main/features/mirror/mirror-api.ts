@@ -12,14 +12,12 @@ import { readSmallFile } from '../../storage/disk/durable.ts'
 import { NewerFile, removeJsonFile } from '../../storage/disk/json-file.ts'
 import { isWithin } from '../../storage/host/paths.ts'
 import { type FileSystem, nodeFileSystem } from './file-system.ts'
-import { MirrorError, MirrorFolder } from './folder.ts'
+import { MirrorError, MirrorFolder, messageOf } from './folder.ts'
 import { GroupMarks, type OwnGroup } from './group-marks.ts'
-import { KeptFiles } from './kept-files.ts'
-import { Mirror, messageOf } from './mirror.ts'
+import type { Mirror } from './mirror.ts'
 import type { MirroredNotes, MirrorParts } from './mirrored-notes.ts'
-import { Records } from './records.ts'
 import { loadSettings, type MirrorSettings, saveSettings, settingsFile } from './settings.ts'
-import { StoppedMirror } from './stopped-mirror.ts'
+import type { StoppedMirror } from './stopped-mirror.ts'
 
 export interface MirrorApiPorts {
   readonly clock: Clock
@@ -54,7 +52,7 @@ export class MirrorApi {
   }
 
   get #mirror(): Mirror | null {
-    return this.#running instanceof Mirror ? this.#running : null
+    return this.#running !== null && 'status' in this.#running ? this.#running : null
   }
 
   /** Null: there is no mirror. */
@@ -117,7 +115,7 @@ export class MirrorApi {
   async #resume(requested: string | undefined): Promise<void> {
     // A request may have chosen a folder while the device still read its log.
     const stored = this.#running === null ? await loadSettings(this.#ports.disk) : null
-    if (stored !== null && (requested ?? stored.folder) === stored.folder) this.#run(stored)
+    if (stored !== null && (requested ?? stored.folder) === stored.folder) await this.#run(stored)
   }
 
   async #choose(given: string | null): Promise<void> {
@@ -149,7 +147,7 @@ export class MirrorApi {
     else {
       if (settings.token !== before?.token) await this.#leave(before)
       await saveSettings(disk, settings)
-      this.#run(settings)
+      await this.#run(settings)
     }
     changed()
   }
@@ -170,6 +168,7 @@ export class MirrorApi {
   /** The settings go first, so that the records of one folder are never taken for those of another. */
   async #leave(before: MirrorSettings | null): Promise<void> {
     const { disk, clock } = this.#ports
+    const { Records } = await import('./records.ts')
     const records = await new Records(disk, clock).load()
     await removeJsonFile(disk, settingsFile)
     await records.leaveFolder()
@@ -178,6 +177,7 @@ export class MirrorApi {
 
   /** Its disk may be gone. */
   async #removeKept(folder: string): Promise<void> {
+    const { KeptFiles } = await import('./kept-files.ts')
     await new KeptFiles(this.#open(folder), this.#ports.clock)
       .remove(() => true)
       .catch(() => undefined)
@@ -193,7 +193,9 @@ export class MirrorApi {
     return new GroupMarks(this.#open(folder), install, clock)
   }
 
-  #run(settings: MirrorSettings): void {
+  async #run(settings: MirrorSettings): Promise<void> {
+    const { Mirror } = await import('./mirror.ts')
+    const { StoppedMirror } = await import('./stopped-mirror.ts')
     const { subscribe, files = nodeFileSystem } = this.#ports
     const ports = {
       ...this.#ports,

@@ -2,14 +2,13 @@
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { NewerFile } from '../../storage/disk/json-file.ts'
 import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'
 import type { FileSystem } from './file-system.ts'
-import { MirrorError, type MirrorFolder } from './folder.ts'
+import { MirrorError, type MirrorFolder, messageOf } from './folder.ts'
 import { isGitBusy } from './git.ts'
 import type { GroupMarks, OwnGroup } from './group-marks.ts'
 import { Incoming } from './incoming.ts'
@@ -283,25 +282,4 @@ export class Mirror {
     this.#scanAt = 0
     return this.#open
   }
-}
-
-export function messageOf(error: unknown, folder: Text): Text {
-  if (error instanceof MirrorError) return causeOf(error)
-  if (error instanceof NewerFile)
-    return message(
-      'mirror.newer',
-      'Mirroring is paused, because a newer version of Quire wrote {file}. Update Quire on this device.',
-      { file: error.file },
-    )
-  const { code } = error as NodeJS.ErrnoException
-  if (code === 'ENOSPC' || code === 'EDQUOT')
-    return message(
-      'mirror.disk-full',
-      'The disk containing {folder} is full. Free up some space.',
-      { folder },
-    )
-  return message('mirror.failed', '{folder} can’t be updated: {cause}.', {
-    folder,
-    cause: causeOf(error),
-  })
 }

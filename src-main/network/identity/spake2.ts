@@ -14,9 +14,11 @@ import type { Random } from '../../../src-shared/base/random.ts'
 const { Point } = p256
 type CurvePoint = InstanceType<typeof Point>
 
-/** The points M and N (RFC 9382 §4), whose discrete logarithms are unknown. */
-const blindA = Point.fromHex('02886e2f97ace46e55ba9dd7242579f2993b64e16ef3dcab95afd497333d8fa12f')
-const blindB = Point.fromHex('03d8bbd6c639c62937b04d997f38c3770719c629d7014d49a24b4f98baa1292b49')
+/** The points M and N (RFC 9382 §4), whose discrete logarithms are unknown. Decoding them takes too long for a start. */
+const blindA = () =>
+  Point.fromHex('02886e2f97ace46e55ba9dd7242579f2993b64e16ef3dcab95afd497333d8fa12f')
+const blindB = () =>
+  Point.fromHex('03d8bbd6c639c62937b04d997f38c3770719c629d7014d49a24b4f98baa1292b49')
 
 const encoder = new TextEncoder()
 const scalarBytes = 32
@@ -62,7 +64,7 @@ export function randomScalar(random: Random): bigint {
 
 /** Starts one side of the exchange. `scalar` is secret and must be used only once. */
 export function exchange(side: Side, word: bigint, scalar: bigint, context: Context): Exchange {
-  const [ourBlind, theirBlind] = side === 'a' ? [blindA, blindB] : [blindB, blindA]
+  const [ourBlind, theirBlind] = side === 'a' ? [blindA(), blindB()] : [blindB(), blindA()]
   const share = Point.BASE.multiply(scalar).add(ourBlind.multiply(word)).toBytes(false)
   return {
     share,

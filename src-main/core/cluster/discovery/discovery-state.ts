@@ -7,8 +7,8 @@ import type { Nearby } from '../../../../src-shared/ipc/devices.ts'
 import type { MemberRecord } from '../../../../src-shared/members/member.ts'
 import type { Log } from '../../../consensus/replica/ports.ts'
 import type { Identity } from '../../../network/identity/identity.ts'
-import { bonjourMulticast } from '../../../network/mdns/bonjour.ts'
 import { type Announcement, Discovery, isJoinable } from '../../../network/mdns/discovery.ts'
+import { lazyMulticast } from '../../../network/mdns/load-multicast.ts'
 import { onOurLinks, parseAddress } from '../../../network/transport/address.ts'
 import type { PeerListener } from '../../../network/transport/listener.ts'
 import type { PeerNetwork } from '../../../network/transport/peer-network.ts'
@@ -207,7 +207,10 @@ export class DiscoveryState {
   #makeDiscovery(): Discovery {
     const { clock, random, log, changed } = this.#ports
     return new Discovery({
-      multicast: bonjourMulticast(() => localInterfaces(), clock),
+      multicast: lazyMulticast(async () => {
+        const { bonjourMulticast } = await import('../../../network/mdns/bonjour.ts')
+        return bonjourMulticast(() => localInterfaces(), clock)
+      }),
       clock,
       random,
       log,

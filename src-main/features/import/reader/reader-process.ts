@@ -112,7 +112,7 @@ export class ReaderProcess {
 
   async #spawn(): Promise<void> {
     try {
-      // This fails if an update has replaced the program's files since the start.
+      // The process fails if an update has replaced the program's files since the start.
       const { program, purpose } = await import('./program.ts')
       const args = [purpose, String(this.#limits.memoryBytesMax)]
       this.#child = this.#start(fileURLToPath(program), args, {
