@@ -32,6 +32,10 @@ const { platform } = process
 const closeMsMax = 20_000
 /** Linux gives an app five seconds before it shuts down, of which the device needs most. */
 const shutdownMsMax = 1_000
+/** How long the device's code waits for the first page to ask for its scripts, in ms. */
+const pageMsMax = 200
+/** A window that has just appeared gets this long to draw its note, before the rest of the start takes the processor. */
+const firstScreenMs = 200
 const quitSignals = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const
 
 /** Before the device is attached, nothing can have been edited. */
@@ -42,6 +46,7 @@ export class DesktopApp {
   readonly #ports: DesktopPorts
   readonly #windows: Windows
   readonly #preferences: Preferences
+  readonly #pageServed: Promise<void>
   #tray: TrayIcon | null = null
   #reminders: ReminderSchedule | null = null
   readonly #notices = new ReminderNotices({
@@ -65,7 +70,9 @@ export class DesktopApp {
     const link = new Promise<DeviceLink>((resolve) => {
       this.#linked = resolve
     })
-    prepareSession(join(built, 'renderer'), async (request) => (await link).serveFile(request))
+    this.#pageServed = prepareSession(join(built, 'renderer'), async (request) =>
+      (await link).serveFile(request),
+    )
     this.#windows = new Windows({
       preload: join(built, 'preload.cjs'),
       icon: join(built, 'icons/icon.png'),
@@ -96,6 +103,7 @@ export class DesktopApp {
     serveIpc(handlers, {
       openNote: (note) => this.#windows.openNote(note),
       ready: (contentsId) => {
+        this.#preferences.apply()
         this.#windows.pageReady(contentsId)
         this.#notices.publish()
       },
@@ -111,12 +119,13 @@ export class DesktopApp {
   /** Opens the windows, which stay hidden until the device is attached. */
   async openFirst(request: StartRequest): Promise<void> {
     await this.#openWindows(request)
-    await nextTurn() // the page's process starts meanwhile
-    this.#preferences.apply()
+    // Chromium needs many turns of this thread until the page asks for its scripts. Other work in between would hold it up.
+    if (this.#windows.all.length > 0) await Promise.race([this.#pageServed, wait(pageMsMax)])
   }
 
   /** Shows the windows before their device is there, so that a question about it has one. */
   windowForQuestion(): Promise<BrowserWindow | null> {
+    this.#preferences.apply()
     return this.#windows.showEarly()
   }
 
@@ -137,7 +146,10 @@ export class DesktopApp {
   /** Starts what the first screen does not need. Call when the device is open. */
   async finishStart(): Promise<void> {
     const link = this.#link
+    await nextTurn() // the calls that waited for the device are answered first
+    if (this.#ending === null) this.#preferences.apply()
     await this.#windows.shown()
+    if (this.#windows.all.length > 0) await wait(firstScreenMs)
     if (link === null || this.#ending !== null) return
     await link.publish()
     await nextTurn()

@@ -18,13 +18,19 @@ export function registerScheme(): void {
   ])
 }
 
-/** Installs the scheme handlers and denies all permissions except `permitted`. Call after the app is ready. */
-export function prepareSession(assets: string, serveFile: FileServer): void {
+/**
+ * Installs the scheme handlers and denies all permissions except `permitted`. Call after the app is ready. Resolves when the first
+ * script has been served.
+ */
+export function prepareSession(assets: string, serveFile: FileServer): Promise<void> {
   protocol.handle(fileScheme, serveFile)
   // `protocol.handle` would load Node's `fetch` and stream each file through it, which delays the first screen.
-  protocol.registerBufferProtocol(windowScheme, ({ url }, respond) =>
-    respond(assetResponse(assets, url)),
-  )
+  const served = new Promise<void>((resolve) => {
+    protocol.registerBufferProtocol(windowScheme, ({ url }, respond) => {
+      respond(assetResponse(assets, url))
+      if (url.endsWith('.js')) resolve()
+    })
+  })
   const pages = session.defaultSession
   pages.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl }) =>
     decide(permitted.includes(permission) && requestingUrl.startsWith(`${windowOrigin}/`)),
@@ -34,6 +40,7 @@ export function prepareSession(assets: string, serveFile: FileServer): void {
       permitted.includes(permission) && origin.replace(/\/$/, '') === windowOrigin,
   )
   pages.setDevicePermissionHandler(() => false)
+  return served
 }
 
 const notFound: ProtocolResponse = { statusCode: 404, data: Buffer.from('nothing here') }

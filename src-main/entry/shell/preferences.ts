@@ -39,6 +39,7 @@ const quickNote = quickNoteShortcut(platform)
 export class Preferences {
   readonly menus: WindowMenus
   readonly #ports: PreferencesPorts
+  #isApplied = false
 
   constructor(ports: PreferencesPorts) {
     this.#ports = ports
@@ -53,8 +54,10 @@ export class Preferences {
     checkSpelling(platform, spelling)
   }
 
-  /** Sets up what a hidden window does not need yet: the menu bar, the shortcut and the start at login. */
+  /** Sets up what a hidden window does not need yet: the menu bar, the shortcut and the start at login. Only the first call acts. */
   apply(): void {
+    if (this.#isApplied) return
+    this.#isApplied = true
     if (this.#ports.settings.get().quickNoteKeys) this.#registerShortcut()
     if (isLoginItemStale(platform)) void this.#openAtLogin(true)
     this.#showMenu()

@@ -142,6 +142,10 @@ test('a folder that cannot be created and an unhandled error are both reported',
 
   const shell = Shell.start(machine)
   await shell.opened()
+  await shell.until(
+    'the end of the start',
+    ({ electron }) => electron.powerMonitor.listenerCount('resume') > 1,
+  )
   await shell.run(() => void Promise.reject(new Error('nobody awaits it')))
   await shell.answer('Copy details')
   await expect
