@@ -542,6 +542,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/storage/host/system-clock.ts',
       'src-main/storage/host/system-random.ts',
       'src-main/network/identity/vault.ts',
+      'src-main/entry/operations/desktop-calls.ts',
       'src-main/entry/operations/window-handlers.ts',
       // Both shells take the same options, serve the same page and take in what was left for them.
       'src-main/entry/serve/assets.ts',
