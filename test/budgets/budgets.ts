@@ -5,13 +5,13 @@
 export const budgets = {
   // The start of the main process
   /** Bytes of script that the desktop app's main process loads before it creates the window. */
-  mainScriptBytesBeforeWindow: 266_000,
+  mainScriptBytesBeforeWindow: 264_000,
   /** The same until it has answered with the first rows and the last note. */
   mainScriptBytes: 2_330_000,
   /** The files that those bytes are in. */
-  mainScriptFiles: 120,
+  mainScriptFiles: 116,
   /** Files and folders of the data directory that a device reads or looks for until then, with 300 notes. */
-  startFilesRead: 47,
+  startFilesRead: 46,
 
   // The start of the window and of the phone
 
