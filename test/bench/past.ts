@@ -1,30 +1,111 @@
-/** The list at a past moment beside the present list, on a device whose notes have all been edited since. */
+/** Going back in time on a device whose notes have all been edited since: in the window, and through the API beside the present list. */
+import { setTimeout as wait } from 'node:timers/promises'
+import { type Browser, chromium } from '@playwright/test'
+import { findChromium } from '../e2e/support/chromium.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { rounded, statsOf } from './editing/stats.ts'
-import { noteCounts } from './speed/turns.ts'
-import { untilIdle } from './speed/usage.ts'
+import { builds, chosenParts, forEachOf, inTurns, type Named, noteCounts } from './speed/turns.ts'
+import { meter, quiet, untilIdle } from './speed/usage.ts'
 import { importVault, vaultFiles, vaultZip } from './speed/vault.ts'
 
 const requests = 9
 const writers = 50
+const waitMsMax = 240_000
 
-export async function benchPast(print: (line: object) => void): Promise<void> {
+type Print = (line: object) => void
+
+interface Edited {
+  readonly device: HeadlessDevice
+  readonly notes: number
+  /** Times before the edits, and after half of them. */
+  readonly at: string
+  readonly halfway: string
+}
+
+export async function benchPast(print: Print): Promise<void> {
+  const parts = chosenParts({ window: inWindow, api: throughApi })
   for (const notes of noteCounts([10_000])) {
-    const group = await startGroup(['Laptop'])
+    const zip = vaultZip(vaultFiles(notes))
+    const groups = await forEachOf(builds(), (host) => startGroup(['Laptop'], host))
     try {
-      const device = group.device(0)
-      await importVault(device, vaultZip(vaultFiles(notes)), notes)
-      const at = new Date().toISOString()
-      const halfway = await editAll(device)
-      await untilIdle(device)
-      const firstUseMs = await msOf(device, `at=${at}`)
-      print({ notes, firstUseMs, otherMomentMs: await msOf(device, `at=${halfway}`) })
-      for (const query of ['limit=50', 'limit=1000', 'limit=10000', 'query=install&limit=50']) {
-        print({ notes, query, ...(await compared(device, query, at)), goal: 5 })
-      }
+      const prepared = Object.entries(groups).map(async ([build, { device }]) => {
+        const { body } = await device(0).call('GET', '/v1/notes?index=0')
+        if ('moment' in body) return [[build, await prepare(device(0), zip, notes)]]
+        print({ notes, [build]: 'cannot go back in time' })
+        return []
+      })
+      const contenders = Object.fromEntries((await Promise.all(prepared)).flat())
+      for (const part of parts) await part(contenders, (line) => print({ notes, ...line }))
     } finally {
-      await group.close()
+      await forEachOf(groups, ({ close }) => close())
     }
+  }
+}
+
+async function prepare(device: HeadlessDevice, zip: Buffer, notes: number): Promise<Edited> {
+  await importVault(device, zip, notes)
+  // The window takes whole seconds.
+  await wait(1_000)
+  const at = new Date().toISOString()
+  const halfway = await editAll(device)
+  await untilIdle(device)
+  return { device, notes, at, halfway }
+}
+
+/** Makes the next use a first one. */
+async function restart(device: HeadlessDevice): Promise<void> {
+  await device.end('SIGTERM')
+  await device.start()
+}
+
+async function inWindow(contenders: Named<Edited>, print: Print): Promise<void> {
+  const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
+  try {
+    print(await inTurns(contenders, (edited) => goBack(browser, edited)))
+  } finally {
+    await browser.close()
+  }
+}
+
+/** Counts from the command, and enters the time at once, so no reading is hidden behind a person's choosing. */
+async function goBack(browser: Browser, { device, notes, at }: Edited) {
+  await restart(device)
+  const page = await browser.newPage({ timezoneId: 'UTC' })
+  page.setDefaultTimeout(waitMsMax)
+  // A locator looks only twice a second after a while.
+  const shown = (selector: string) =>
+    page.waitForFunction((wanted) => document.querySelector(wanted), selector, { polling: 20 })
+  await page.goto(device.ready.open)
+  await shown('.cm-line')
+  await page.keyboard.press('Control+k')
+  await page.getByRole('combobox', { name: 'Commands' }).fill('Go back in time')
+  await quiet([device.pid], 1_000)
+  const used = meter([device.pid])
+  await page.keyboard.press('Enter')
+  await shown('.moment-form')
+  await page.getByLabel('Date', { exact: true }).fill(at.slice(0, 10))
+  await page.getByLabel('Time', { exact: true }).fill(at.slice(11, 19))
+  await page.keyboard.press('Enter')
+  await shown('.past-row')
+  const { seconds, cpuMs } = used()
+  await shown(`.past-row[aria-setsize="${notes}"]`)
+  const allRowsMs = 1_000 * used().seconds
+  await page.close()
+  await quiet([device.pid])
+  return { firstRowsMs: 1_000 * seconds, firstRowsCpuMs: cpuMs, allRowsMs }
+}
+
+async function throughApi(contenders: Named<Edited>, print: Print): Promise<void> {
+  const firstUse = async ({ device, at, halfway }: Edited) => {
+    await restart(device)
+    await untilIdle(device)
+    const firstUseMs = await msOf(device, `at=${at}`)
+    return { firstUseMs, otherMomentMs: await msOf(device, `at=${halfway}`) }
+  }
+  print(await inTurns(contenders, firstUse))
+  for (const query of ['limit=50', 'limit=1000', 'limit=10000', 'query=install&limit=50']) {
+    const figures = await forEachOf(contenders, ({ device, at }) => compared(device, query, at))
+    print({ query, ...figures, goal: 5 })
   }
 }
 

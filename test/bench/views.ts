@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { chromium, type Page } from '@playwright/test'
 import { findChromium } from '../e2e/support/chromium.ts'
-import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
+import { type Group, type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { rounded, statsOf } from './editing/stats.ts'
-import { forEachOf, inTurns, noteCounts, timesOf } from './speed/turns.ts'
-import { untilIdle } from './speed/usage.ts'
+import { builds, chosenParts, forEachOf, inTurns, type Named, noteCounts } from './speed/turns.ts'
+import { meter, quiet, untilIdle } from './speed/usage.ts'
 import { importVault, stateStored, vaultFiles, vaultZip } from './speed/vault.ts'
 import { proseOf } from './writing/texts.ts'
 import { inPage, openNote, typing } from './writing/typing.ts'
@@ -43,31 +43,52 @@ ${more}`
 /** As many rows as a search gives hits. */
 const limited = baseOf('Books', '    limit: 100\n')
 
-export async function benchViews(print: (line: object) => void): Promise<void> {
-  const counts = noteCounts([1_000, 10_000])
-  const groups = await forEachOf(Object.fromEntries(counts.map((n) => [n, n])), async (notes) => {
-    const group = await startGroup(['Laptop'])
-    await importVault(group.device(0), vaultZip(vaultFiles(notes).map(withProperties)), notes)
-    await stateStored(group.device(0), notes)
-    await untilIdle(group.device(0))
-    print({ notes, ...(await afterRestart(group.device(0))) })
-    return group
-  })
+type Print = (line: object) => void
+/** By the number of notes, ascending, and then by build. */
+type Groups = Named<Named<Group>>
+
+export async function benchViews(print: Print): Promise<void> {
+  const parts = chosenParts({ requests: measureRequests, keys: measureKeys })
+  const counts = Object.fromEntries(noteCounts([1_000, 10_000]).map((n) => [n, n]))
+  const groups = await forEachOf(counts, () =>
+    forEachOf(builds(), (host) => startGroup(['Laptop'], host)),
+  )
   try {
-    const medians = await inTurns(groups, ({ device }) => asked(device(0)))
-    const [small = {}, large = {}] = [counts[0], counts.at(-1)].map((n) => medians[String(n)])
+    for (const notes of Object.values(counts)) {
+      const zip = vaultZip(vaultFiles(notes).map(withProperties))
+      await Promise.all(
+        Object.values(groups[notes]).map(({ device }) => fill(device(0), zip, notes)),
+      )
+      print({ notes, ...(await forEachOf(groups[notes], ({ device }) => afterRestart(device(0)))) })
+    }
+    for (const part of parts) await part(groups, print)
+  } finally {
+    await forEachOf(groups, (ofSize) => forEachOf(ofSize, ({ close }) => close()))
+  }
+}
+
+async function fill(device: HeadlessDevice, zip: Buffer, notes: number): Promise<void> {
+  await importVault(device, zip, notes)
+  await stateStored(device, notes)
+  await untilIdle(device)
+}
+
+async function measureRequests(groups: Groups, print: Print): Promise<void> {
+  let smallest: Named<number> | undefined
+  for (const [notes, ofSize] of Object.entries(groups)) {
+    const medians = await inTurns(ofSize, ({ device }) => asked(device(0)))
+    const { quire } = medians
     const ratios = (divisor: (name: string) => number) =>
       Object.fromEntries(
-        Object.entries(large).map(([name, ms]) => [name, rounded(ms / divisor(name))]),
+        Object.entries(quire).map(([name, ms]) => [name, rounded(ms / divisor(name))]),
       )
     print({
+      notes: Number(notes),
       ...medians,
-      timesSearch: ratios(() => large.searchMs),
-      timesSmall: ratios((name) => small[name]),
+      timesSearch: ratios(() => quire.searchMs),
+      timesSmall: smallest && ratios((name) => smallest[name]),
     })
-    print(await keys(groups[String(counts.at(-1))].device(0)))
-  } finally {
-    await forEachOf(groups, ({ close }) => close())
+    smallest ??= quire
   }
 }
 
@@ -103,34 +124,38 @@ async function asked(device: HeadlessDevice) {
     await device.call('PUT', `/v1/notes/${id}`, { body: `${body.body} ${edits++}` })
     return view(device, limited)
   }
-  const measures = {
-    searchMs: () => search(device),
-    viewMs: () => view(device, limited),
-    allRowsMs: () => view(device, baseOf('Books')),
-    afterEditMs: afterEdit,
-  }
-  return forEachOf(measures, async (measure) => {
-    const times: number[] = []
-    while (times.length < requests) times.push(await measure())
-    return statsOf(times).p50Ms
-  })
+  const searchMs = await medianOf(() => search(device))
+  const used = meter([device.pid])
+  const viewMs = await medianOf(() => view(device, limited))
+  const viewCpuMs = used().cpuMs / requests
+  const allRowsMs = await medianOf(() => view(device, baseOf('Books')))
+  const afterEditMs = await medianOf(afterEdit)
+  // Storing the edits would slow the next build.
+  await quiet([device.pid])
+  return { searchMs, viewMs, viewCpuMs, allRowsMs, afterEditMs }
+}
+
+async function medianOf(measure: () => Promise<number>): Promise<number> {
+  const times: number[] = []
+  while (times.length < requests) times.push(await measure())
+  return statsOf(times).p50Ms
 }
 
 /** The views are right above the cursor, so that they are drawn while the keys are typed. */
-async function keys(device: HeadlessDevice) {
+async function measureKeys(groups: Groups, print: Print): Promise<void> {
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
   const fences = kinds.map((kind) => `\`\`\`base\n${baseOf(kind)}\`\`\`\n\n`).join('')
-  const contenders = {
-    quire: (page: Page) => openNote(page, device, `${proseOf(5_000)}\n\n${fences}The end.`),
-    without: (page: Page) => openNote(page, device, `${proseOf(5_000)}\n\nThe end.`),
+  const keyMsBelow = async (device: HeadlessDevice, views: string) => {
+    const open = (page: Page) => openNote(page, device, `${proseOf(5_000)}\n\n${views}The end.`)
+    return (await inPage(browser, open, typing)).keyMs
+  }
+  const measure = async ({ device }: Group) => {
+    const fiveViewsMs = await keyMsBelow(device(0), fences)
+    const withoutMs = await keyMsBelow(device(0), '')
+    return { fiveViewsMs, withoutMs, timesWithout: fiveViewsMs / withoutMs }
   }
   try {
-    const medians = await inTurns(contenders, (open) => inPage(browser, open, typing))
-    return {
-      fiveViews: medians.quire,
-      without: medians.without,
-      timesWithout: timesOf('without', 'keyMs', medians),
-    }
+    print(await inTurns(Object.values(groups).at(-1), measure))
   } finally {
     await browser.close()
   }
