@@ -1,8 +1,11 @@
 /** When two values are the same. */
 import { folded } from '../../../src-shared/notes/scope.ts'
 import { readDate, totalMs } from './dates.ts'
+import { memoized } from './memoized.ts'
 import { readNumber, textOf } from './text.ts'
 import { is, isList, linkNamed, readLink, type Value, type Vault } from './values.ts'
+
+const quicklyFolded = memoized(folded)
 
 export function areEqual(vault: Vault, a: Value, b: Value): boolean {
   if (a === b) return true
@@ -33,7 +36,7 @@ function isSame(vault: Vault, a: NonNullable<Value>, b: NonNullable<Value>): boo
       if (!is(other, 'link')) return false
       const target = vault.resolve(a)
       if (target !== vault.resolve(other)) return false
-      return target !== null || folded(a.name) === folded(other.name)
+      return target !== null || quicklyFolded(a.name) === quicklyFolded(other.name)
     }
     case 'object':
       return is(b, 'object') && keyOf(vault, a) === keyOf(vault, b)
@@ -53,19 +56,6 @@ export function isWithin(name: string, parent: string): boolean {
   const inner = quicklyFolded(name)
   const outer = quicklyFolded(parent)
   return inner.startsWith(outer) && (inner.length === outer.length || inner[outer.length] === '/')
-}
-
-/** A vault has few tags and notebooks, and a filter folds them for every row. */
-const foldedNames = new Map<string, string>()
-const foldedNamesMax = 4_096
-const foldedLengthMax = 200
-
-function quicklyFolded(name: string): string {
-  const known = foldedNames.get(name)
-  if (known !== undefined) return known
-  if (foldedNames.size >= foldedNamesMax) foldedNames.clear()
-  if (name.length <= foldedLengthMax) foldedNames.set(name, folded(name))
-  return folded(name)
 }
 
 /** Whether the list contains the value, by `areEqual`. A nested tag also matches its parents, and no list contains null. */
@@ -107,6 +97,6 @@ export function distinct(vault: Vault, list: readonly Value[]): readonly Value[]
 }
 
 /** A path, or a part of one, with the spaces that an import leaves in the names of notebooks. */
-export function withNotebookSpaces(path: string): string {
-  return path.replace(/(?<=\S)\s+(?=\S)/g, ' ').replace(/ ?\/ ?/g, '/')
-}
+export const withNotebookSpaces = memoized((path: string): string =>
+  path.replace(/(?<=\S)\s+(?=\S)/g, ' ').replace(/ ?\/ ?/g, '/'),
+)

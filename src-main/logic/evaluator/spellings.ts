@@ -110,23 +110,32 @@ export function inEitherSpelling(
   const { operation, isFolder } = respelling
   const origin = compile(respelling.origin)
   const convert = compile(respelling.conversion)
-  const isBare = isSubject(respelling.conversion)
   const spell: Evaluate = (scope) => {
     const value = origin(scope)
     const own = withSubject(value, convert, scope)
     if (isFolder) return own === '' && (is(value, 'file') || is(value, 'link')) ? [own, '/'] : [own]
-    // A list compares its tags with a text in either spelling by itself.
-    const hasTags = is(value, 'tag') || (!isBare && isList(value) && value.some(isTag))
+    const hasTags = isTag(value) || (isList(value) && value.some(isTag))
     return hasTags ? [own, withSubject(withHashes(value), convert, scope)] : [own]
   }
   const spellings = respelling.isOperandConstant ? once(spell) : spell
   const isNegated = operation.kind === 'binary' && operation.operator === '!='
-  return (scope) => {
-    const [own = null, other] = spellings(scope) as readonly Value[]
+  const tryEach = (own: Value, other: Value | undefined, scope: Scope): Value => {
     const result = withSubject(own, operate, scope)
     if (other === undefined || hasFound(own, result, isNegated)) return result
     const second = withSubject(other, operate, scope)
     return hasFound(other, second, isNegated) ? second : result
+  }
+  // The usual filter, such as `categories.contains(x)`, converts nothing.
+  if (isSubject(respelling.conversion)) {
+    return (scope) => {
+      const value = origin(scope)
+      // A list compares its tags with a text in either spelling by itself.
+      return tryEach(value, isTag(value) ? withHashes(value) : undefined, scope)
+    }
+  }
+  return (scope) => {
+    const [own = null, other] = spellings(scope) as readonly Value[]
+    return tryEach(own, other, scope)
   }
 }
 

@@ -4,6 +4,7 @@ import type { Naming } from '../../../src-shared/ipc/periodic.ts'
 import type { Target } from '../../../src-shared/ipc/views.ts'
 import type { InlineField } from './dataview/inline-fields.ts'
 import type { QueriedTask } from './dataview/queried-task.ts'
+import { memoized } from './memoized.ts'
 import type { Pattern } from './patterns.ts'
 
 /** `ms` is the wall-clock time, counted as if it were UTC. So a day always has 24 hours. */
@@ -151,12 +152,20 @@ export function entryOf({ entries }: ObjectValue, name: string): Value | undefin
 
 const wikiLink = /^!?\[\[([^[\]|#\n]*)(?:#[^[\]|\n]*)?(?:\|([^[\]\n]*))?\]\]$/
 
-/** Null unless the whole text is one wiki link. */
-export function readLink(written: string, from: VaultFile | null): Link | null {
-  const found = written.endsWith(']]') && written !== '[[]]' ? wikiLink.exec(written) : null
+/** Equal links share their texts, so a filter finds those in the processor's cache. */
+const partsOfLink = memoized((written: string): Pick<Link, 'name' | 'label' | 'written'> | null => {
+  const found = wikiLink.exec(written)
   if (found === null) return null
   const [, name = '', label] = found
-  return { kind: 'link', form: 'wiki', name: name.trim(), label: label || null, written, from }
+  return { name: name.trim(), label: label || null, written }
+})
+
+/** Null unless the whole text is one wiki link. */
+export function readLink(text: string, from: VaultFile | null): Link | null {
+  const parts = text.endsWith(']]') && text !== '[[]]' ? partsOfLink(text) : null
+  if (parts === null) return null
+  const { name, label, written } = parts
+  return { kind: 'link', form: 'wiki', name, label, written, from }
 }
 
 export function linkNamed(name: string, from: VaultFile | null, label: string | null = null): Link {

@@ -1,11 +1,14 @@
 /** The functions of files and links. */
 import { areEqual, hasItem, isWithin, withNotebookSpaces } from '../equality.ts'
 import { listHas } from '../list-index.ts'
+import { memoized } from '../memoized.ts'
 import type { Scope } from '../scope.ts'
 import { entryOf, is, type Link, type Value, type VaultFile } from '../values.ts'
 import { linkTo } from './global.ts'
 import { any, fileIn, linkIn, type Rows, row, spread, textIn } from './rows.ts'
 import { containsText } from './strings.ts'
+
+const withoutOuterSlashes = memoized((path: string): string => path.replace(/^\/|\/$/g, ''))
 
 export const fileFunctions: Rows<VaultFile> = {
   asFile: row(0, 0, (file) => file),
@@ -20,7 +23,7 @@ export const fileFunctions: Rows<VaultFile> = {
     }),
   ),
   inFolder: row(1, 1, ({ folder, vaultFolder }, [given = null]) => {
-    const within = textIn(given).replace(/^\/|\/$/g, '')
+    const within = withoutOuterSlashes(textIn(given))
     const isInside = (name: string | null): boolean =>
       name !== null && isWithin(withNotebookSpaces(name), withNotebookSpaces(within))
     return given !== null && (within === '' || isInside(vaultFolder) || isInside(folder))
