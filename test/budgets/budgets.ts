@@ -18,4 +18,10 @@ export const budgets = {
   // One key
 
   // Views after one edit
+  /** Notes whose properties, links and tasks are taken from the cache of derived data again. */
+  notesReadAfterEdit: 1,
+  /** Of 40 notes, summed over a base, a Dataview query and a tasks query. Only the base's 8 rows on screen count today. */
+  notesEvaluatedAfterProseEdit: 10,
+  /** The same if the edit changes a property: each of the three also goes through all notes once. */
+  notesEvaluatedAfterPropertyEdit: 132,
 } as const

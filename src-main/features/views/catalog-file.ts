@@ -1,5 +1,6 @@
 /** A note or an attachment as a row of views. It is changed in place, because links find it by identity. */
 
+import { isSameValue } from '../../../src-shared/base/json.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import type { LinkHome } from '../../../src-shared/files/links.ts'
 import type { Target } from '../../../src-shared/ipc/views.ts'
@@ -10,6 +11,7 @@ import { distinctTags } from '../../../src-shared/markdown/tags.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import type { TextFacts } from '../../core/derived/derive-text.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
+import { memoized } from '../../logic/evaluator/memoized.ts'
 import { naturalKey } from '../../logic/evaluator/ordering.ts'
 import { readProperties } from '../../logic/evaluator/properties.ts'
 import {
@@ -24,6 +26,7 @@ import {
 const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
 const noAnnotations: Annotations = { fields: none, tasks: none, aliases: none, writtenTags: null }
+const tagNamed = memoized((text: string): Marked => ({ kind: 'tag', text }))
 
 /** The base against which a file's links resolve. Files with the same base share it, and with it the cache of resolved links. */
 export interface LinkScope {
@@ -32,6 +35,9 @@ export interface LinkScope {
   readonly home: LinkHome
   readonly targets: Readonly<Record<Link['form'], Map<string, CatalogFile | null>>>
 }
+
+/** What a new version of a note changes for the results so far. `links` includes `values`. */
+type ContentChange = 'nothing' | 'values' | 'links'
 
 export class CatalogFile implements VaultFile {
   readonly kind = 'file'
@@ -42,18 +48,32 @@ export class CatalogFile implements VaultFile {
   nameKey = ''
   folder = ''
   ext = ''
-  size = 0
   createdAt = ''
-  updatedAt = ''
   properties = noProperties
   tags: readonly Marked[] = none
   annotations = noAnnotations
+  #size = 0
+  #updatedAt = ''
+  /** Size and edit time change with every key, but most views never ask for them. */
+  #isSizeOrTimeRead = false
+  /** What the other values were made from. */
+  #inputs: Inputs | null = null
   #packedLinks: readonly string[] = none
   #packedEmbeds: readonly string[] = none
   #links: readonly Link[] | null = null
 
   constructor(target: Target) {
     this.target = target
+  }
+
+  get size(): number {
+    this.#isSizeOrTimeRead = true
+    return this.#size
+  }
+
+  get updatedAt(): string {
+    this.#isSizeOrTimeRead = true
+    return this.#updatedAt
   }
 
   get vaultFolder(): string | null {
@@ -72,13 +92,26 @@ export class CatalogFile implements VaultFile {
     return this.#unpack(this.#packedEmbeds)
   }
 
-  /** `length`: of the note's text. Returns whether its links have changed. */
-  setContent(note: ReadNote, facts: TextFacts, length: number): boolean {
+  /** `length`: of the note's text. */
+  setContent(note: ReadNote, facts: TextFacts, length: number): ContentChange {
+    const wasRead = this.#isSizeOrTimeRead
+    this.#isSizeOrTimeRead = false
+    this.#size = length + facts.extraBytes
+    this.#updatedAt = note.updatedAt
+    const inputs = inputsOf(note, facts)
+    // The tasks of a very long text are not known here, so they may have changed.
+    const isSame = inputs.allTasks !== null && isSameValue(inputs, this.#inputs)
+    if (isSame) return wasRead ? 'values' : 'nothing'
+    return this.#setValues(inputs)
+  }
+
+  #setValues(facts: Inputs): ContentChange {
+    this.#inputs = facts
     const tagged = (names: readonly string[]): readonly Marked[] =>
-      distinctTags(names.map((name) => ({ name }))).map((text) => ({ kind: 'tag', text }))
+      distinctTags(names.map((name) => ({ name }))).map(tagNamed)
     const entries = readProperties(facts.frontMatter, this)
     // The tags that are kept beside the text are shown and edited as those of the property.
-    const listed = tagged([...facts.propertyTags, ...note.tags])
+    const listed = tagged([...facts.propertyTags, ...facts.ownTags])
     const key = [...entries.keys()].find((name) => name.toLowerCase() === 'tags')
     const isAllWritten = key !== undefined && listed.length === facts.propertyTags.length
     this.annotations = {
@@ -91,14 +124,12 @@ export class CatalogFile implements VaultFile {
     this.properties = entries.size === 0 ? noProperties : { kind: 'object', entries }
     this.tags =
       facts.tags.length === 0 ? listed : tagged([...listed.map(({ text }) => text), ...facts.tags])
-    this.size = length + facts.extraBytes
-    this.createdAt = note.createdAt
-    this.updatedAt = note.updatedAt
+    this.createdAt = facts.createdAt
     this.#packedEmbeds = facts.embeds
-    if (facts.links.join('\n') === this.#packedLinks.join('\n')) return false
+    if (facts.links.join('\n') === this.#packedLinks.join('\n')) return 'values'
     this.#packedLinks = facts.links
     this.#links = null
-    return true
+    return 'links'
   }
 
   setNames({ name, folder }: NoteNames, path: string): void {
@@ -110,8 +141,8 @@ export class CatalogFile implements VaultFile {
     this.target = targetOf(record)
     this.#setPath(path, fileNameOf(path))
     this.folder = path.slice(0, Math.max(0, path.lastIndexOf('/')))
-    this.size = record.size
-    this.createdAt = this.updatedAt = record.at
+    this.#size = record.size
+    this.createdAt = this.#updatedAt = record.at
   }
 
   #setPath(path: string, name: string): void {
@@ -126,6 +157,26 @@ export class CatalogFile implements VaultFile {
       const { form, name } = unpackLink(each)
       return { ...linkNamed(name, this), form }
     })
+  }
+}
+
+type Inputs = ReturnType<typeof inputsOf>
+
+/** All that a row takes from its note, except for names, size and edit time. */
+function inputsOf(note: ReadNote, facts: TextFacts) {
+  const { frontMatter, propertyTags, tags, aliases, fields, allTasks, links, embeds } = facts
+  const { tags: ownTags, createdAt } = note
+  return {
+    frontMatter,
+    propertyTags,
+    tags,
+    aliases,
+    fields,
+    allTasks,
+    links,
+    embeds,
+    ownTags,
+    createdAt,
   }
 }
 

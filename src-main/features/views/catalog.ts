@@ -3,6 +3,7 @@
 import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { isSameValue } from '../../../src-shared/base/json.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import {
@@ -39,7 +40,7 @@ const rememberedLengthMax = 256
 
 export class Catalog implements Vault {
   files: readonly CatalogFile[] = []
-  /** Changes with anything that a view can show. */
+  /** Changes whenever the result of an earlier evaluation may have. */
   version = 0
   readonly #ports: CatalogPorts
   readonly #notes = new Map<NoteId, CatalogFile>()
@@ -137,7 +138,7 @@ export class Catalog implements Vault {
     const hasNewRows = await this.#readNotes(ids, slice)
     const isRenamed = hasNewRows || this.#namesVersion !== index.namesVersion
     const areFilesNew = this.#fileNames !== attachments.names
-    if (ids.size > 0 || isRenamed || areFilesNew) this.version++
+    if (isRenamed || areFilesNew) this.version++
     if (isRenamed) await this.#nameNotes(slice)
     if (areFilesNew) this.#readAttachments()
     if (!isRenamed && !areFilesNew) return
@@ -159,15 +160,19 @@ export class Catalog implements Vault {
       const known = this.#notes.get(id)
       if (facts === null || note === null || note.trashed) {
         hasNewRows = this.#notes.delete(id) || hasNewRows
+        this.version++
         continue
       }
       const file = known ?? new CatalogFile({ kind: 'note', id })
       this.#notes.set(id, file)
       hasNewRows ||= known === undefined
       const length = note.text?.length ?? this.#ports.storedLength(id)
-      if (file.setContent(note, facts, length)) this.#backlinks = null
+      const change = file.setContent(note, facts, length)
+      if (change === 'links') this.#backlinks = null
       const { source = '', folder = '' } = index.names.get(id) ?? {}
-      file.linkBase = this.#linkBaseAt(source, folder, homeOfNote(note.origin))
+      const linkBase = this.#linkBaseAt(source, folder, homeOfNote(note.origin))
+      if (change !== 'nothing' || linkBase !== file.linkBase) this.version++
+      file.linkBase = linkBase
       const pause = slice()
       if (pause !== null) await pause
     }
@@ -175,9 +180,11 @@ export class Catalog implements Vault {
   }
 
   #readSettings(id: NoteId, fields: FieldMap): void {
+    if (isSameValue(fields, this.#settings.get(id))) return
     if (hasRecords(fields)) this.#settings.set(id, fields)
     else if (!this.#settings.delete(id)) return
     this.#days = null
+    this.version++
   }
 
   async #nameNotes(slice: Slice): Promise<void> {

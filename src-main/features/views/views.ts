@@ -28,7 +28,7 @@ import { commonType } from '../../logic/evaluator/properties.ts'
 import { type OpenView, openView, pageOf } from '../../logic/evaluator/result.ts'
 import type { Work } from '../../logic/evaluator/run.ts'
 import type { Environment } from '../../logic/evaluator/scope.ts'
-import type { Value } from '../../logic/evaluator/values.ts'
+import type { DateValue, Value } from '../../logic/evaluator/values.ts'
 import { Catalog, type CatalogPorts } from './catalog.ts'
 import { limitedPorts } from './limited-ports.ts'
 
@@ -170,8 +170,10 @@ export class Views {
     return this.#catalog.update(/backlinks|inlinks/i.test(source))
   }
 
-  #kept(request: ViewRequest): Promise<OpenView> {
-    return this.#keptIn(this.#open, request, () => this.#evaluate(request))
+  async #kept(request: ViewRequest): Promise<OpenView> {
+    const view = await this.#keptIn(this.#open, request, () => this.#evaluate(request))
+    // A note may have been edited since its row was found, which must not lie in the future of its cells.
+    return { ...view, environment: { ...view.environment, now: this.#now() } }
   }
 
   async #keptIn<View>(
@@ -220,7 +222,11 @@ export class Views {
   #environment({ this: given }: ViewRequest): Environment {
     const vault = this.#catalog
     const self = given && ('note' in given ? vault.note(given.note) : vault.attachment(given.file))
-    return { vault, self: self ?? null, now: fromEpoch(Date.parse(this.#ports.now())) }
+    return { vault, self: self ?? null, now: this.#now() }
+  }
+
+  #now(): DateValue {
+    return fromEpoch(Date.parse(this.#ports.now()))
   }
 
   async #finish<Result>(work: Work<Result>): Promise<Result> {
