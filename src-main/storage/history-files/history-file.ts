@@ -16,6 +16,9 @@ import { beginning, type Walk, walked } from './walk.ts'
 /** Size of one read. Other tasks run between reads. */
 export const chunkBytes = 128 * 1024
 
+/** Most files are shorter, and each read allocates all that it asks for. */
+export const firstReadBytes = 16 * 1024
+
 export interface FileState {
   /** Null if the note has no file. */
   readonly name: string | null
@@ -44,23 +47,24 @@ export function noteIdIn(name: string): NoteId {
   return name.slice(0, name.lastIndexOf('.'))
 }
 
-/** Reads the first of `names` that exists, from its beginning; `onFrame` gets every sound frame. */
+/** Reads the first of `names` that exists, from its beginning; `onFrame` gets every sound frame. `isHashed`: see `walked`. */
 export async function readHistory(
   disk: Disk,
   names: readonly string[],
   onFrame: (frame: HistoryFrame) => void,
   offload = noOffload,
+  isHashed = true,
 ): Promise<FileState> {
   const [name, ...others] = names
   if (name === undefined) return noFile
-  const head = await readIfThere(disk, name, 0, headerBytes)
-  if (head === null) return readHistory(disk, others, onFrame, offload)
+  const head = await readIfThere(disk, name, 0, firstReadBytes)
+  if (head === null) return readHistory(disk, others, onFrame, offload, isHashed)
   const version = versionIn(head)
   if (version !== null && version > formatVersion) throw new NewerHistory(name)
   if (version === null) return { name, size: 0, isTorn: true, walk: beginning }
-  for (let [walk, size, requested] = [beginning, headerBytes, chunkBytes]; ; ) {
-    const bytes = await disk.read(name, size, size + requested)
-    const chunk = await offloadFor(offload, bytes.length).run(walked, walk, bytes)
+  let bytes = head.subarray(headerBytes)
+  for (let [walk, size, requested] = [beginning, headerBytes, firstReadBytes - headerBytes]; ; ) {
+    const chunk = await offloadFor(offload, bytes.length).run(walked, walk, bytes, isHashed)
     for (const frame of chunk.frames) onFrame(frame)
     walk = chunk.walk
     size += chunk.length
@@ -68,6 +72,7 @@ export async function readHistory(
       return { name, size, isTorn: chunk.length < bytes.length, walk }
     }
     requested = Math.max(chunkBytes, chunk.next)
+    bytes = await disk.read(name, size, size + requested)
   }
 }
 

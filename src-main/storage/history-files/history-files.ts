@@ -79,6 +79,19 @@ export class HistoryFiles {
     return { frames, walk }
   }
 
+  /** The same frames, without the hashing that the state needs. */
+  async readFrames(id: NoteId): Promise<readonly HistoryFrame[]> {
+    const frames: HistoryFrame[] = []
+    await readHistory(
+      this.#disk,
+      this.#namesOf(id),
+      (frame) => frames.push(frame),
+      this.#offload,
+      false,
+    )
+    return frames
+  }
+
   async #scan(id: NoteId, onFrame: (frame: HistoryFrame) => void): Promise<FileState> {
     const state = await readHistory(this.#disk, this.#namesOf(id), onFrame, this.#offload)
     this.#files.set(id, state)

@@ -121,22 +121,18 @@ export class History {
 
   /** The note's file, as far as it is readable. */
   async frames(id: NoteId): Promise<readonly HistoryFrame[]> {
-    return (await this.framesOfEach([id]))[0] ?? []
+    await this.flush()
+    return this.#writer.inTurn(() =>
+      this.#files.readAll(id).then(({ frames }) => frames, noFramesIfUnreadable),
+    )
   }
 
-  /** The same for several notes, whose files are read at the same time. */
+  /** The same for several notes, whose files are read at the same time. It does not renew what the writer knows of them. */
   async framesOfEach(ids: readonly NoteId[]): Promise<readonly (readonly HistoryFrame[])[]> {
     await this.flush()
-    return this.#writer.inTurn(() => Promise.all(ids.map((id) => this.#readable(id))))
-  }
-
-  async #readable(id: NoteId): Promise<readonly HistoryFrame[]> {
-    try {
-      return (await this.#files.readAll(id)).frames
-    } catch (error) {
-      if (!(error instanceof DiskFailed) && !(error instanceof NewerHistory)) throw error
-      return [] // the note's record still has the recent versions
-    }
+    return this.#writer.inTurn(() =>
+      Promise.all(ids.map((id) => this.#files.readFrames(id).catch(noFramesIfUnreadable))),
+    )
   }
 
   /** A chunk of the note's file for another device; null when it is not complete here. */
@@ -222,6 +218,12 @@ export class History {
     this.#adoptions++
     return true
   }
+}
+
+/** The note's record still has the recent versions. */
+function noFramesIfUnreadable(error: unknown): readonly HistoryFrame[] {
+  if (error instanceof DiskFailed || error instanceof NewerHistory) return []
+  throw error
 }
 
 /** A gap at the first kept version does not count, because that version's text must be fetched as well. */

@@ -30,13 +30,16 @@ export interface Walked {
   readonly next: number | null
 }
 
-/** Reads the frames at the start of `bytes`. Slow for a long command, so any thread may run it. */
-export function walked(from: Walk, bytes: Uint8Array): Walked {
+/**
+ * Reads the frames at the start of `bytes`. Slow for a long command, so any thread may run it. Without `isHashed` the frames are
+ * the same, but the walk's chain means nothing.
+ */
+export function walked(from: Walk, bytes: Uint8Array, isHashed = true): Walked {
   const frames: HistoryFrame[] = []
   for (let [walk, length] = [from, 0]; ; ) {
     const read = readFrame(bytes, length)
     if (read.kind === 'more') return { frames, walk, length, next: read.length }
-    const next = read.kind === 'torn' ? null : after(walk, read.frame)
+    const next = read.kind === 'torn' ? null : after(walk, read.frame, isHashed)
     if (read.kind === 'torn' || next === null) return { frames, walk, length, next: null }
     frames.push(read.frame)
     walk = next
@@ -45,7 +48,7 @@ export function walked(from: Walk, bytes: Uint8Array): Walked {
 }
 
 /** The state after `frame`; null if the frame is out of order. */
-export function after(walk: Walk, frame: HistoryFrame): Walk | null {
+export function after(walk: Walk, frame: HistoryFrame, isHashed = true): Walk | null {
   switch (frame.kind) {
     case 'gap': {
       const { rev, index, chain } = frame
@@ -60,11 +63,15 @@ export function after(walk: Walk, frame: HistoryFrame): Walk | null {
     case 'text':
       return frame.rev === walk.rev ? { ...walk, changesSinceText: 0 } : null
     case 'step':
-      return afterStep(walk, frame)
+      return afterStep(walk, frame, isHashed)
   }
 }
 
-function afterStep(walk: Walk, { index, term, command }: StepFrame): Walk | null {
+function afterStep(
+  walk: Walk,
+  { index, term, command }: StepFrame,
+  isHashed: boolean,
+): Walk | null {
   if (index <= walk.index) return null
   const isChange = raisesRev(command)
   // A creation holds its whole text.
@@ -72,7 +79,7 @@ function afterStep(walk: Walk, { index, term, command }: StepFrame): Walk | null
   return {
     rev: isChange ? walk.rev + 1 : walk.rev,
     index,
-    chain: chainAfter(walk.chain, command, { index, term }),
+    chain: isHashed ? chainAfter(walk.chain, command, { index, term }) : walk.chain,
     isComplete: walk.isComplete,
     changesSinceText: changesSinceText + (isChange ? 1 : 0),
   }

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import {
   noOffload,
   type Offload,
@@ -10,6 +10,7 @@ import {
   headerBytes,
 } from '../../../src-main/storage/history-files/frames.ts'
 import { fetchedBytesMax, type History } from '../../../src-main/storage/history-files/history.ts'
+import { firstReadBytes } from '../../../src-main/storage/history-files/history-file.ts'
 import {
   backlogNotesMax,
   flushMs,
@@ -28,6 +29,7 @@ import { Author, completeName, createAll, noteId, openHistory, readHistory } fro
 /** The texts of all revisions as the history gives them. */
 async function textsOf(history: History, author: Author): Promise<(string | null)[]> {
   const noteHistory = await history.read(author.note)
+  expect(await history.framesOfEach([noteId])).toEqual([await history.frames(noteId)])
   return author.texts.map((_, rev) => textAt(noteHistory, rev))
 }
 
@@ -57,6 +59,24 @@ test('every revision is stored with its text, author and log position', async ()
     { rev: 2, index: 2 },
     { rev: 1, index: 1 },
   ])
+})
+
+test.each([
+  [-1, 1],
+  [0, 2],
+  [1, 2],
+])('a file of %i bytes beyond the first read takes %i reads', async (more, reads) => {
+  const written = async (length: number) => {
+    const disk = new LyingDisk()
+    const { history } = openHistory(disk)
+    new Author().begin('x'.repeat(length), history).title('T', history)
+    return { disk, size: (await fileOf(history)).length }
+  }
+  const { disk } = await written(firstReadBytes + more - (await written(0)).size)
+  const read = vi.spyOn(disk, 'read')
+  const state = await readHistory(disk, [completeName('history', noteId)], () => undefined)
+  expect(state).toMatchObject({ size: firstReadBytes + more, isTorn: false, walk: { index: 2 } })
+  expect(read).toHaveBeenCalledTimes(reads)
 })
 
 test('long commands go to the thread a few at a time, and one flush writes them all', async () => {

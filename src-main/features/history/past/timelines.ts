@@ -134,7 +134,8 @@ export class Timelines {
         this.#drop(note.id)
         this.#byId.set(note.id, this.#timelineOf(note, files[ids.indexOf(note.id)] ?? []))
       }
-      await slice()
+      // Reading has given other work its turn.
+      if (ids.length === 0) await slice()
     }
     this.#covered = covered
   }
