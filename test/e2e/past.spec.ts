@@ -3,6 +3,7 @@ import { applied, wait } from '../app/support/devices.ts'
 import { command } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
+import { holdCalls } from './support/held-calls.ts'
 
 /** Going back in time: looking around, and restoring. */
 
@@ -103,4 +104,44 @@ test('all notes show as they were, and a note, a notebook or everything is resto
   expect(await today()).toEqual(['(Later)', 'House', 'Plan'])
   await expect(page.getByRole('heading', { name: 'All notes' })).toBeVisible()
   await undo()
+})
+
+test('the first rows show before the others, and nothing looks complete until those are there', async ({
+  page,
+  device,
+}) => {
+  device.wallTime = '2024-03-01T09:00:00.000Z'
+  await device.add({ body: 'Plan\nShip in May', notebook: 'Work' })
+  await device.trash(await device.add({ body: 'Old' }))
+  const secret = await device.add({ body: 'Secret' })
+  device.wallTime = null
+  const release = await holdCalls(page, ['past/list'])
+  await page.goto(device.open)
+  await expect(page.locator('.cm-content')).toBeVisible()
+  await command(page, 'Go back in time')
+  await page.getByRole('button', { name: 'Show notes' }).click()
+  const past = page.getByRole('dialog', { name: /^Your notes/ })
+  const rows = past.getByRole('option')
+  const status = past.locator('.past-list').getByRole('status')
+  const all = past.getByRole('button', { name: 'All notes' })
+  await expect(rows).toHaveCount(2)
+  await device.purge(secret)
+  await expect(rows).toHaveText([/^Plan/])
+  await expect(rows).toHaveAttribute('aria-setsize', '-1')
+  await expect(status).toHaveText('Loading more notes…')
+  await expect(all).toHaveText('All notes')
+  await expect(past.getByLabel('Text of this version')).toContainText('Ship in May')
+  await past.getByRole('searchbox').fill('May')
+  await expect(status).toHaveText('Reading the history…')
+  await past.getByRole('searchbox').clear()
+  for (const name of ['Changed since', 'Trash']) {
+    await past.getByRole('button', { name }).click()
+    await expect(status).toHaveText('Reading the history…')
+  }
+  release('past/list')
+  await expect(rows).toHaveText([/^Old/])
+  await all.click()
+  await expect(all).toHaveText('All notes1')
+  await expect(rows).toHaveAttribute('aria-setsize', '1')
+  await expect(status).toHaveCount(0)
 })

@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { startGroup } from '../support/headless-device.ts'
+import { holdCalls } from './support/held-calls.ts'
 import { test as withDevice } from './support/open-note.ts'
 import { test } from './support/page-errors.ts'
 
@@ -51,22 +52,8 @@ test('while the device starts the note can be read, and written in as soon as it
 })
 
 /** Holds back these calls, and the early ones. The result lets one of them through from then on. */
-async function holdBack(page: Page, ...calls: string[]): Promise<(call: string) => void> {
-  const held = new Map<string, (() => void)[]>(
-    [...calls, 'notes/first', 'notes/first-text'].map((call) => [call, []]),
-  )
-  await page.routeWebSocket(/./, (socket) => {
-    const server = socket.connectToServer()
-    socket.onMessage((message) => {
-      const queue = held.get(JSON.parse(String(message)).call)
-      if (queue === undefined) server.send(message)
-      else queue.push(() => server.send(message))
-    })
-  })
-  return (call) => {
-    for (const send of held.get(call) ?? []) send()
-    held.delete(call)
-  }
+function holdBack(page: Page, ...calls: string[]): Promise<(call: string) => void> {
+  return holdCalls(page, [...calls, 'notes/first', 'notes/first-text'])
 }
 
 withDevice('keys typed while today’s note opens go into it', async ({ page, device }) => {

@@ -29,6 +29,9 @@ export const pastOperations = [
     const collection = await (await pastOf(device)).at(when)
     return collection.ok ? ok(collection.value.moment) : collection
   }),
+  fallible('past/first', position.extend(dataNotesField), async ({ index, ...option }, device) =>
+    (await pastOf(device)).first({ index }, option),
+  ),
   // With the notes in Trash.
   fallible(
     'past/list',

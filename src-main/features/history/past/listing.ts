@@ -15,7 +15,7 @@ import type { SearchHit } from '../../../../src-shared/ipc/contract.ts'
 import { isUnknown, type Moment } from '../../../../src-shared/ipc/past.ts'
 import { noteFileName } from '../../../../src-shared/links/note-names.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
-import { byAge } from '../../../../src-shared/notes/list-order.ts'
+import { byAge, topOf } from '../../../../src-shared/notes/list-order.ts'
 import {
   highlightPatterns,
   isFound,
@@ -122,6 +122,27 @@ export async function listPast(past: PastNotes, when: When, request: ListPast): 
     }
   }
   return ok(page(null))
+}
+
+/** The top of the window's list. It needs only the texts of these notes. */
+export async function firstOfPast(
+  past: PastNotes,
+  when: When,
+  option: DataNotesOption,
+): Result<readonly PastRow[]> {
+  const found = await past.at(when)
+  if (!found.ok) return found
+  const places = found.value.notes.flatMap((state) => {
+    const shown = past.shown(state)
+    if (shown === null || !isIncluded(dataKindOf(state.fields), option)) return []
+    // A marked row has today's values.
+    const today = isUnknown(shown.history) ? past.ports.view.summary(state.id) : null
+    const { id, updatedAt, trashed } = today ?? state
+    const { pinned, archived } = today ?? fieldsWithDefaults(state.fields)
+    return { id, updatedAt, trashed, pinned, archived, state }
+  })
+  const states = topOf(places).map(({ state }) => state)
+  return ok(await past.rowsOf(states))
 }
 
 /** All hits, also in Trash, newest first. A note whose text is unknown is never one. */

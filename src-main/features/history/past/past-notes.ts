@@ -104,10 +104,10 @@ export class PastNotes {
     let batch: NoteState[] = []
     for (const state of states) {
       if (batch.push(state) < Math.min(batchSize, summariesPerRequestMax)) continue
-      yield await this.#rowsOf(batch)
+      yield await this.rowsOf(batch)
       batch = []
     }
-    yield await this.#rowsOf(batch)
+    yield await this.rowsOf(batch)
   }
 
   /** Asks the other devices if this one lacks the note's history. */
@@ -119,7 +119,7 @@ export class PastNotes {
     if (!found.ok) return found
     const { moment, state } = found.value
     const text = await this.text(state)
-    const [row] = await this.#rowsOf([state])
+    const [row] = await this.rowsOf([state])
     if (row === undefined) return fail(noSuchNote)
     if (row.history === 'deleted') return fail(forgotten)
     return text === null ? fail(notHere) : ok({ moment, row, text })
@@ -138,7 +138,7 @@ export class PastNotes {
     return failWith('not-found', message('past.not-yet', 'This note didn’t exist yet.'))
   }
 
-  async #rowsOf(states: readonly NoteState[]): Promise<readonly PastRow[]> {
+  async rowsOf(states: readonly NoteState[]): Promise<readonly PastRow[]> {
     const { view, withInlineTags } = this.ports
     const unchanged = states.filter((state) => this.isCurrent(state))
     const summaries = await withInlineTags(unchanged.flatMap(({ id }) => view.summary(id) ?? []))

@@ -2,7 +2,7 @@
 import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Burst } from '../../../../src-shared/ipc/past.ts'
-import { type ListPast, listPast, searchPast } from './listing.ts'
+import { firstOfPast, type ListPast, listPast, searchPast } from './listing.ts'
 import type { PlacedRename } from './moments.ts'
 import { PastNotes, type PastPorts } from './past-notes.ts'
 import { Restorer, type RestorerPorts } from './restorer.ts'
@@ -34,6 +34,10 @@ export class Past {
 
   list(when: When, request: ListPast) {
     return listPast(this.#use(), when, request)
+  }
+
+  first(when: When, option: DataNotesOption) {
+    return firstOfPast(this.#use(), when, option)
   }
 
   search(when: When, query: string, option: DataNotesOption = {}) {

@@ -24,6 +24,8 @@ export interface PastRow {
 interface PastRowsProps {
   readonly label: string
   readonly rows: readonly PastRow[]
+  /** These are only the first rows. */
+  readonly hasMore?: boolean
   readonly chosen: NoteId | undefined
   readonly highlights?: readonly RegExp[]
   /** The rows are in the order of their dates, and get headings. */
@@ -109,7 +111,7 @@ export function PastRows(props: PastRowsProps) {
               role="option"
               aria-selected={index === at}
               aria-posinset={index + 1}
-              aria-setsize={rows.length}
+              aria-setsize={props.hasMore ? -1 : rows.length}
               className={classes('note-row', 'past-row', index === at && 'is-current')}
               style={{ top: end - rowHeight, height: rowHeight }}
               onClick={() => onChoose(row.id)}

@@ -17,7 +17,7 @@ import { PastNote } from './past-note.tsx'
 import { PastRows } from './past-rows.tsx'
 import { type PastFilter, PastSidebar, titleOfPast } from './past-sidebar.tsx'
 import { RestoreDialog } from './restore-dialog.tsx'
-import { useChanges, usePastNotes, usePastSearch } from './use-past.ts'
+import { useChanges, useFirstPastNotes, usePastNotes, usePastSearch } from './use-past.ts'
 import { type ChosenMoment, momentSentence } from './wording.ts'
 
 interface PastScreenProps extends DialogProps {
@@ -78,12 +78,16 @@ function Panes({ index, blocked, onRestore }: PanesProps) {
   const [filter, setFilter] = useState<PastFilter>({ kind: 'all' })
   const [query, setQuery] = useState('')
   const [picked, setPicked] = useState<NoteId | null>(null)
-  const list = usePastNotes(index)
+  const top = useFirstPastNotes(index)
+  // The list would hold up the first rows, and the changes would hold up the list.
+  const list = usePastNotes(index, top.value !== null || top.problem !== null)
+  const isComplete = list.value !== null
   const unknown = list.value?.filter(({ history }) => isUnknown(history)).length ?? 0
-  const changed = useChanges(index, { kind: 'all' }, unknown)
+  const changed = useChanges(index, { kind: 'all' }, unknown, isComplete)
   const found = usePastSearch(index, query)
   const isSearch = hasQuery(query)
-  const notes = useMemo(() => byId(list.value), [list.value])
+  const known = list.value ?? (filter.kind === 'all' && !isSearch ? top.value : null)
+  const notes = useMemo(() => byId(known), [known])
   const changes = useMemo(() => byId(changed.value), [changed.value])
   const rows = useMemo(
     () => listedRows(notes, changes, filter, isSearch ? (found.value ?? []) : null),
@@ -148,12 +152,18 @@ function Panes({ index, blocked, onRestore }: PanesProps) {
             key={JSON.stringify([filter, query])}
             label={titleOfPast(filter)}
             rows={rows}
+            hasMore={!isComplete}
             chosen={chosen?.id}
             highlights={highlightPatterns(readQuery(query))}
             isGrouped={filter.kind !== 'changed' && !isSearch}
             rowHeight={rowHeight}
             onChoose={setPicked}
           />
+        )}
+        {rows.length === 0 || isComplete ? null : (
+          <p className="past-progress" role="status">
+            {list.problem ?? t('Loading more notes…')}
+          </p>
         )}
       </div>
       <div className="history-text">

@@ -26,8 +26,13 @@ function answerOf<T>({ data, error }: Response<Outcome<T, CallError>>): Answer<T
     : { value: null, problem: errorMessage(data.error) }
 }
 
+/** The first rows of All notes, which come much sooner than the others. */
+export function useFirstPastNotes(index: number): Answer<readonly PastSummary[]> {
+  return answerOf(useCall('past/first', { index, dataNotes: true }, { follows }))
+}
+
 /** With those in Trash, newest first. */
-export function usePastNotes(index: number): Answer<readonly PastSummary[]> {
+export function usePastNotes(index: number, enabled: boolean): Answer<readonly PastSummary[]> {
   const bridge = useBridge()
   const { data = null, error } = useQuery(
     {
@@ -48,6 +53,7 @@ export function usePastNotes(index: number): Answer<readonly PastSummary[]> {
           if (cursor === null) return { value: notes, problem: null }
         }
       },
+      enabled,
       meta: { follows },
       refetchInterval: ({ state }) =>
         state.data?.value?.some(({ history }) => history === 'missing') ? missingPollMs : false,
@@ -58,8 +64,8 @@ export function usePastNotes(index: number): Answer<readonly PastSummary[]> {
 }
 
 /** `version`: it is requested again when this changes. */
-export function useChanges(index: number, scope: RestoreScope, version?: unknown) {
-  return answerOf(useCall('past/changes', { index, scope }, { follows, version }))
+export function useChanges(index: number, scope: RestoreScope, version?: unknown, enabled = true) {
+  return answerOf(useCall('past/changes', { index, scope }, { follows, version, enabled }))
 }
 
 export function usePastSearch(index: number, query: string) {

@@ -10,7 +10,7 @@ import { headOf } from '../../../../src-shared/notes/title.ts'
 import { Household, value } from '../../../app/support/devices.ts'
 import { run } from '../../../app/support/operations.ts'
 import { seededRandom } from '../../../support/seeded-random.ts'
-import { atRest, changesOn, listOn, restoreOn, steppedClock } from './support.ts'
+import { atRest, changesOn, checkedFirstRows, listOn, restoreOn, steppedClock } from './support.ts'
 
 const household = new Household()
 afterAll(() => household.close())
@@ -132,6 +132,7 @@ test('[H11] [H14] the notes at each position are those recorded then, and restor
   expect(positions.length).toBeGreaterThan(3 * rounds)
   for (const [index, notes] of recorded) {
     expect(await collectionOn(pick(devices), { index }), `at ${index}`).toMatchObject(notes)
+    await checkedFirstRows(devices[0], index)
   }
   for (const { at, index } of pauses) {
     expect(await collectionOn(pick(devices), { at }), at).toMatchObject(recorded.get(index))

@@ -7,12 +7,14 @@ import { startServer } from '../../../../src-main/entry/serve/server.ts'
 import { HistoryFetcher } from '../../../../src-main/features/history/history-fetcher.ts'
 import { excerptsMax } from '../../../../src-main/features/history/past/listing.ts'
 import { undoableMax } from '../../../../src-main/features/history/past/restorer.ts'
+import { VersionFacts } from '../../../../src-main/features/history/past/version-facts.ts'
+import { firstRowsMax } from '../../../../src-shared/notes/list-order.ts'
 import { applied, errorOf, Household, value, wait } from '../../../app/support/devices.ts'
 import { linksOn, notesOn, run, versionsOf } from '../../../app/support/operations.ts'
 import { canvasText, card, edge, nodeValues } from '../../../support/canvases.ts'
 import { addDataNote } from '../../../support/data-notes.ts'
 import { checkResponse } from '../../../support/openapi.ts'
-import { atRest, changesOn, listOn, restoreOn, steppedClock } from './support.ts'
+import { atRest, changesOn, checkedFirstRows, listOn, restoreOn, steppedClock } from './support.ts'
 
 let household = new Household()
 const clock = steppedClock()
@@ -107,6 +109,22 @@ test('a search finds old texts, and gives the first hits an excerpt', async () =
   expect(hits.slice(excerptsMax - 1).map(({ excerpt }) => excerpt)).toEqual(['A plumber', ''])
 })
 
+test('the first rows begin with the notes that were pinned, and need no other note’s text', async () => {
+  const device = await start()
+  const oldest = await create(device, 'Oldest', { pinned: true })
+  const ids = await Promise.all(
+    Array.from({ length: firstRowsMax }, (_, n) => create(device, `Note ${n}`)),
+  )
+  const index = await atRest(device)
+  applied(await device.notes.edit(oldest, { pinned: false }, wait))
+  await Promise.all(ids.map((id, n) => put(device, id, `Note ${n}\nLater`)))
+  const parse = vi.spyOn(VersionFacts.prototype, 'of')
+  expect(value(await run(device, 'past/first', { index }))).toHaveLength(firstRowsMax)
+  expect(parse).toHaveBeenCalledTimes(firstRowsMax)
+  expect((await checkedFirstRows(device, index))[0].id).toBe(oldest)
+  expect(errorOf(await run(device, 'past/first', { index: 1e9 })).kind).toBe('not-now')
+})
+
 test('[H13] what was deleted permanently never shows, even while that waits for the group', async () => {
   const laptop = await start()
   const desktop = await start('Desktop')
@@ -129,6 +147,7 @@ test('[H13] what was deleted permanently never shows, even while that waits for 
     notes: [{ history: 'deleted' }, { history: 'deleted' }],
   })
   expect(JSON.stringify(list)).not.toContain('secret')
+  expect(await checkedFirstRows(laptop, index)).toHaveLength(2)
   expect(await titlesAt(laptop, { index, query: 'secret' })).toEqual([])
   for (const id of ids) expect(errorOf(await readAt(laptop, index, id)).kind).toBe('not-found')
   const request = { index, scope: { kind: 'all' }, ids, replacesWaiting: true }
@@ -190,6 +209,7 @@ test('a note whose history this device lacks is marked and left alone, until it 
   })
   const { index } = list.moment
   expect(list.notes[1].history).toBeUndefined()
+  expect(await checkedFirstRows(desktop, index)).toHaveLength(2)
   expect(await titlesAt(desktop, { at, query: 'after' })).toEqual([])
   expect(errorOf(await readAt(desktop, index, edited)).kind).toBe('not-now')
   expect(value(await restoreOn(desktop, index))).toMatchObject({ restored: 1, failed: 1 })
@@ -318,6 +338,8 @@ test('a canvas of the past shows its cards, is listed on request, and is restore
   const list = async (more = {}) =>
     value(await run(device, 'past/list', { index, cursor: null, ...more })).notes
   expect(await list()).toEqual([])
+  expect(await checkedFirstRows(device, index)).toEqual([])
+  expect(await checkedFirstRows(device, index, { dataNotes: true })).toHaveLength(1)
   expect(await list({ dataNotes: true })).toMatchObject([
     {
       title: 'Plan',

@@ -1,7 +1,9 @@
+import { expect } from 'vitest'
 import type { Device } from '../../../../src-main/app/device/open-device.ts'
 import { systemClock } from '../../../../src-main/storage/host/system-clock.ts'
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { RestoreScope } from '../../../../src-shared/ipc/past.ts'
+import { topOf } from '../../../../src-shared/notes/list-order.ts'
 import { until, value } from '../../../app/support/devices.ts'
 import { run } from '../../../app/support/operations.ts'
 
@@ -36,6 +38,16 @@ export async function atRest(...devices: Device[]): Promise<number> {
 export function listOn(device: Device, request: object = {}) {
   const all = { query: null, tag: null, trashed: null, cursor: null, limit: 1_000 }
   return run(device, 'GET /v1/notes', { ...all, ...request })
+}
+
+/** The first rows, which must be the top of the whole list. */
+export async function checkedFirstRows(device: Device, index: number, option = {}) {
+  const first = value(await run(device, 'past/first', { index, ...option }))
+  const { notes } = value(await run(device, 'past/list', { index, cursor: null, ...option }))
+  // Acknowledgments may arrive between the two calls.
+  const settled = ({ durability, ...row }) => row
+  expect(first.map(settled)).toEqual(topOf(notes).map(settled))
+  return first
 }
 
 export async function changesOn(device: Device, index: number, scope: RestoreScope = everything) {
