@@ -4,7 +4,7 @@ import type { ApiParams, ApiResult } from '../serve/api-client.ts'
 import type { DeviceAccess } from './device-access.ts'
 import { choicesMax } from './limits.ts'
 
-export type BriefNote = ApiResult<'GET /v1/lookup'>['notes'][number]
+type BriefNote = ApiResult<'GET /v1/lookup'>['notes'][number]
 type NotePage = ApiResult<'GET /v1/notes'>
 
 const notesPerRequest = 10_000
