@@ -3,42 +3,68 @@
  * of scrolling through a note full of pictures, tables and formulas.
  */
 import { fileURLToPath } from 'node:url'
-import { chromium, type Page } from '@playwright/test'
+import { type Browser, chromium, type Page } from '@playwright/test'
 import { build, type Rolldown } from 'vite'
 import { findChromium } from '../e2e/support/chromium.ts'
-import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
+import { type Group, type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { statsOf } from './editing/stats.ts'
-import { inTurns, timesOf } from './speed/turns.ts'
+import { builds, chosenParts, forEachOf, inTurns, type Named, timesOf } from './speed/turns.ts'
 import { illustrated, picture, pictureCount, proseOf } from './writing/texts.ts'
 import { idle, inPage, type Meter, openNote, typing } from './writing/typing.ts'
 
 /** Pixels for each frame: a fast turn of the wheel. */
 const scrollStep = 120
 
+type Part = (browser: Browser, devices: Named<HeadlessDevice>) => Promise<object>
+
+const parts: Named<Part> = {
+  short: keysIn('5 KB', 5_000),
+  long: keysIn('1 MB', 1_000_000),
+  scrolling: scrollPastPictures,
+}
+
 export async function benchWriting(print: (line: object) => void): Promise<void> {
-  const script = await bareEditor()
+  const chosen = chosenParts(parts)
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
-  const { device, close } = await startGroup(['Laptop'])
+  const groups: Group[] = []
   try {
-    for (const [note, length] of Object.entries({ '5 KB': 5_000, '1 MB': 1_000_000 })) {
-      const text = proseOf(length)
-      const contenders = {
-        quire: (page: Page) => openNote(page, device(0), text),
-        bare: (page: Page) => openBare(page, script, text, true),
-        plainText: (page: Page) => openBare(page, script, text, false),
-      }
-      const medians = await inTurns(contenders, (open) => inPage(browser, open, typing))
-      const timesBare = timesOf('bare', 'keyMs', medians)
-      print({ note, ...medians, timesBare, timesPlainText: timesOf('plainText', 'keyMs', medians) })
-    }
-    await addPictures(device(0))
-    const open = (page: Page) => openNote(page, device(0), illustrated())
-    const note = '200 pictures, 50 tables, 100 formulas'
-    print({ note, ...(await inPage(browser, open, scrolling)) })
+    const devices = await forEachOf(builds(), async (host) => {
+      const group = await startGroup(['Laptop'], host)
+      groups.push(group)
+      return group.device(0)
+    })
+    for (const part of chosen) print(await part(browser, devices))
   } finally {
     await browser.close()
-    await close()
+    for (const group of groups) await group.close()
   }
+}
+
+function keysIn(note: string, length: number): Part {
+  return async (browser, devices) => {
+    const script = await bareEditor()
+    const text = proseOf(length)
+    const contenders = {
+      ...(await forEachOf(devices, async (device) => (page: Page) => openNote(page, device, text))),
+      bare: (page: Page) => openBare(page, script, text, true),
+      plainText: (page: Page) => openBare(page, script, text, false),
+    }
+    const medians = await inTurns(contenders, (open) => inPage(browser, open, typing))
+    const timesBare = timesOf('bare', 'keyMs', medians)
+    return { note, ...medians, timesBare, timesPlainText: timesOf('plainText', 'keyMs', medians) }
+  }
+}
+
+/** One turn for each build. */
+async function scrollPastPictures(
+  browser: Browser,
+  devices: Named<HeadlessDevice>,
+): Promise<object> {
+  const frames = await forEachOf(devices, async (device) => {
+    await addPictures(device)
+    return inPage(browser, (page) => openNote(page, device, illustrated()), scrolling)
+  })
+  return { note: '200 pictures, 50 tables, 100 formulas', ...frames }
 }
 
 async function bareEditor(): Promise<string> {
