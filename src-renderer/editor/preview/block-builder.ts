@@ -6,8 +6,11 @@ import { syntaxTree } from '@codemirror/language'
 import { type EditorState, type Range, StateField, type Transaction } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { pairedBlockLengthMax } from '../../../src-shared/markdown/syntax/paired-blocks.ts'
+import { noteOf } from '../../session/note-of.ts'
 import { type BlockDraw, construct } from './construct.ts'
+import { editedBlock } from './edited-block.ts'
 import { modeOf } from './mode.ts'
 import { isRedrawRequested, isRevealed, revealingRanges } from './revealing.ts'
 
@@ -15,6 +18,8 @@ interface Blocks {
   readonly decorations: DecorationSet
   /** The parser has not come further. Decorations beyond are those of an earlier text, kept so that the height does not jump. */
   readonly drawnTo: number
+  /** A draft gets its id without a transaction, and its views must then learn it. */
+  readonly note: NoteId | null
 }
 
 export const blockBuilder = StateField.define<Blocks>({
@@ -26,9 +31,10 @@ export const blockBuilder = StateField.define<Blocks>({
     let decorations = before.decorations.map(changes)
     const drawnTo = changes.mapPos(before.drawnTo, 1)
     // Everything is drawn again when the composition ends.
-    if (transaction.isUserEvent('input.type.compose')) return { decorations, drawnTo }
+    if (transaction.isUserEvent('input.type.compose')) return { ...before, decorations, drawnTo }
+    if (before.note !== noteOf(state)) return drawAll(state)
     const parsedTo = syntaxTree(state).length
-    const spans = docChanged ? [changedBlocks(transaction)] : []
+    const spans = docChanged ? [editedBlock(transaction)?.after ?? changedBlocks(transaction)] : []
     if (drawnTo < parsedTo) spans.push({ from: drawnTo, to: parsedTo })
     const were = revealingRanges(startState)
     const are = revealingRanges(state)
@@ -39,15 +45,16 @@ export const blockBuilder = StateField.define<Blocks>({
       }
     }
     for (const { from, to } of spans) decorations = drawBetween(state, decorations, from, to)
-    return { decorations, drawnTo: parsedTo }
+    return { ...before, decorations, drawnTo: parsedTo }
   },
   provide: (field) => EditorView.decorations.from(field, ({ decorations }) => decorations),
 })
 
 function drawAll(state: EditorState): Blocks {
   const { length } = syntaxTree(state)
-  if (modeOf(state) === 'source') return { decorations: Decoration.none, drawnTo: length }
-  return { decorations: drawBetween(state, Decoration.none, 0, length), drawnTo: length }
+  const decorations =
+    modeOf(state) === 'source' ? Decoration.none : drawBetween(state, Decoration.none, 0, length)
+  return { decorations, drawnTo: length, note: noteOf(state) }
 }
 
 /** From the first block that the changes can affect to the first block after the last change that the old tree has too. */

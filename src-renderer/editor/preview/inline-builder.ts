@@ -1,6 +1,6 @@
 /** Draws the visible part of a note: one walk over the syntax tree that hands each node to its constructs. */
 import { syntaxTree } from '@codemirror/language'
-import type { EditorState, Extension, Line, Range } from '@codemirror/state'
+import type { EditorState, Extension, Line, Range, Transaction } from '@codemirror/state'
 import {
   Decoration,
   type DecorationSet,
@@ -9,9 +9,12 @@ import {
   type ViewUpdate,
   type WidgetType,
 } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Read, Span } from '../../../src-shared/markdown/span.ts'
+import { noteOf } from '../../session/note-of.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { construct, type InlineDraw } from './construct.ts'
+import { editedBlock } from './edited-block.ts'
 import { addLayout, emptyLayout, type LineLayout } from './line-layout.ts'
 import { modeOf } from './mode.ts'
 import { isRedrawRequested, isRevealed, needsRedraw } from './revealing.ts'
@@ -146,7 +149,20 @@ function walk(drawing: Drawing, part: Span, visible: readonly Span[]): void {
   })
 }
 
-function draw(view: EditorView): { decorations: DecorationSet; atomic: DecorationSet } {
+type View = Pick<EditorView, 'state' | 'viewport' | 'visibleRanges'> & {
+  lineBlockAt(at: number): Span
+}
+
+interface Drawn {
+  readonly decorations: DecorationSet
+  readonly atomic: DecorationSet
+  /** A draft gets its id without a transaction, and its links then lead from there. */
+  readonly note: NoteId | null
+  /** False if the parser was behind, or the decorations were only mapped. */
+  readonly isExact: boolean
+}
+
+export function drawVisible(view: View): Drawn {
   const drawing = new Drawing(view.state, (at) => view.lineBlockAt(at).to)
   const { viewport, visibleRanges, state } = view
   walk(drawing, viewport, visibleRanges)
@@ -157,7 +173,34 @@ function draw(view: EditorView): { decorations: DecorationSet; atomic: Decoratio
   return {
     decorations: Decoration.set(drawing.ranges, true),
     atomic: Decoration.set(drawing.atomic, true),
+    note: noteOf(state),
+    isExact: syntaxTree(state).length >= viewport.to,
   }
+}
+
+/** What `drawVisible` would return, by drawing only the edited block. Null if more may have changed. The viewport must not have moved. */
+export function drawEdited(view: View, drawn: Drawn, transaction: Transaction): Drawn | null {
+  const { state, viewport, visibleRanges } = view
+  const block = drawn.isExact && drawn.note === noteOf(state) ? editedBlock(transaction) : null
+  if (block === null || block.after.from < viewport.from || block.after.to > viewport.to)
+    return null
+  const drawing = new Drawing(state, (at) => view.lineBlockAt(at).to)
+  walk(drawing, block.after, visibleRanges)
+  for (const layout of drawing.layouts.values()) addLayout(layout, drawing.ranges)
+  const replace = (set: DecorationSet, add: Range<Decoration>[]): DecorationSet =>
+    without(set, block.before).map(transaction.changes).update({ add, sort: true })
+  return {
+    ...drawn,
+    decorations: replace(drawn.decorations, drawing.ranges),
+    atomic: replace(drawn.atomic, drawing.atomic),
+  }
+}
+
+/** Filtering copies the set, so it is left out where it would remove nothing. */
+function without(set: DecorationSet, { from, to }: Span): DecorationSet {
+  const first = set.iter(from)
+  if (first.value === null || first.from > to) return set
+  return set.update({ filterFrom: from, filterTo: to, filter: () => false })
 }
 
 /** How far before a position the opening tag of an HTML pair is looked for. Other marks are found at any distance. */
@@ -172,7 +215,7 @@ export function enclosuresAround(state: EditorState, at: number): Enclosure[] {
 }
 
 const plugin = ViewPlugin.define((view) => ({
-  drawn: draw(view),
+  drawn: drawVisible(view),
   update({ changes, viewportChanged, viewportMoved, transactions }: ViewUpdate): void {
     // A change of the DOM around an input method's text would end its composition.
     const isComposing = view.compositionStarted
@@ -181,8 +224,16 @@ const plugin = ViewPlugin.define((view) => ({
       syntaxTree(view.state).length < view.viewport.to && !transactions.some(isRedrawRequested)
     if ((isComposing || isUnparsed) && !viewportMoved) {
       const { decorations, atomic } = this.drawn
-      this.drawn = { decorations: decorations.map(changes), atomic: atomic.map(changes) }
-    } else if (viewportChanged || transactions.some(needsRedraw)) this.drawn = draw(view)
+      this.drawn = {
+        ...this.drawn,
+        decorations: decorations.map(changes),
+        atomic: atomic.map(changes),
+        isExact: false,
+      }
+    } else if (viewportChanged || transactions.some(needsRedraw)) {
+      const only = transactions.length === 1 && !viewportMoved ? transactions[0] : undefined
+      this.drawn = (only && drawEdited(view, this.drawn, only)) ?? drawVisible(view)
+    }
   },
 }))
 
