@@ -149,7 +149,7 @@ function listenForBackAndForward(run: (command: CommandId) => void, signal: Abor
   }
   const buttons = (event: MouseEvent): void => go(event, byButton[event.button])
   const keys = (event: KeyboardEvent): void => {
-    if (isApple()) return
+    if (!event.altKey || isApple()) return
     if (matches('Alt+Left', event)) go(event, 'go.back')
     else if (matches('Alt+Right', event)) go(event, 'go.forward')
   }

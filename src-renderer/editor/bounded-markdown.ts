@@ -5,7 +5,7 @@
  */
 import { commonmarkLanguage } from '@codemirror/lang-markdown'
 import { DocInput, Language } from '@codemirror/language'
-import type { Extension } from '@codemirror/state'
+import type { Extension, Text } from '@codemirror/state'
 import {
   type Input,
   type NodeType,
@@ -107,15 +107,27 @@ const containerMark = /[ \t]*(?:>|(?:[-+*]|\d{1,9}[.)])[ \t])/y
 /** Counts as `linesMax` says. */
 function hasMoreLines(input: Input, max: number): boolean {
   if (!(input instanceof DocInput) || input.length < max) return false
-  let count = input.doc.lines
-  for (const lines = input.doc.iterLines(); count <= max && !lines.next().done; ) {
-    if (lines.value.length > lineLengthMax) continue
-    let marks = 0
-    containerMark.lastIndex = 0
-    while (marks < nestingMax && containerMark.test(lines.value)) marks++
-    count += Math.max(0, marks - 1)
-  }
-  return count > max
+  return input.doc.lines > max || countLines(input.doc) > max
+}
+
+/** An edit keeps most parts of a text, which are then not read again. */
+const lineCounts = new WeakMap<Text, number>()
+
+function countLines(text: Text): number {
+  const count =
+    lineCounts.get(text) ??
+    text.children?.reduce((sum, part) => sum + countLines(part), 0) ??
+    text.toJSON().reduce((sum, line) => sum + weightOf(line), 0)
+  lineCounts.set(text, count)
+  return count
+}
+
+function weightOf(line: string): number {
+  if (line.length > lineLengthMax) return 1
+  let marks = 0
+  containerMark.lastIndex = 0
+  while (marks < nestingMax && containerMark.test(line)) marks++
+  return Math.max(1, marks)
 }
 
 /** A finished parse that found no Markdown. */

@@ -33,6 +33,7 @@ import { editorPhrases } from './phrases.ts'
 import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
 import { shortenedLines } from './shortened-lines.ts'
+import { steadyCursor } from './steady-cursor.ts'
 import { withRecurrence } from './task-checking.ts'
 
 // On Android, CodeMirror would take input through an EditContext. The DOM then gets no composition events, on which the session, the
@@ -51,6 +52,7 @@ export function editorExtensions(nonce: string): Extension {
     writable.of([]),
     undoGroupHistory(),
     drawSelection(),
+    steadyCursor,
     dropCursor(),
     EditorView.lineWrapping,
     // Shows control characters, except tabs and carriage returns.

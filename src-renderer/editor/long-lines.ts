@@ -4,7 +4,7 @@ import { byLine, visibleDecorations } from './visible-decorations.ts'
 
 /** A word of this many UTF-16 units is assumed to be machine-generated. */
 const wordLengthMax = 256
-const longWord = new RegExp(`\\S{${wordLengthMax}}`)
+const longWord = new RegExp(`(?:^|\\s)\\S{${wordLengthMax}}`)
 const mark = Decoration.line({ class: 'cm-longWords' })
 
 const decorate = byLine(({ from, text }, visible) =>

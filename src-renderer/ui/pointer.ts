@@ -57,7 +57,10 @@ export function watchPointer(): void {
   addEventListener('mousemove', moved, options)
   addEventListener('pointerdown', point, options)
   // The key itself still goes to the entries as they are shown.
-  addEventListener('keydown', ({ key }) => modifiers.has(key) || stopPointingIn(0), options)
+  const pressed = ({ key }: KeyboardEvent): void => {
+    if (store.get() !== null && !modifiers.has(key)) stopPointingIn(0)
+  }
+  addEventListener('keydown', pressed, options)
   addEventListener('wheel', stopPointing, options)
   addEventListener('pointercancel', stopPointing, options)
   document.documentElement.addEventListener('pointerleave', stopPointing)

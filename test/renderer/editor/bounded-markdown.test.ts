@@ -66,6 +66,16 @@ test.each(['>>', '> - ', '  1. * '])('a line that begins with %j counts twice', 
   expect(around(`${doc}\n`, 1)).toEqual(['Document'])
 })
 
+test('a typed mark counts towards `linesMax`, and no longer once it is deleted', () => {
+  const doc = `*a*${'\n'.repeat(linesMax - 1)}> b`
+  const from = doc.indexOf('>')
+  const before = EditorState.create({ doc, extensions: [boundedMarkdown()] })
+  const typed = before.update({ changes: { from, insert: '>' } }).state
+  const deleted = typed.update({ changes: { from, to: from + 1 } }).state
+  const isPlain = (state: EditorState) => String(ensureSyntaxTree(state, 3, 10_000)) === 'Document'
+  expect([before, typed, deleted].map(isPlain)).toEqual([false, true, false])
+})
+
 test('code in a fence is code, with a long line in it too', () => {
   const doc = `\`\`\`\n# a\n${'x'.repeat(2 * lineLengthMax)}\n# b\n\`\`\`\n\n# c\n`
   expect(around(doc, doc.indexOf('# b') + 1)).toContain('FencedCode')
