@@ -70,7 +70,7 @@ interface Slots {
   readonly dataVersion: DataVersionProps
   readonly besideText: object
   readonly belowText: { readonly note: NoteSummary }
-  readonly footerStart: { readonly note: NoteSummary }
+  readonly footerStart: { readonly note: Pick<NoteSummary, 'id' | 'trashed'> }
   readonly footerEnd: object
   readonly belowFooter: object
   /** In the report of an import. `into`: the notebook that it went into, or "". */

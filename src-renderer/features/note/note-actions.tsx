@@ -2,7 +2,6 @@ import { Ellipsis, FileCode, Paperclip, Type } from 'lucide-react'
 import { type MouseEvent, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
@@ -17,6 +16,7 @@ import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { ModeButton, useIsReading } from './mode-button.tsx'
 import { SavedButton } from './saved-button.tsx'
+import type { SteadyNote } from './use-note.ts'
 
 /** `export` leads to a menu of the `fileFormats`. */
 type Entry = CommandId | 'export'
@@ -52,7 +52,7 @@ const ofTrashed: Groups = [
 ]
 
 /** A touch screen has no key for the palette, and a narrow one has no room for the paper clip. */
-function menuOf({ trashed }: NoteSummary, isTight: boolean): Groups {
+function menuOf({ trashed }: SteadyNote, isTight: boolean): Groups {
   if (trashed) return ofTrashed
   if (isTight) return [...ofNote, ['note.attach', 'app.commands']]
   return isTouch() ? [...ofNote, ['app.commands']] : ofNote
@@ -68,7 +68,7 @@ function leaveFocusInText(event: MouseEvent): void {
 }
 
 /** The toolbar of a note: buttons for writing and reading, and a menu that repeats none of them. */
-export function NoteActions({ note }: { readonly note: NoteSummary }) {
+export function NoteActions({ note }: { readonly note: SteadyNote }) {
   const { has, button, keysOf, menuItem } = useCommands()
   const blocked = useReadOnlyReason()
   const bar = useRef<HTMLDivElement>(null)
@@ -101,7 +101,7 @@ export function NoteActions({ note }: { readonly note: NoteSummary }) {
     )
   return (
     <div ref={bar} className="note-actions">
-      <SavedButton key={note.id} note={note} />
+      <SavedButton key={note.id} id={note.id} />
       {note.trashed || isTight || !showsText ? null : (
         <>
           <MenuButton label={t('Format')} blocked={cannotWrite} items={() => itemsOf(formats)}>

@@ -1,8 +1,8 @@
 import { Book, FilePen } from 'lucide-react'
 import { useLayoutEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { unknownAuthor } from '../../../src-shared/ipc/steps.ts'
 import { useNameOf, useStatusStore } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
@@ -17,12 +17,13 @@ import { usePane } from '../../workspace/workspace.ts'
 import { NoteIcon } from './note-icon.tsx'
 import { TagsField } from './tags-field.tsx'
 import { TitleField } from './title-field.tsx'
+import { type SteadyNote, useWholeNote } from './use-note.ts'
 import './note-heading.css'
 
 export interface NoteHeadingProps {
   readonly session: NoteSession
   /** Undefined for a draft. */
-  readonly note: NoteSummary | undefined
+  readonly note: SteadyNote | undefined
   readonly isWritable: boolean
 }
 
@@ -56,7 +57,7 @@ export function NoteDetails({
       {note === undefined ? null : (
         <>
           <NoteIcon note={note} isWritable={isWritable} />
-          <Edited note={note} session={session} />
+          <Edited id={note.id} session={session} />
           {note.notebook === null ? null : (
             <button
               type="button"
@@ -80,17 +81,16 @@ export function NoteDetails({
 /** How long "Being edited on …" stays after the last remote step, in ms. */
 const remoteEditMs = 20_000
 
-function Edited({
-  note,
-  session,
-}: Pick<NoteHeadingProps, 'session'> & { readonly note: NoteSummary }) {
+function Edited({ id, session }: Pick<NoteHeadingProps, 'session'> & { readonly id: NoteId }) {
+  const note = useWholeNote(id)
   const nameOf = useNameOf()
   const now = useNow()
   const remoteEdit = useSelected(session.status, (status) => status.remoteEdit)
   const isRecent = useIsBefore((remoteEdit?.at ?? 0) + remoteEditMs)
   const presence = usePresence()
   const self = useSelected(useStatusStore(), (status) => status?.device.id)
-  const elsewhere = useStore(presence.open).get(note.id) ?? null
+  const elsewhere = useStore(presence.open).get(id) ?? null
+  if (note === undefined) return null
   // Other panes, scripts and updated links change the text too, but are no news.
   const name = remoteEdit === null || remoteEdit.author === self ? null : nameOf(remoteEdit.author)
   if ((name !== null || remoteEdit?.author === unknownAuthor) && isRecent) {

@@ -1,11 +1,11 @@
 import { SmilePlus } from 'lucide-react'
 import { useState } from 'react'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { validateIcon } from '../../../src-shared/notes/fields.ts'
 import { useOrganize } from '../../notes/organize.ts'
 import { classes } from '../../ui/button.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
+import type { SteadyNote } from './use-note.ts'
 
 /** Suggestions; the user can type any other character. */
 const common: readonly (readonly [icon: string, words: string])[] = [
@@ -26,7 +26,7 @@ const common: readonly (readonly [icon: string, words: string])[] = [
 ]
 
 export interface NoteFieldProps {
-  readonly note: NoteSummary
+  readonly note: SteadyNote
   readonly isWritable: boolean
 }
 

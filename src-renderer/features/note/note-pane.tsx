@@ -1,7 +1,7 @@
 import { RotateCcw } from 'lucide-react'
 import { Fragment, Suspense } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
@@ -24,6 +24,7 @@ import { DrawingHeading } from './drawing-heading.tsx'
 import { NoteActions } from './note-actions.tsx'
 import { NoteEditor } from './note-editor.tsx'
 import { NoteHeading } from './note-heading.tsx'
+import { type SteadyNote, useSteadyNote, useWholeNote } from './use-note.ts'
 import './note-pane.css'
 
 type NotePaneProps = Pick<PageProps, 'before'>
@@ -38,7 +39,7 @@ export function NotePane({ before, page }: PageProps) {
 function OpenNote({ before, page, session }: PageProps & { readonly session: NoteSession }) {
   const readOnlyReason = useReadOnlyReason()
   const current = useSelected(useWorkspace(), () => session.id)
-  const note = useSelected(useNoteStore(), ({ byId }) => byId.get(current ?? ''))
+  const note = useSteadyNote(current)
   const phase = useSelected(session.status, (status) => status.phase)
   const isEarly = useSelected(session.status, (status) => status.isEarly)
   const isDrawing = useDrawingMode(session) === 'drawing'
@@ -98,7 +99,7 @@ function OpenNote({ before, page, session }: PageProps & { readonly session: Not
           <Slot name="besideText" />
         </div>
       )}
-      {note === undefined ? null : <Slot key={note.id} name="belowText" note={note} />}
+      {note === undefined ? null : <BelowText key={note.id} id={note.id} />}
       <div className="note-footer">
         <div className="note-footer-start">
           {note === undefined ? null : <Slot key={note.id} name="footerStart" note={note} />}
@@ -110,6 +111,11 @@ function OpenNote({ before, page, session }: PageProps & { readonly session: Not
       <Slot name="belowFooter" />
     </>
   )
+}
+
+function BelowText({ id }: { readonly id: NoteId }) {
+  const note = useWholeNote(id)
+  return note === undefined ? null : <Slot name="belowText" note={note} />
 }
 
 /** A draft needs a badge too: its first edits may not have reached the device. */
@@ -124,7 +130,7 @@ function Unlisted({ session }: { readonly session: NoteSession }) {
 
 interface SessionProps {
   readonly session: NoteSession
-  readonly note: NoteSummary | undefined
+  readonly note: SteadyNote | undefined
 }
 
 /** A banner above the text if the note is in the trash, was deleted, or an edit was rejected. */

@@ -1,4 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { useNameOf } from '../../bridge/status.ts'
@@ -10,10 +11,16 @@ import { useStore } from '../../ui/store.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
 import { isTouch } from '../../ui/touch.ts'
 import { usePane } from '../../workspace/workspace.ts'
+import { useWholeNote } from './use-note.ts'
 import './saved-button.css'
 
 /** The open note's badge. A click or the Save shortcut opens its explanation. */
-export function SavedButton({ note: summary }: { readonly note: NoteSummary }) {
+export function SavedButton({ id }: { readonly id: NoteId }) {
+  const note = useWholeNote(id)
+  return note === undefined ? null : <BadgeWithCard note={note} />
+}
+
+function BadgeWithCard({ note: summary }: { readonly note: NoteSummary }) {
   const [rules, note] = useBadgeRules(summary)
   const keys = useCommands().keysOf('note.saved')
   const { request, editor } = usePane()

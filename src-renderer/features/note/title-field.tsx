@@ -1,7 +1,6 @@
 import type { EditorView } from '@codemirror/view'
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
@@ -21,11 +20,12 @@ import { useSelected, useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { useIsReading } from './mode-button.tsx'
 import { useRename } from './use-rename.ts'
+import type { SteadyNote } from './use-note.ts'
 
 interface TitleFieldProps {
   readonly session: NoteSession
   /** Undefined for a draft. */
-  readonly note: NoteSummary | undefined
+  readonly note: SteadyNote | undefined
   readonly isWritable: boolean
   readonly view: EditorView
   readonly head: NoteHead
