@@ -40,13 +40,15 @@ const schema = z.object({
   client: z.string(),
   since: z.string(),
   at: z.string(),
-  /** The note's committed revision before the first step, in the group of `device`; 0: it had none. */
+  /** The note's committed revision and log index before the first step, in the group of `device`; 0: it had none. */
   rev: z.int().min(0),
+  index: z.int().min(0),
   device: z.string(),
   /** The first step is the creation. It has the new note on both sides. */
   isCreated: z.boolean(),
   undo: z.enum(undoResults).nullable(),
-  steps: z.array(z.object({ before: state, after: state })).min(1),
+  /** `at` is also the time of the step's commands. */
+  steps: z.array(z.object({ at: z.string(), before: state, after: state })).min(1),
 })
 
 export type NoteRecord = Readonly<z.infer<typeof schema>>
@@ -72,7 +74,7 @@ export function areAlike(one: Content, other: Content): boolean {
 
 export function withStep(record: NoteRecord, { before, after }: Step, at: string): NoteRecord {
   const last = changesIn(record).reduce(splice, '')
-  const step = { before: stateOf(before, last), after: stateOf(after, before.text) }
+  const step = { at, before: stateOf(before, last), after: stateOf(after, before.text) }
   return { ...record, at, steps: [...record.steps, step] }
 }
 

@@ -1,5 +1,5 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
@@ -7,6 +7,7 @@ import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 
 /** What this module needs of the current membership. */
 export interface RecordedNotes {
@@ -15,6 +16,7 @@ export interface RecordedNotes {
   readonly documents: Pick<Documents, 'pending'>
   readonly view: Pick<NotesView, 'metadata' | 'summary'>
   readonly links: { settled(): Promise<void> }
+  readonly history: { frames(id: NoteId): Promise<readonly HistoryFrame[]> }
   readonly offload: Offload
   writes(): Writes
 }

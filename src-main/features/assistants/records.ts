@@ -69,7 +69,7 @@ export class Records {
   ): Result<Confirm> {
     const { clock, changed, warn } = this.#ports
     const key = { connection: connection.id, id: planned.after.noteId }
-    const at = clock.wall()
+    const at = planned.after.pending.commands.at(-1)?.at ?? clock.wall()
     const stored = await store.read(key)
     const continues =
       stored !== null && planned.before !== null && earlierUndo(stored, planned.before) === null
@@ -105,6 +105,7 @@ export class Records {
       since: at,
       at,
       rev: after.pending.base,
+      index: after.note?.index ?? 0,
       device: after.client,
       isCreated: before === null,
       undo: null,

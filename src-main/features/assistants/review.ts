@@ -30,7 +30,8 @@ import { type NoteRecord, runsOf } from './note-record.ts'
 import type { AssistantsPorts, RecordedNotes } from './ports.ts'
 import type { RecordKey, Summary } from './record-store.ts'
 import { Records } from './records.ts'
-import { earlierUndo, lengthOf, textChangesOf, undoEdit, withoutRuns } from './undo-edit.ts'
+import { lengthOf, textChangesOf, undoEdit, withoutRuns } from './undo-edit.ts'
+import { setsFields } from './unseen-edits.ts'
 
 /** Notes that are taken back at a time. They share their writes to the outbox. */
 const batchSize = 64
@@ -145,27 +146,21 @@ export class Review {
   }
 
   async #undoNote(member: RecordedNotes, key: RecordKey, isAlone: boolean): Result<UndoResult> {
-    let record: NoteRecord | null | undefined
+    let record = null as NoteRecord | null
     let undo: Edit | undefined
     let result: UndoResult = 'undone'
     const report = (reported: UndoResult): void => {
       result = reported
     }
-    // The record is read in the note's turn, so that the connection adds no step before the undo.
-    const edit: Edit = (document, at) => {
-      if (record === undefined)
-        return this.records.inTurn(async (store) => {
-          record = await store.read(key)
-        })
-      if (record === null) return fail(noSuchNote)
-      const earlier = earlierUndo(record, document)
-      if (earlier !== null) {
-        report(earlier)
-        return ok(document)
-      }
-      undo ??= undoEdit(record, { offload: member.offload, isAlone, report })
-      return undo(document, at)
+    const prepare = async (): Promise<void> => {
+      record = await this.records.inTurn((store) => store.read(key))
+      const history =
+        record !== null && setsFields(record) ? await member.history.frames(key.id) : []
+      const options = { offload: member.offload, isAlone, history, report }
+      undo = record === null ? () => fail(noSuchNote) : undoEdit(record, options)
     }
+    // The record is read in the note's turn, so that the connection adds no step before the undo.
+    const edit: Edit = (document, at) => undo?.(document, at) ?? prepare()
     const written = await member.writes().change(key.id, edit, { ms: 0 })
     if (!written.ok) return written
     const marking = this.records.inTurn(async (store) => {

@@ -26,12 +26,16 @@ import { revAfter, withoutSides } from '../../logic/edits/queue.ts'
 import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
 import { stepRecord } from '../../logic/edits/rewrites/records.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
+import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 import { type NoteRecord, runsOf, type Step, withoutUnmade } from './note-record.ts'
+import { hasConflictSince, overwrittenFields } from './unseen-edits.ts'
 
 interface UndoOptions {
   readonly offload: Offload
   /** The connection's other notes stay as they are. */
   readonly isAlone: boolean
+  /** The note's; needed only if the record sets a field. */
+  readonly history: readonly HistoryFrame[]
   report(result: UndoResult): void
 }
 
@@ -42,7 +46,17 @@ export function earlierUndo(record: NoteRecord, document: Document): UndoResult 
   )
 }
 
-export function undoEdit(record: NoteRecord, { offload, isAlone, report }: UndoOptions): Edit {
+export function undoEdit(record: NoteRecord, options: UndoOptions): Edit {
+  const undo = firstUndo(record, options)
+  return (document, at) => {
+    const earlier = earlierUndo(record, document)
+    if (earlier === null) return undo(document, at)
+    options.report(earlier)
+    return ok(document)
+  }
+}
+
+function firstUndo(record: NoteRecord, { offload, isAlone, history, report }: UndoOptions): Edit {
   return offloaded(offload, (planned) => {
     const shown = contentIn(planned)
     if (shown === null) return fail(noSuchNote)
@@ -50,9 +64,13 @@ export function undoEdit(record: NoteRecord, { offload, isAlone, report }: UndoO
     const finish = (document: Document, reverted: RevertedText, at: string): Edited => {
       const now = contentIn(document)
       if (now === null) return fail(noSuchNote)
-      const content = withoutRuns(now, runs, reverted)
+      const content = {
+        ...withoutRuns(now, runs, reverted),
+        ...overwrittenFields(record, document, history),
+      }
       const created = record.isCreated ? runs[0]?.after : undefined
-      const result = reverted.hasConflict ? 'conflict' : resultOf(document, content, created)
+      const hasConflict = reverted.hasConflict || hasConflictSince(record, document)
+      const result = hasConflict ? 'conflict' : resultOf(document, content, created)
       const target = { ...content, trashed: content.trashed || result === 'trashed' }
       report(result)
       const edited = withText(document, target, reverted, at)

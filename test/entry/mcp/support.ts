@@ -28,7 +28,7 @@ export function spawnAssistant(program: StdioServerParameters, name?: string) {
   return connectClient(new StdioClientTransport(program), async () => undefined, name)
 }
 
-function connectStreams(
+export function connectStreams(
   serve: (input: PassThrough, output: PassThrough) => Promise<unknown>,
   name?: string,
 ) {

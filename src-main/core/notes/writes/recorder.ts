@@ -3,6 +3,8 @@
 import type { AssistantConnection } from '../../../../src-shared/ipc/assistants.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import type { Result } from '../../requests/errors.ts'
+import type { Documents } from '../documents/documents.ts'
+import type { Written } from './write-requests.ts'
 
 export interface NoteChange {
   /** Null: the note is created. */
@@ -18,4 +20,30 @@ export interface Recorder {
   record(connection: AssistantConnection, planned: NoteChange): Result<Confirm>
   /** A note, or its older versions, may have been deleted permanently. */
   sweep(): void
+}
+
+/** `Recorder.record` for one connection. */
+export type RecordChange = (planned: NoteChange) => Result<Confirm>
+
+/** `repeat` answers if somebody else takes the id first, as by opening today's note. That note is then not the assistant's. */
+export async function createRecorded(
+  documents: Documents,
+  record: RecordChange,
+  planned: Document,
+  { create, repeat }: Record<'create' | 'repeat', () => Result<Written>>,
+): Result<Written> {
+  const { noteId } = planned
+  const change = { before: null, after: planned }
+  await documents.writeOrder.enter(noteId)
+  try {
+    if (documents.isGiven(noteId)) return repeat()
+    const confirm = await record(change)
+    if (!confirm.ok) return confirm
+    const isTaken = documents.isGiven(noteId)
+    const written = isTaken ? repeat() : create()
+    await confirm.value(!isTaken && documents.isGiven(noteId) ? change : null)
+    return written
+  } finally {
+    documents.writeOrder.leave(noteId)
+  }
 }

@@ -17,7 +17,7 @@ import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, keepingDate, withMetadataEdits, withTrashRecord } from './metadata-edit.ts'
 import { type Replacement, withPassageReplaced } from './passage.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
-import type { Confirm, NoteChange } from './recorder.ts'
+import { type Confirm, createRecorded, type NoteChange, type RecordChange } from './recorder.ts'
 import { restoringText } from './restoring.ts'
 import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
@@ -46,8 +46,8 @@ export interface WritesPorts {
   watchCreation?(): Created
   /** That repair leaves the notes outside these alone. */
   readonly notebooks?: NotebookLimit
-  /** For the writes of an assistant; see `Recorder`. */
-  readonly record?: ((planned: NoteChange) => Promise<Outcome<Confirm, ApiError>>) | undefined
+  /** For the writes of an assistant. */
+  readonly record?: RecordChange | undefined
   /** A permanent deletion is saved here. */
   purged?(): void
 }
@@ -79,20 +79,10 @@ export class Writes {
     const planned = documents.planCreation(note, id)
     if (!planned.ok) return fail(doesNotFit(planned.error))
     const { noteId } = planned.value
-    const change = { before: null, after: planned.value }
-    await documents.writeOrder.enter(noteId)
-    try {
-      // Somebody else may open today's note before the record is written, or meanwhile.
-      if (documents.isGiven(noteId)) return this.#again(noteId, wait)
-      const confirm = await record(change)
-      if (!confirm.ok) return confirm
-      const isTaken = documents.isGiven(noteId)
-      const written = isTaken ? this.#again(noteId, wait) : this.#create(note, wait, noteId)
-      await confirm.value(!isTaken && documents.isGiven(noteId) ? change : null)
-      return written
-    } finally {
-      documents.writeOrder.leave(noteId)
-    }
+    return createRecorded(documents, record, planned.value, {
+      create: () => this.#create(note, wait, noteId),
+      repeat: () => this.#again(noteId, wait),
+    })
   }
 
   async #create(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId | null): Promise<Result> {
