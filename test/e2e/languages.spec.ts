@@ -130,6 +130,7 @@ test('no text bypasses the catalog, and no layout breaks with text that is 40 % 
   await page.locator('.settings-page').waitFor()
   for (const tab of await page.locator('.settings-tabs [role=tab]').all()) {
     await tab.click()
+    await expect(page.locator('.settings-page:not([inert])')).not.toHaveText(/^$|Loading/)
     await check(`Settings: ${await tab.textContent()}`)
   }
   await page.keyboard.press('Escape')

@@ -289,6 +289,7 @@ test('every page is accessible and fits a narrow window with longer texts', asyn
     await tab.click()
     const panel = page.getByRole('dialog').getByRole('tabpanel')
     await expect(panel).toHaveCount(1)
+    await expect(panel).not.toHaveText(/^$|Loading/)
     await page.screenshot({ path: info.outputPath(`${at}.png`) })
     expect(await panel.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
     expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
