@@ -1,7 +1,7 @@
 import { provideBridge, type WindowBridge } from '../bridge/bridge.ts'
 import { createStatus, provideStatus } from '../bridge/status.ts'
 import { createBrowseStore, provideBrowse } from '../notes/browse-store.ts'
-import { createNotesStore, provideNoteStore } from '../notes/notes-store.ts'
+import { createNotesStore, type NotesStore, provideNoteStore } from '../notes/notes-store.ts'
 import { createOrganize, provideOrganize } from '../notes/organize.ts'
 import { createSelection, provideSelection } from '../notes/selection.ts'
 import { createDrafts } from '../session/drafts/drafts.ts'
@@ -21,13 +21,16 @@ import { createTrail, provideTrail } from '../workspace/trail.ts'
 import { createTrash, provideTrash } from '../workspace/trash.ts'
 import { followWidePages } from '../workspace/wide-pages.ts'
 import { createWorkspace, providePane, provideWorkspace } from '../workspace/workspace.ts'
+import { firstScreenDrawn } from './first-screen.ts'
 
 export function createServices(bridge: WindowBridge): Services {
   const status = createStatus(bridge)
   const notices = createNotices()
   const sessions = createSessions(bridge)
   const additions: Services['additions'] = new Map()
-  const store = createNotesStore(bridge, sessions.purged)
+  const store: NotesStore = createNotesStore(bridge, sessions.purged, () =>
+    firstScreenDrawn(workspace),
+  )
   const browse = createBrowseStore(bridge)
   const selection = createSelection(store, browse, notices)
   const workspace = createWorkspace({

@@ -1,6 +1,12 @@
 import { replaceEqualDeep } from '@tanstack/react-query'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/ipc/contract.ts'
+import {
+  type Events,
+  type FirstRow,
+  type NoteEdit,
+  type NoteSummary,
+  summariesPerRequestMax,
+} from '../../src-shared/ipc/contract.ts'
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
 import {
@@ -42,6 +48,7 @@ export interface NotesStore extends Readable<NotesStoreState> {
 export function createNotesStore(
   bridge: WindowBridge,
   onPurged: (ids: readonly NoteId[]) => void,
+  firstScreenDrawn: () => Promise<void>,
 ): NotesStore {
   let byId = new NoteMap()
   const store = createStore<NotesStoreState>({ phase: 'loading', first: [], byId })
@@ -69,6 +76,13 @@ export function createNotesStore(
     const first = await bridge.call('notes/first', { dataNotes: true }).catch(() => []) // `loadNotes` reports errors
     if (store.get().phase === 'loading') store.merge({ first })
   }
+  const loadAll = async (): Promise<Map<NoteId, NoteSummary>> => {
+    const ids = await bridge.call('notes/ids', { dataNotes: true })
+    // A long list would keep window and device from showing the first rows and the open note.
+    if (store.get().phase === 'loading' && ids.length > summariesPerRequestMax)
+      await firstScreenDrawn()
+    return loadNotes(bridge, ids)
+  }
   /** A reconnection can start a load while another runs. Only the latest counts. */
   let loads = 0
   const load = async (): Promise<void> => {
@@ -77,7 +91,7 @@ export function createNotesStore(
     const turn = ++loads
     early = own
     if (store.get().phase === 'loading') void showFirst()
-    const loaded = await loadNotes(bridge).catch((error: unknown) => {
+    const loaded = await loadAll().catch((error: unknown) => {
       if (turn === loads) early = null
       throw error
     })

@@ -16,7 +16,7 @@ import { note } from './note-summary.ts'
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-function storeWith(count: number) {
+function storeWith(count: number, drawn = Promise.resolve()) {
   const parts: number[] = []
   let listener: (event: Events['notes']) => void = () => undefined
   const bridge = {
@@ -31,7 +31,11 @@ function storeWith(count: number) {
       return params.ids.map((id) => note(id))
     },
   }
-  const store = createNotesStore(bridge as unknown as WindowBridge, () => undefined)
+  const store = createNotesStore(
+    bridge as unknown as WindowBridge,
+    () => undefined,
+    () => drawn,
+  )
   const emit = (changed: NoteSummary[], gone: string[] = []) => listener({ changed, gone })
   return { store, parts, emit, reconnect: () => bridge.connection.set({ kind: 'open' }) }
 }
@@ -44,6 +48,22 @@ test('the list loads in parts, and has the changes made meanwhile', async () => 
   expect(parts).toEqual([summariesPerRequestMax, 1])
   expect([phase, byId.size]).toEqual(['ready', summariesPerRequestMax + 1])
   expect([byId.get('0')?.title, byId.has('1'), byId.has('new')]).toEqual(['Edited', false, true])
+})
+
+test('only a list of several parts waits for the first screen, and it loses no change', async () => {
+  let draw = (): void => undefined
+  const drawn = new Promise<void>((resolve) => {
+    draw = resolve
+  })
+  const short = storeWith(summariesPerRequestMax, drawn)
+  const long = storeWith(summariesPerRequestMax + 1, drawn)
+  await vi.runAllTimersAsync()
+  expect([short.store.get().phase, long.parts]).toEqual(['ready', []])
+  long.emit([note('new')], ['1'])
+  draw()
+  await vi.runAllTimersAsync()
+  const { phase, byId } = long.store.get()
+  expect([phase, byId.has('1'), byId.has('new')]).toEqual(['ready', false, true])
 })
 
 test('a reconnection during the load loses no change', async () => {
