@@ -60,6 +60,9 @@ const noCredential: Credential = {
   pin: '',
 }
 
+/** A start reads the whole log, of which only whole segments can be removed. */
+const guestSegmentBytes = 2 * 1024 * 1024
+
 type Opening = Promise<Outcome<GuestMembership, RecoverError>>
 
 /** Opens the membership in `stored.dir`. Without its log, the id would number its edits from the start again [V16]. */
@@ -115,6 +118,7 @@ function openIn(ports: GuestPorts, stored: StoredGuest, wiring: GuestWiring): Op
     addresses: () => [],
     prefetched: (records) => prefetchedFiles(records, ports.fileBudget ?? fileBudget),
     hasNoteFiles: false,
+    limits: { segmentBytes: guestSegmentBytes, ...ports.limits },
     beginning: { kind: 'guest' },
     network: () => guestNetwork(hostId, () => wiring.channelFor(copy)),
     isPresenceOn: () => false,

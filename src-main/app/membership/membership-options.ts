@@ -63,7 +63,7 @@ export interface MemberOptions {
   /** Length of a Raft tick. Only tests shorten it. */
   readonly tickMs?: number | undefined
   /** Default: the production limits. */
-  readonly limits?: MemberLimits | undefined
+  readonly limits?: Partial<MemberLimits> | undefined
 }
 
 /** What the network needs to know about a member, and the callbacks by which it reports to that member. */

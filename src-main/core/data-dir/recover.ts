@@ -84,7 +84,7 @@ export interface RecoverOptions {
   /** Of the app. */
   readonly version: string
   readonly offload?: Offload
-  readonly limits?: StorageLimits
+  readonly limits?: Partial<StorageLimits>
   /** False: no note gets a file. Texts are then read from the snapshot, and leave memory only by a restart [E15]. */
   readonly hasNoteFiles?: boolean | undefined
 }

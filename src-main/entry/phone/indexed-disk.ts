@@ -26,13 +26,16 @@ export class IndexedDisk implements Disk {
       const { id, size } = await existing(stores, name)
       const bytes = new Uint8Array(Math.max(0, Math.min(to, size) - from))
       if (bytes.length === 0) return bytes
-      const range = IDBKeyRange.bound([id, blockOf(from)], [id, blockOf(from + bytes.length - 1)])
-      const [keys, blocks] = await Promise.all([
-        resultOf(stores.blocks.getAllKeys(range)),
-        resultOf<Uint8Array[]>(stores.blocks.getAll(range)),
-      ])
+      const first = blockOf(from)
+      const last = blockOf(from + bytes.length - 1)
+      const range = IDBKeyRange.bound([id, first], [id, last])
+      const blocks = await resultOf<Uint8Array[]>(stores.blocks.getAll(range))
+      // Reading the keys takes a second pass over the blocks.
+      const hasHoles = blocks.length <= last - first
+      const keys = hasHoles ? await resultOf(stores.blocks.getAllKeys(range)) : null
       for (const [index, block] of blocks.entries()) {
-        copyOverlap(block, (keys[index] as [string, number])[1] * blockBytes, bytes, from)
+        const number = keys === null ? first + index : (keys[index] as [string, number])[1]
+        copyOverlap(block, number * blockBytes, bytes, from)
       }
       return bytes
     })

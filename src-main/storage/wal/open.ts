@@ -23,7 +23,7 @@ import { checkSpare, type SpareCheck } from './spare.ts'
 export interface JournalOptions {
   readonly clock: Clock
   readonly random: Random
-  /** Smaller than the real one only in tests. */
+  /** Smaller than the real one only on a phone and in tests. */
   readonly segmentBytesMax?: number
   /** Receives every notice, at startup and later. */
   readonly onNotice?: (notice: JournalNotice) => void
