@@ -7,7 +7,7 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -17,7 +17,8 @@ import { snapshotEntries } from '../../src-main/consensus/replica/snapshots.ts'
 import { findTestBrowser } from '../e2e/support/chromium.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
 import { confirmPhone, invitePhone } from '../support/phones.ts'
-import { forEachOf, inTurns, noteCounts, timesOf } from './speed/turns.ts'
+import { rounded } from './editing/stats.ts'
+import { inTurns, noteCounts, projects } from './speed/turns.ts'
 import { cpuMsOf, peakMiB, quiet } from './speed/usage.ts'
 import { importVault, vaultFiles, vaultZip } from './speed/vault.ts'
 
@@ -35,17 +36,34 @@ interface Installed {
 export async function benchPhone(print: (line: object) => void): Promise<void> {
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-phone-'))
   try {
+    const builds: [name: string, project: string][] = []
+    for (const [build, project] of Object.entries(projects())) {
+      if (existsSync(join(project, 'dist/renderer/phone.html'))) builds.push([build, project])
+      else print({ build, skipped: 'it has no phone app' })
+    }
     for (const notes of noteCounts([5_000])) {
-      const phones = await forEachOf({ quire: notes, empty: 0 }, (count) => install(dir, count))
+      const phones: Record<string, Installed> = {}
+      for (const [build, project] of builds) {
+        phones[build] = await install(dir, notes, project)
+        phones[`${build} empty`] = await install(dir, 0, project)
+      }
       const medians = await inTurns(phones, start)
-      print({
-        notes,
-        firstSyncMs: phones.quire?.firstSyncMs,
-        workerSlowdown: await slowdownInWorker(dir),
-        ...medians,
-        timesEmpty: timesOf('empty', 'listMs', medians),
-        cpuTimesEmpty: timesOf('empty', 'cpuMs', medians),
-      })
+      const workerSlowdown = await slowdownInWorker(dir)
+      for (const [build] of builds) {
+        const full = medians[build]
+        const empty = medians[`${build} empty`]
+        print({
+          build,
+          notes,
+          firstSyncMs: phones[build].firstSyncMs,
+          workerSlowdown,
+          [build]: full,
+          empty,
+          timesEmpty: rounded(full.listMs / empty.listMs),
+          cpuTimesEmpty: rounded(full.cpuMs / empty.cpuMs),
+          timesAgainst: build === 'quire' ? medians.timesAgainst : undefined,
+        })
+      }
     }
   } finally {
     await rm(dir, { recursive: true, force: true })
@@ -70,12 +88,12 @@ async function processesOf(context: BrowserContext) {
 }
 
 /** Pairs as a user does, and waits until the app is cached and its background work is done. */
-async function install(dir: string, notes: number): Promise<Installed> {
+async function install(dir: string, notes: number, project: string): Promise<Installed> {
   const host = new HeadlessDevice('Laptop', await mkdtemp(join(dir, 'data-')))
   const profile = await mkdtemp(join(dir, 'profile-'))
   const context = await launch(profile)
   try {
-    await host.start()
+    await host.use(join(project, 'dist/serve.js')).start()
     if (notes > 0) await importVault(host, vaultZip(vaultFiles(notes, noteLength)), notes)
     const { origin } = await invitePhone(host)
     const [page] = context.pages()
