@@ -36,7 +36,8 @@ export default defineConfig({
     // No data: addresses, so that the policy need not allow them for scripts, styles or fonts.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    chunkSizeWarningLimit: 1_800,
+    // What a start loads has a budget in test/budgets/budgets.ts.
+    chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     reportCompressedSize: false,
     rolldownOptions: {
       input: [`${here}index.html`, `${here}phone.html`],

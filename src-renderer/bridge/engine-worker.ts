@@ -16,7 +16,7 @@ export interface EngineWorker {
 let crashReason = ''
 
 export function startWorker(): EngineWorker {
-  const worker = new Worker(script, { name: crashReason })
+  const worker = new Worker(script, { type: 'module', name: crashReason })
   crashReason = ''
   // Safari freezes a page that it keeps for Back, and the worker with it, which would hold the storage against the next page.
   addEventListener('pagehide', ({ persisted }) => {
@@ -39,7 +39,7 @@ export function startWorker(): EngineWorker {
 
 /** Reads what it can of a storage on which the engine crashes. The worker stays, since a blob may not outlive its maker. */
 export function salvageNotes(): Promise<SavedNotes | null> {
-  const worker = new Worker(script, { name: 'salvage' satisfies SalvageWorkerName })
+  const worker = new Worker(script, { type: 'module', name: 'salvage' satisfies SalvageWorkerName })
   return new Promise((resolve, reject) => {
     worker.addEventListener('error', ({ message }) => reject(new Error(message)))
     worker.addEventListener('message', ({ data }) => {

@@ -14,6 +14,10 @@ export const budgets = {
   startFilesRead: 46,
 
   // The start of the window and of the phone
+  /** The scripts that the window requests until it has the list and an editor, in English. */
+  windowScriptBytes: 1_890_000,
+  /** The phone's worker with all that it imports before it runs. */
+  phoneWorkerScriptBytes: 1_515_000,
 
   // One key
 

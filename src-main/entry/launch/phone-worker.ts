@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path'
-import type { InlineConfig, Plugin } from 'vite'
+import { type InlineConfig, normalizePath, type Plugin } from 'vite'
 
 const root = resolve(import.meta.dirname, '../../..')
 const phone = join(root, 'src-main/entry/phone')
@@ -28,7 +28,7 @@ const withoutNode: Plugin = {
   load: { filter: { id: leftOut }, handler: () => 'export {}' },
 }
 
-/** Builds a phone's worker as one classic script. Tests build other entries in the same way. */
+/** Builds a phone's worker as modules: one for its start, and the parts that load on first use. Tests build other entries too. */
 export function phoneWorkerConfig(outDir: string, input = join(phone, 'worker.ts')): InlineConfig {
   return {
     root,
@@ -41,13 +41,23 @@ export function phoneWorkerConfig(outDir: string, input = join(phone, 'worker.ts
       emptyOutDir: false,
       target: ['chrome120', 'safari17'],
       modulePreload: false,
-      chunkSizeWarningLimit: 2_000,
+      // The size has a budget in test/budgets/budgets.ts.
+      chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
       reportCompressedSize: false,
       rolldownOptions: {
         input,
-        // Only Vite's own helper for dynamic imports uses it, and a single file needs none.
+        // Only Vite's own helper for dynamic imports uses it, to preload, which is off.
         transform: { define: { 'import.meta': '{}' } },
-        output: { format: 'iife', entryFileNames: 'phone-worker.js' },
+        output: {
+          entryFileNames: 'phone-worker.js',
+          chunkFileNames: 'assets/worker-[name]-[hash].js',
+          // No part may import the entry, which a browser could then run a second time.
+          codeSplitting: {
+            groups: [
+              { name: 'engine', tags: ['$initial'], test: (id) => id !== normalizePath(input) },
+            ],
+          },
+        },
       },
     },
   }

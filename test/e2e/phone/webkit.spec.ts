@@ -40,11 +40,14 @@ function expectPhoto(browser: WebKit): Promise<void> {
   return expect.poll(() => browser.evaluate(width)).toBe(120)
 }
 
+const overview = 'All of them\n\n```base\nviews:\n  - type: table\n    name: Names\n```\n'
+
 test('in WebKit, what was written offline and at home stands once on the phone and its host', async ({
   host,
   webkit: { browser, route, appUrl },
 }) => {
   const id = await host.add({ body: before })
+  await host.add({ title: 'Overview', body: overview })
   await browser.goto(appUrl)
   await browser.click('button', 'Continue in the browser')
   await browser.type('input[inputmode="numeric"]', (await invitePhone(host.api)).code)
@@ -55,6 +58,10 @@ test('in WebKit, what was written offline and at home stands once on the phone a
   route.line.cut()
   await browser.goto(appUrl)
   await browser.find(syncLine, 'Last contact with Laptop')
+  // The worker loads the code of views only now, from the cache.
+  await browser.click('.note-row', 'Overview')
+  await browser.find(text, 'Weekend')
+  await browser.click(back)
   await browser.click('.note-row', 'Weekend')
   await browser.find(badge, 'Synced')
   await browser.click('.cm-line', 'We walk')

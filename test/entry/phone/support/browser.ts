@@ -14,10 +14,13 @@ export function launch(): Promise<Browser> {
   return chromium.launch({ executablePath: findTestBrowser(), args })
 }
 
-/** Without an entry: the worker. */
+/** As one classic script. Without an entry: the worker, with the parts that it loads late. */
 export async function bundle(entry?: string): Promise<Rolldown.OutputChunk> {
   const config = phoneWorkerConfig('unwritten', entry && join(import.meta.dirname, entry))
-  const built = await build(mergeConfig(config, { build: { write: false, minify: false } }))
+  const rolldownOptions = { output: { format: 'iife', codeSplitting: false } }
+  const built = await build(
+    mergeConfig(config, { build: { write: false, minify: false, rolldownOptions } }),
+  )
   return built.output[0]
 }
 
