@@ -135,9 +135,11 @@ export class LyingDisk implements Disk {
     return this.#calls
   }
 
-  async read(name: string, from: number, to: number): Promise<Uint8Array> {
+  async read(name: string, from: number, to: number, into?: Uint8Array): Promise<Uint8Array> {
     await this.#begin('read', name)
-    return this.#file(name).visible.read(from, Math.max(from, to))
+    const bytes = this.#file(name).visible.read(from, Math.max(from, to))
+    into?.set(bytes)
+    return into?.subarray(0, bytes.length) ?? bytes
   }
 
   async write(name: string, at: number, bytes: Uint8Array): Promise<number> {

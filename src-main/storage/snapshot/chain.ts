@@ -46,9 +46,9 @@ export type RecordSink = (record: StateRecord) => void
 export async function readSnapshotFile(
   disk: Disk,
   { name, size }: { name: string; size: number },
-  onRecord: RecordSink = () => undefined,
+  onRecord?: RecordSink,
 ): Promise<SnapshotFile> {
-  const reader = new FrameReader(disk, { name, from: 0, size })
+  const reader = new FrameReader(disk, { name, from: 0, size }, onRecord === undefined)
   const first = await readPart(reader, name, onRecord)
   const parts = [first]
   let last = first
@@ -67,7 +67,7 @@ export async function readSnapshotFile(
 async function readPart(
   reader: FrameReader,
   file: string,
-  onRecord: RecordSink,
+  onRecord: RecordSink | undefined,
 ): Promise<SnapshotPart> {
   const from = reader.position
   await reader.begin()
@@ -76,7 +76,7 @@ async function readPart(
   if (!decoded?.ok) throw new SnapshotDamaged({ file, offset: from }, 'a part without a header')
   const metadata = decoded.value
   let frame = await reader.next()
-  for (; frame.type !== frameTypes.foot; frame = await reader.next()) onRecord(recordOf(frame))
+  for (; frame.type !== frameTypes.foot; frame = await reader.next()) onRecord?.(recordOf(frame))
   const parent = decodeFootParent(frame.bytes)
   if (parent === undefined || (parent !== null && parent.index >= metadata.index)) {
     throw new SnapshotDamaged({ file, offset: from }, 'a part with an unreadable footer')

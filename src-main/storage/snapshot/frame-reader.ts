@@ -57,8 +57,17 @@ export class FrameReader {
   #coming: Chunk | null = null
   #ordinal = 0
   #previous = 0
+  /** For the current chunk and the coming one, in turns. Empty: each chunk gets a new buffer. */
+  readonly #buffers: Uint8Array[]
 
-  constructor(disk: Disk, file: { name: string; from: number; size: number }) {
+  /** `reusesBuffers`: a frame's bytes are valid only until the next frame is read, and a long file leaves no garbage. */
+  constructor(
+    disk: Disk,
+    file: { name: string; from: number; size: number },
+    reusesBuffers = false,
+  ) {
+    const length = Math.min(readAheadBytes, file.size)
+    this.#buffers = reusesBuffers ? [new Uint8Array(length), new Uint8Array(length)] : []
     this.#disk = disk
     this.#file = file.name
     this.#size = file.size
@@ -155,6 +164,8 @@ export class FrameReader {
   async #readOn(): Promise<void> {
     const coming = this.#coming
     const isNext = coming !== null && coming.from <= this.#at && this.#at < coming.to
+    // A long frame has passed the coming chunk. Its read must end before its buffer is used again.
+    if (!isNext) await coming?.bytes.catch(() => undefined)
     const chunk = isNext ? coming : this.#readChunk(this.#at)
     this.#coming = chunk.to < this.#size ? this.#readChunk(chunk.to) : null
     this.#ahead = bufferOf(await chunk.bytes)
@@ -164,7 +175,7 @@ export class FrameReader {
   /** A read error surfaces only if and when the chunk is awaited. */
   #readChunk(from: number): Chunk {
     const to = Math.min(this.#size, from + readAheadBytes)
-    const bytes = this.#disk.read(this.#file, from, to)
+    const bytes = this.#disk.read(this.#file, from, to, this.#buffers.reverse()[0])
     bytes.catch(() => undefined)
     return { from, to, bytes }
   }

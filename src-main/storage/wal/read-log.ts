@@ -54,22 +54,23 @@ interface Reading {
 /**
  * Reads and verifies the whole log. Unreadable bytes are tolerated only at the end of the last segment, only if they look like
  * a torn write, and only if neither the mark nor a later record shows that they were durable. `durable` is the mark's sequence
- * number.
+ * number. For `coveredUpTo`, see `Replay`.
  */
 export async function readLog(
   disk: Disk,
   files: readonly SegmentFile[],
   durable: number,
+  coveredUpTo = 0,
 ): Promise<Reading> {
   let before: { header: SegmentHeader; cursor: Cursor } | null = null
   let replay: Replay | null = null
-  let reading = readAhead(disk, files[0])
-  for (const [n, file] of files.entries()) {
-    const bytes = bufferOf(await reading)
-    reading = readAhead(disk, files[n + 1]) // while this one is being checked
+  // One buffer for all segments: after an import, the log is as large as all notes.
+  const buffer = new Uint8Array(files.reduce((most, { size }) => Math.max(most, size), 0))
+  for (const file of files) {
+    const bytes = bufferOf(await disk.read(file.name, 0, file.size, buffer))
     const header = checkHeader(file, bytes, before)
     if (!header.ok) return { replay, log: header }
-    replay ??= beginReplay(header.value.firstIndex)
+    replay ??= beginReplay(header.value.firstIndex, coveredUpTo)
     const isLast = file === files.at(-1)
     const { link } = header.value
     const at = segmentHeaderBytes
@@ -84,14 +85,6 @@ export async function readLog(
   const { at: end, markedEnd, link, isSealed, file: last } = before.cursor
   const log = { journal: before.header.journal, replay, last, end, markedEnd, link, isSealed }
   return { replay, log: ok(log) }
-}
-
-/** A read error surfaces only when the file is awaited, so never if an earlier file is rejected. */
-function readAhead(disk: Disk, file: SegmentFile | undefined): Promise<Uint8Array> {
-  if (file === undefined) return Promise.resolve(new Uint8Array(0))
-  const reading = disk.read(file.name, 0, file.size)
-  reading.catch(() => undefined)
-  return reading
 }
 
 function checkHeader(

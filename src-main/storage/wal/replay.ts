@@ -19,6 +19,8 @@ export interface Replay {
   base: number
   /** The term at `base`, if a snapshot has it; else 0. */
   baseTerm: number
+  /** Entries up to this index are kept without their data, because a snapshot has their effect. */
+  readonly coveredUpTo: number
   entries: Entry[]
   hardState: HardState
   snapshotSet: SnapshotPointers
@@ -26,10 +28,11 @@ export interface Replay {
 
 export const emptyHardState: HardState = { term: 0, vote: nobody, commit: 0 }
 
-export function beginReplay(firstIndex: number): Replay {
+export function beginReplay(firstIndex: number, coveredUpTo: number): Replay {
   return {
     base: firstIndex - 1,
     baseTerm: 0,
+    coveredUpTo,
     entries: [],
     hardState: emptyHardState,
     snapshotSet: [],
@@ -44,7 +47,7 @@ export function lastTermOf(replay: Replay): number {
   return replay.entries.at(-1)?.term ?? replay.baseTerm
 }
 
-/** Applies one verified record. Returns an error description, or null. */
+/** Applies one verified record, and keeps no view of `payload`. Returns an error description, or null. */
 export function replayRecord(replay: Replay, head: RecordHead, payload: Uint8Array): string | null {
   switch (head.type) {
     case recordTypes.entry:
@@ -65,8 +68,6 @@ export function replayRecord(replay: Replay, head: RecordHead, payload: Uint8Arr
 }
 
 function replayEntry(replay: Replay, payload: Uint8Array): string | null {
-  // No copy: copying each entry would take longer than the rest of the replay. The segment's buffer is freed when the log is
-  // compacted.
   const reader = new Reader(payload, { unknownTypes: 'refuse' })
   const entry = readEntry(reader) as Entry
   if (reader.error !== null) return 'an entry that cannot be read'
@@ -77,7 +78,9 @@ function replayEntry(replay: Replay, payload: Uint8Array): string | null {
     replay.entries.length = Math.max(0, entry.index - 1 - replay.base)
     replay.base = Math.min(replay.base, entry.index - 1)
   }
-  replay.entries.push(entry)
+  const { type, term, index } = entry
+  const data = index > replay.coveredUpTo ? (entry.data?.slice() ?? null) : null
+  replay.entries.push({ type, term, index, data })
   return null
 }
 

@@ -64,13 +64,20 @@ async function scan(
   if (mark.value === null) {
     return damaged({ file: markName }, 'It is missing, though there is a log.')
   }
-  const { log } = await readLog(disk, segments, mark.value.mark.sequence)
+  const durable = mark.value.mark.sequence
+  const expected = Math.max(0, ...snap.map(({ name }) => parseSnapshotName(name)?.index ?? 0))
+  let { log } = await readLog(disk, segments, durable, expected)
   if (!log.ok) return log
   const short = judgeMark(log.value, mark.value)
   if (short !== null) return fail(short)
   const snapshots = await readSnapshotSet(disk, { ...log.value.replay, snap, restore })
   if (!snapshots.ok) return snapshots
-  const flaw = judgeLog(log.value, snapshots.value.chains[0]?.[0]?.metadata ?? null)
+  const snapshot = snapshots.value.chains[0]?.[0]?.metadata ?? null
+  const start = snapshot?.index ?? 0
+  // [J10] The newest file in snap/ is damaged or was never recorded, so entries before it are needed after all.
+  if (start < expected) log = (await readLog(disk, segments, durable, start)).log
+  if (!log.ok) return log
+  const flaw = judgeLog(log.value, snapshot)
   if (flaw !== null) return fail(flaw)
   const reserve = await readReserve(disk)
   if (reserve === 'newer') return fail(newerFormat({ file: reserveName, offset: 0 }))
