@@ -4,6 +4,7 @@
  */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { asEvicted, asLoaded, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import {
   decodeSnapshotMetadata,
@@ -95,6 +96,7 @@ export class StateReader {
   readonly #reading = snapshotReader(true)
   /** Decoded at the end, because many are overridden. */
   readonly #records = new Map<string, Buffer>()
+  readonly #fields = new Map<string, FieldMap>()
   /** The frames since the last commit. Those of the first write do not wait: without it there is no state at all. */
   #uncommitted: Frame[] = []
   #commit: Buffer | null = null
@@ -132,7 +134,7 @@ export class StateReader {
     const { notes } = this.#reading.state
     if (kind === frameKinds.rows) {
       for (const row of JSON.parse(body.toString()) as Row[]) {
-        notes.set(row[0], noteOfRow(row))
+        notes.set(row[0], noteOfRow(row, this.#fields))
         if (this.#commit !== null) this.#records.delete(noteKey(row[0]))
       }
       return

@@ -1,5 +1,6 @@
 /** A note without its text, as a JSON array: a start parses tens of thousands, and names of fields would be a third of them. */
 import { type EvictedNote, shared } from '../../../src-shared/notes/evicted-text.ts'
+import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { LastSeq, Origin } from '../../../src-shared/notes/replicated/note.ts'
 
 export type Row = ReturnType<typeof rowOf>
@@ -25,7 +26,7 @@ function originRow({ path, bom, imported: { source, text, rev, changes } }: Orig
 }
 
 /** Reads by position, because destructuring an array takes several times as long until it is compiled. */
-export function noteOfRow(row: Row): EvictedNote {
+export function noteOfRow(row: Row, knownFields = new Map<string, FieldMap>()): EvictedNote {
   const createdAt = row[8]
   const updatedAt = row[9] || createdAt
   const seqs: Record<string, LastSeq> = {}
@@ -40,7 +41,7 @@ export function noteOfRow(row: Row): EvictedNote {
     chain: row[3],
     title: row[4],
     tags: shared.list(row[5]),
-    fields: shared.fields(row[6]),
+    fields: sharedFields(row[6], knownFields),
     trashed: row[7],
     createdAt,
     updatedAt,
@@ -57,6 +58,14 @@ export function noteOfRow(row: Row): EvictedNote {
     },
   }
   return row[13] === null ? note : { ...note, historyStart: row[13] }
+}
+
+/** Most notes of a notebook have equal fields. One object for them also shares what is cached for it, as by `fieldsWithDefaults`. */
+function sharedFields(fields: FieldMap, known: Map<string, FieldMap>): FieldMap {
+  const key = JSON.stringify(fields)
+  const found = known.get(key)
+  if (found === undefined) known.set(key, fields)
+  return found ?? fields
 }
 
 function originOfRow(row: ReturnType<typeof originRow>): Origin {

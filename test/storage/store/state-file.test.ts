@@ -343,3 +343,17 @@ test('a start from the stored state saves its commit index, so that losing the f
   await bench.startOn(after)
   expect(bench.files.storage.initialState().hardState.commit).toBe(4)
 })
+
+test('after a start, notes with equal fields share them', async () => {
+  const bench = await EvictionBench.begin(keepAll)
+  const given = [{ size: 1 }, { size: '1' }, { size: 1 }]
+  for (const [n, fields] of given.entries())
+    await bench.run({ ...typed(bench, n + 1, 'text'), fields })
+  await bench.snapshot()
+  await bench.machine.db.write()
+  await bench.restart()
+  const read = given.map((_, n) => bench.machine.state.notes.get(noteId(n + 1)).fields)
+  expect(read).toEqual(given)
+  expect(read[2]).toBe(read[0])
+  await expectRight(bench)
+})
