@@ -1,6 +1,6 @@
 /**
  * What grows with the number of notes: one device, notes of 2 KB, asked through the API. Each build imports each size once.
- * Then all of these devices, and an empty one of each build, are restarted in turns.
+ * Then all of these devices, and an empty one of each build, are restarted in turns. `--part restart` measures only restarts.
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -9,8 +9,9 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { HeadlessDevice } from '../support/headless-device.ts'
 import { rounded, statsOf } from './editing/stats.ts'
 import { importCost, restMs, secondImport } from './speed/import-cost.ts'
+import { measureRestarts, restartCost } from './speed/restarts.ts'
 import { rowsOf, tableOf } from './speed/scale-table.ts'
-import { builds, forEachOf, inTurns, type Named, noteCounts } from './speed/turns.ts'
+import { builds, chosenParts, forEachOf, inTurns, type Named, noteCounts } from './speed/turns.ts'
 import { peakMiB, quiet, residentMiB } from './speed/usage.ts'
 import { stateStored, vaultFiles, vaultZip } from './speed/vault.ts'
 
@@ -21,6 +22,11 @@ const commonWord = 'function'
 const absentWord = 'marmalade'
 
 export async function benchScale(print: (line: object) => void): Promise<void> {
+  const [measure] = chosenParts({ table: measureTable, restart: measureRestarts })
+  await measure?.(print)
+}
+
+async function measureTable(print: (line: object) => void): Promise<void> {
   const sizes = [0, ...noteCounts([5_000, 50_000])]
   const folder = await mkdtemp(join(tmpdir(), 'quire-bench-scale-'))
   const devices: Record<string, HeadlessDevice> = {}
@@ -75,18 +81,13 @@ async function imported(device: HeadlessDevice, zip: Buffer, notes: number) {
 }
 
 async function restarted(device: HeadlessDevice) {
-  const begun = performance.now()
-  await device.start()
-  await listed(device, '')
-  const restartSeconds = (performance.now() - begun) / 1_000
-  const restartMiB = residentMiB(device.pid)
+  const restart = await restartCost(device)
   const common = await searched(device, commonWord)
   const absent = await searched(device, absentWord)
   const searchedMiB = residentMiB(device.pid)
   await device.end('SIGTERM')
   return {
-    restartSeconds,
-    restartMiB,
+    ...restart,
     searchedMiB,
     firstSearchMs: common.firstMs,
     restartedCommonMs: common.medianMs,

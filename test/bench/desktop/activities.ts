@@ -38,10 +38,14 @@ interface Activity {
   run(setting: Setting): Promise<unknown>
 }
 
-/** In this order, since the first brings the notes. */
-const activities: Named<Activity> = {
+/** These come first: one brings the notes, and keys are compared with the other. */
+const importAndRest: Named<Activity> = {
   vaultImport: { run: ({ api, vault }) => importFile(api, 'vault.zip', vault.zip, vault.notes) },
   rest: { run: () => wait(restMs) },
+}
+
+const allActivities: Named<Activity> = {
+  ...importAndRest,
   wordImport: { run: ({ api }) => importFile(api, 'Report.docx', wordFile, 1) },
   pdf: { run: readPdf },
   backup: { run: ({ api, folder }) => api.call('POST /v1/backups', {}, { folder }) },
@@ -53,10 +57,17 @@ const activities: Named<Activity> = {
   snapshot: { prepare: editUntilNearlyDue, run: untilSnapshotAndSave },
 }
 
-export async function measureActivities(print: (line: object) => void): Promise<void> {
+export function measureImport(print: (line: object) => void): Promise<void> {
+  return measureActivities(print, importAndRest)
+}
+
+export async function measureActivities(
+  print: (line: object) => void,
+  activities = allActivities,
+): Promise<void> {
   for (const notes of noteCounts([5_000])) {
     const vault = { zip: vaultZip(vaultFiles(notes, 2_000)), notes }
-    const medians = await inTurns(projects(), (project) => measureTurn(project, vault))
+    const medians = await inTurns(projects(), (project) => measureTurn(project, vault, activities))
     for (const activity of Object.keys(activities)) {
       const figures = Object.entries(medians).map(([build, all]) => [build, only(activity, all)])
       print({ part: 'activities', notes, activity, ...Object.fromEntries(figures) })
@@ -70,7 +81,11 @@ function only(activity: string, figures: Named<number>): Named<number> {
 }
 
 /** The figures are named `activity.figure`. */
-async function measureTurn(project: string, vault: Setting['vault']): Promise<Named<number>> {
+async function measureTurn(
+  project: string,
+  vault: Setting['vault'],
+  activities: Named<Activity>,
+): Promise<Named<number>> {
   const machine = await Machine.create()
   try {
     await addFirstNote(machine, project)
