@@ -29,6 +29,7 @@ import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { type PickedEntry, pickOnDesktop } from './picked-files.ts'
 import { startHeartbeat } from './process-check.ts'
+import { sharedEvents } from './shared-events.ts'
 import {
   type Connection,
   LostConnection,
@@ -130,7 +131,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     reminders: desktop.reminders,
     connection,
     call: (name, request) => desktop.call(name, request),
-    subscribe: (name, listener) => desktop.subscribe(name, listener),
+    subscribe: sharedEvents(desktop),
     retryNow: () => {},
     unlock: () => null,
     exportNotes: async (ids, title) => exported(await desktop.export(ids, title)),

@@ -67,10 +67,10 @@ export function createNotesStore(
     const purged = events.flatMap((event) => event.gone)
     if (purged.length > 0) onPurged(purged)
   }
-  const gapOf = ({ changed, gone }: Events['notes']): number =>
-    gone.length === 0 && changed.every((note) => isTypedFurther(byId.get(note.id), note))
-      ? typingGapMs
-      : listGapMs
+  const gapOf = ({ changed, gone }: Events['notes']): number => {
+    const isTyping = changed.every((note) => isTypedFurther(byId.get(note.id), note))
+    return gone.length === 0 && (isTyping || isBulkArrival(byId, changed)) ? typingGapMs : listGapMs
+  }
   const updates = throttled(applyEvents, gapOf)
   const showFirst = async (): Promise<void> => {
     const first = await bridge.call('notes/first', { dataNotes: true }).catch(() => []) // `loadNotes` reports errors
@@ -133,8 +133,18 @@ export const listGapMs = 200
  * as paused.
  */
 export const typingGapMs = 800
+/** So many new notes in one event are an import or a catch-up. They get the longer interval too, since each update replaces all rows. */
+export const manyNewNotesMin = 50
 /** An edit this soon after the last one changes neither the time that its row shows nor, as a rule, the row's place. In ms. */
 const sameSpellMs = 5_000
+
+/** Not if a note has lost copies, which its badge must show soon. */
+function isBulkArrival(known: NoteMap, changed: readonly NoteSummary[]): boolean {
+  const hasLostCopies = ({ id, durability }: NoteSummary) =>
+    (durability.holders ?? 0) < (known.get(id)?.durability.holders ?? 0)
+  const added = changed.filter(({ id }) => !known.has(id))
+  return added.length >= manyNewNotesMin && !changed.some(hasLostCopies)
+}
 
 /** Whether the note's row looks as before, although the note has a new revision. */
 function isTypedFurther(before: NoteSummary | undefined, after: NoteSummary): boolean {

@@ -1,10 +1,7 @@
 import { expect, test } from 'vitest'
 import type { DeviceEvent } from '../../src-main/app/device/device-events.ts'
-import {
-  DeviceEvents,
-  listGapMs,
-  notesPerEventMax,
-} from '../../src-main/app/device/device-events.ts'
+import { DeviceEvents, listGapMs } from '../../src-main/app/device/device-events.ts'
+import { notesPerEventMax } from '../../src-main/app/device/list-events.ts'
 import { ManualClock } from '../network/transport/manual-clock.ts'
 
 function events() {

@@ -11,6 +11,7 @@ import {
 } from '../../../src-shared/ipc/contract.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { Coalesced } from '../../logic/scheduling/coalesce.ts'
+import { ListEvents } from './list-events.ts'
 
 type Broadcast = Exclude<EventName, 'note'>
 
@@ -52,8 +53,6 @@ export interface DeviceEventsPorts {
  * note and of the group twice, and rendering every change would slow down typing.
  */
 export const listGapMs = 200
-/** A change of the group changes every note's badge. It is sent in parts of this many notes, with other work in between. */
-export const notesPerEventMax = 1_000
 /** Shorter, so that cursors move smoothly. */
 const cursorGapMs = 50
 
@@ -62,21 +61,21 @@ export class DeviceEvents {
   readonly #ports: DeviceEventsPorts
   readonly #listeners = new Map<(event: DeviceEvent) => void, EventNames | null>()
   readonly #status: Coalesced
-  readonly #notes: Coalesced
-  readonly #moreNotes: Coalesced
+  readonly #notes: ListEvents
   readonly #presence: Coalesced
   readonly #files: Coalesced
   /** False during log replay, whose events would be older than the saved state. */
   #hasBegun = false
-  readonly #changed = new Set<NoteId>()
   #emittedStatus = ''
   readonly #emittedMembers = new Map<string, string>()
 
   constructor(ports: DeviceEventsPorts) {
     this.#ports = ports
     this.#status = new Coalesced(ports.clock, listGapMs, () => this.#emitStatus())
-    this.#notes = new Coalesced(ports.clock, listGapMs, () => this.#emitNotes())
-    this.#moreNotes = new Coalesced(ports.clock, 0, () => this.#emitNotes())
+    this.#notes = new ListEvents(
+      { ...ports, emit: (event) => this.emit({ name: 'notes', event }) },
+      listGapMs,
+    )
     this.#files = new Coalesced(ports.clock, listGapMs, () =>
       this.emit({ name: 'files', event: null }),
     )
@@ -120,15 +119,12 @@ export class DeviceEvents {
   }
 
   notes(ids: Iterable<NoteId>): void {
-    if (!this.#hasListeners('notes')) return
-    for (const id of ids) this.#changed.add(id)
-    if (this.#changed.size > 0) this.#notes.request()
+    if (this.#hasListeners('notes') || this.#notes.isPreparing) this.#notes.changed(ids)
   }
 
   close(): void {
     this.#status.close()
     this.#notes.close()
-    this.#moreNotes.close()
     this.#presence.close()
     this.#files.close()
     this.#listeners.clear()
@@ -159,20 +155,5 @@ export class DeviceEvents {
     if (this.#emittedMembers.get(id) === text) return
     this.#emittedMembers.set(id, text)
     this.emit({ name: 'member', event: member })
-  }
-
-  #emitNotes(): void {
-    if (this.#changed.size === 0) return
-    const changed: NoteSummary[] = []
-    const purged: NoteId[] = []
-    for (const id of this.#changed) {
-      if (changed.length + purged.length === notesPerEventMax) break
-      this.#changed.delete(id)
-      const summary = this.#ports.summary(id)
-      if (summary === null) purged.push(id)
-      else changed.push(summary)
-    }
-    if (this.#changed.size > 0) this.#moreNotes.request()
-    this.emit({ name: 'notes', event: { changed, gone: purged } })
   }
 }

@@ -3,6 +3,7 @@ import type { WindowBridge } from '../../../src-renderer/bridge/bridge.ts'
 import {
   createNotesStore,
   listGapMs,
+  manyNewNotesMin,
   typingGapMs,
 } from '../../../src-renderer/notes/notes-store.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
@@ -90,4 +91,19 @@ test.each([
   expect(rev()).toBe(2)
   vi.advanceTimersByTime(1)
   expect(rev()).toBe(4)
+})
+
+test.each([
+  [manyNewNotesMin - 1, {}, listGapMs],
+  [manyNewNotesMin, { preview: 'milk' }, typingGapMs],
+  [manyNewNotesMin, { durability: { state: 'unsaved', holders: 0, members: 3 } }, listGapMs],
+] as const)('%i new notes beside the change %j wait %i ms', async (count, part, gapMs) => {
+  const { store, emit } = storeWith(1)
+  await vi.runAllTimersAsync()
+  emit([note('0', { rev: 2 })])
+  emit([note('0', part), ...Array.from({ length: count }, (_, n) => note(`new ${n}`))])
+  vi.advanceTimersByTime(gapMs - 1)
+  expect(store.get().byId.size).toBe(1)
+  vi.advanceTimersByTime(1)
+  expect(store.get().byId.size).toBe(1 + count)
 })

@@ -10,7 +10,7 @@ import { sealPauseMs } from './seal-times.ts'
 /** An edit of the line that is being typed in waits for a pause this long. Any other waits for `sealPauseMs`. */
 export const linePauseMs = 5_000
 
-export function isTyping({ typed }: OpenNote, now: number): boolean {
+export function isTyping({ typed }: Pick<OpenNote, 'typed'>, now: number): boolean {
   return typed !== null && now - typed.at < sealPauseMs
 }
 

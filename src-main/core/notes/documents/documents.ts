@@ -25,6 +25,7 @@ import {
   recordOfStepConflict,
 } from '../../../logic/edits/window-steps.ts'
 import { CarriedNotes } from '../carrying/carried-notes.ts'
+import { isTyping } from '../carrying/typing.ts'
 import { LogFollower } from './log-follower.ts'
 import { lastSeqOf, type OpenNote } from './open-note.ts'
 import { type DocumentsPorts, OpenNotes } from './open-notes.ts'
@@ -48,6 +49,7 @@ export class Documents {
   readonly #notes: OpenNotes
   readonly log: LogFollower
   readonly carried: CarriedNotes
+  #typed: OpenNote['typed'] = null
 
   constructor(ports: DocumentsPorts, versionFloor: number) {
     this.#ports = ports
@@ -152,8 +154,14 @@ export class Documents {
     open.windows.add(window)
     this.#notes.setDocument(open, pushed.value)
     open.typed = { at: this.#ports.clock.now(), version: open.document.version }
+    this.#typed = open.typed
     this.#saveKeystroke(open)
     return ok({ version: open.document.version })
+  }
+
+  /** In any note. */
+  get isUserTyping(): boolean {
+    return isTyping({ typed: this.#typed }, this.#ports.clock.now())
   }
 
   /** Resolves when the note's edits so far are durable; rejects if the disk breaks or the proposer stops. */

@@ -241,6 +241,7 @@ export class Importing {
       language,
       writes,
       files: new AttachmentImporter(attachments),
+      isUserTyping: () => documents.isUserTyping,
       isGiven: (id) => documents.isGiven(id),
       text: (id) => textOf(member, id),
       document: (id) => historyView.document(id),

@@ -51,6 +51,7 @@ export interface ImporterPorts extends CopyPorts, DecodingPorts {
   readonly known: Iterable<KnownNote>
   readonly files: Pick<AttachmentImporter, keyof AttachmentImporter>
   readonly control?: ImportControl
+  readonly isUserTyping?: () => boolean
   /** Whether canvases and bases are notes in this group. */
   usesDataNotes(): boolean
 }
@@ -103,7 +104,7 @@ export class NoteImporter {
   /** Imports the files through ordinary create and edit commands. */
   async import(items: AsyncIterable<Item> | Iterable<Item>): Promise<ImportReport> {
     const report = new Report()
-    const tasks = new Tasks()
+    const tasks = new Tasks(this.#ports.isUserTyping)
     try {
       for await (const item of items) {
         if (this.#ports.batches?.isFull) await this.#storeBatch(tasks)

@@ -1,11 +1,18 @@
 /** Files imported concurrently: enough to share fsyncs, few enough to fit in memory. */
-const importConcurrencyMax = 256
+export const importConcurrencyMax = 256
+/** The same while the user types. Notes that share an fsync are also applied in one turn, for which a key would wait. */
+export const typingConcurrencyMax = 32
 
 /** Runs at most `importConcurrencyMax` tasks at once. */
 export class Tasks {
   readonly #running = new Set<Promise<void>>()
   readonly #failures: unknown[] = []
+  readonly #isUserTyping: () => boolean
   #freed = (): void => undefined
+
+  constructor(isUserTyping = (): boolean => false) {
+    this.#isUserTyping = isUserTyping
+  }
 
   /** Resolves when there is room for another task, and rejects if one has failed. */
   async add(task: Promise<void>): Promise<void> {
@@ -16,7 +23,8 @@ export class Tasks {
         this.#freed()
       })
     this.#running.add(running)
-    if (this.#running.size >= importConcurrencyMax)
+    const runningMax = this.#isUserTyping() ? typingConcurrencyMax : importConcurrencyMax
+    while (this.#running.size >= runningMax)
       await new Promise<void>((resolve) => {
         this.#freed = resolve
       })

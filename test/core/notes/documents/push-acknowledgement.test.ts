@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../../src-main/app/device/open-device.ts'
+import { sealPauseMs } from '../../../../src-main/core/notes/carrying/seal-times.ts'
 import { diskRetryMs } from '../../../../src-main/core/notes/documents/disk-retry.ts'
 import type { HostDisk } from '../../../../src-main/storage/disk/disk.ts'
 import { replacing } from '../../../../src-shared/notes/replicated/splice.ts'
@@ -113,4 +114,17 @@ test('a repeated write that is still uncommitted is reported as saved, not appli
   const put = async () =>
     value(await laptop.notes.putText(id, { body: 'new', baseRev: null }, { ms: 0 }))
   expect([(await put()).state, (await put()).state]).toEqual(['saved', 'saved'])
+})
+
+test('the user counts as typing from a push until a pause, and not for a script’s write', async () => {
+  const { documents, writes, clock } = await Desk.open('1')
+  const note = { title: null, body: '', tags: [], fields: {}, origin: null }
+  const { id } = value(await writes.create(note, { ms: 0 }))
+  const version = documents.openFor(id, 'w')?.version ?? 0
+  expect(documents.isUserTyping).toBe(false)
+  value(documents.push({ id, version, steps: [{ author: 'w', changes: [[0, 'x']] }] }, 'w'))
+  clock.advance(sealPauseMs - 1)
+  expect(documents.isUserTyping).toBe(true)
+  clock.advance(1)
+  expect(documents.isUserTyping).toBe(false)
 })
