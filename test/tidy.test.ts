@@ -559,6 +559,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/app/version.ts',
       'src-main/core/requests/notebook-limit.ts',
       'src-main/entry/serve/api-client.ts',
+      'src-main/logic/evaluator/dataview/inline-fields.ts',
     ],
     packages: ['@modelcontextprotocol/sdk', 'zod', 'node:crypto', 'node:stream', 'node:timers'],
   },

@@ -178,6 +178,27 @@ test('a property changes without respelling the others', async () => {
   expect(await textOf(note)).toBe(`${others}---\nMinutes`)
 })
 
+test('a field in the text gets no property of the same name beside it', async () => {
+  const text = 'Novel\n\npagesRead:: 271\n\n- [ ] Return it [due:: 2027-02-01]\n'
+  const note = await create(text)
+  const field = { note, name: 'PagesRead' }
+  expect(await refusal('set_property', { ...field, value: 307 })).toContain('"pagesRead::"')
+  expect(await refusal('remove_property', field)).toContain('edit_note')
+  await call('set_property', { note, name: 'due', value: 'soon' })
+  expect(await textOf(note)).toBe(`---\ndue: soon\n---\n${text}`)
+})
+
+test('answers say what became of a note or a task, and which day it is', async () => {
+  const note = await create('- [ ] Oil the gate', { title: 'Gate' })
+  const { today, weekday, results } = await call('list_tasks', { note })
+  expect(weekday.slice(0, 3)).toBe(new Date(today).toUTCString().slice(0, 3))
+  expect(await call('check_task', { note, task: results[0].task })).toMatchObject({ done: true })
+  const moved = await call('move_note', { note, notebook: 'Yard' })
+  expect(moved).toMatchObject({ title: 'Gate', notebook: 'Yard' })
+  expect(await call('trash_note', { note })).toMatchObject({ title: 'Gate', trashed: true })
+  expect(await call('restore_note', { note })).toMatchObject({ title: 'Gate', trashed: false })
+})
+
 test('tags are added and removed in any case, and one in the text is not reported as removed', async () => {
   const note = await create('Soup\n\n#winter')
   await call('edit_tags', { note, add: ['#Food', 'quick'] })

@@ -17,7 +17,7 @@ export const searchNotes = tool({
   name: 'search_notes',
   title: 'Search notes',
   description:
-    'Searches titles, texts and tags outside Trash, and returns an excerpt of each note, title matches first. All words must occur, so use few. Case is ignored, and "plan" also finds "planning".',
+    'Searches titles, texts, tags and notebook names outside Trash, and returns an excerpt of each note, title matches first. All words must occur, so use few. Case is ignored, and "plan" also finds "planning". To count or sort notes, use run_query.',
   effect: 'reads',
   input: {
     query: z

@@ -2,6 +2,8 @@
 import { z } from 'zod'
 import { tagsMax, titleLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { hasName } from '../../../../src-shared/notes/scope.ts'
+import { inlineFieldsOf } from '../../../logic/evaluator/dataview/inline-fields.ts'
+import type { DeviceAccess } from '../device-access.ts'
 import { fetchNote, findNote, findWritableNote } from '../notes.ts'
 import {
   nameArgument,
@@ -15,11 +17,21 @@ import {
 const propertyName = nameArgument.describe('The property’s name')
 const tags = z.array(tagArgument).max(tagsMax).default([])
 
+/** Queries add a field in the text to the property of the same name, so changing the property alone would mislead. */
+async function refuseInlineField(device: DeviceAccess, id: string, name: string): Promise<void> {
+  const { body } = await fetchNote(device, id)
+  const field = inlineFieldsOf(body).find(([key]) => key.toLowerCase() === name.toLowerCase())
+  if (field !== undefined)
+    throw new Error(
+      `Nothing was changed, because the text has the field "${field[0]}::". Change that with edit_note.`,
+    )
+}
+
 export const setProperty = tool({
   name: 'set_property',
   title: 'Set a property',
   description:
-    'Sets one property in a note’s front matter, and leaves the others as they are written.',
+    'Sets one property in a note’s front matter, and leaves the others as they are written. A field in the text, such as "rating:: 7", is changed with edit_note.',
   effect: 'changes',
   isIdempotent: true,
   input: {
@@ -34,6 +46,7 @@ export const setProperty = tool({
   },
   async run({ note, name, value }, device) {
     const { id } = await findWritableNote(device, note)
+    await refuseInlineField(device, id, name)
     const change = { kind: 'set', value } as const
     const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
     return device.saved(written, { unchanged: written.unchanged })
@@ -49,6 +62,7 @@ export const removeProperty = tool({
   input: { note: noteArgument, name: propertyName },
   async run({ note, name }, device) {
     const { id } = await findWritableNote(device, note)
+    await refuseInlineField(device, id, name)
     const change = { kind: 'remove' } as const
     const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
     return device.saved(written, { unchanged: written.unchanged })
@@ -59,7 +73,7 @@ export const editTags = tool({
   name: 'edit_tags',
   title: 'Add or remove tags',
   description:
-    'Adds and removes tags of a note, and keeps its other tags. A #tag within the text is removed with edit_note.',
+    'Adds and removes tags of a note, and keeps its other tags. They are stored beside its text, and queries find them in file.tags. A #tag within the text is removed with edit_note.',
   effect: 'changes',
   isIdempotent: true,
   input: { note: noteArgument, add: tags, remove: tags },
@@ -88,7 +102,8 @@ export const editTags = tool({
 export const renameNote = tool({
   name: 'rename_note',
   title: 'Rename a note',
-  description: 'Gives a note a new title, and updates the links to it in other notes.',
+  description:
+    'Gives a note a new title, and updates the links to it in other notes. The old title stays where it is plain text, a heading or code: search_notes finds those.',
   effect: 'changes',
   isIdempotent: true,
   input: {
@@ -124,10 +139,10 @@ export const moveNote = tool({
     ),
   },
   async run({ note, notebook }, device) {
-    const { id } = await findWritableNote(device, note)
-    return device.saved(
-      await device.write('PATCH /v1/notes/{id}', { id }, { notebook: notebook || null }),
-    )
+    const { id, title } = await findWritableNote(device, note)
+    const place = { notebook: notebook || null }
+    const written = await device.write('PATCH /v1/notes/{id}', { id }, place)
+    return device.saved(written, { title, ...place })
   },
 })
 
@@ -139,8 +154,9 @@ export const trashNote = tool({
   effect: 'changes',
   input: { note: noteArgument },
   async run({ note }, device) {
-    const { id } = await findNote(device, note)
-    return device.saved(await device.write('DELETE /v1/notes/{id}', { id }))
+    const { id, title } = await findNote(device, note)
+    const written = await device.write('DELETE /v1/notes/{id}', { id })
+    return device.saved(written, { title, trashed: true })
   },
 })
 
@@ -152,11 +168,12 @@ export const restoreNote = tool({
   isIdempotent: true,
   input: { note: noteArgument },
   async run({ note }, device) {
-    const { id, trashed } = await findNote(device, note)
+    const { id, title, trashed } = await findNote(device, note)
     if (!trashed)
       throw new Error(
         'That note is not in Trash. Get the id of one that is from list_notes with `trashed`.',
       )
-    return device.saved(await device.write('POST /v1/notes/{id}/restore', { id }))
+    const written = await device.write('POST /v1/notes/{id}/restore', { id })
+    return device.saved(written, { title, trashed: false })
   },
 })

@@ -51,7 +51,9 @@ export const listTasks = tool({
         note: task.noteId,
         task: task.key,
       }))
-    return pageOf(rows, page, { today: localTimeOf(new Date()).date, total: rows.length })
+    const now = new Date()
+    const weekday = now.toLocaleDateString('en', { weekday: 'long' })
+    return pageOf(rows, page, { today: localTimeOf(now).date, weekday, total: rows.length })
   },
 })
 
@@ -78,9 +80,8 @@ export const checkTask = tool({
         if (error instanceof ApiError && error.kind === 'not-now') error.message += ` ${keyHint}`
         throw error
       })
-    return device.saved(
-      written,
-      'key' in written ? { task: written.key, nextTask: written.nextKey ?? undefined } : {},
-    )
+    const keys =
+      'key' in written ? { task: written.key, nextTask: written.nextKey ?? undefined } : {}
+    return device.saved(written, { done, ...keys })
   },
 })

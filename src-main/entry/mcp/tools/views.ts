@@ -41,7 +41,7 @@ export const runQuery = tool({
   name: 'run_query',
   title: 'Run a query',
   description:
-    'Filters, sorts and groups notes by their properties, or tasks. "dataview" is Dataview’s query language, such as: TABLE author, rating FROM "Books" WHERE rating >= 6 SORT rating DESC. "tasks" is that of Obsidian Tasks, one instruction on each line, such as: "done\\npath includes Work\\ndescription includes roof". "base" is the YAML of an Obsidian base. JavaScript is not run.',
+    'Filters, sorts and groups notes by their properties, or tasks. "dataview" is Dataview’s query language, such as: TABLE author, rating FROM "Books" WHERE rating >= 6 SORT rating DESC. "tasks" is that of Obsidian Tasks, one instruction on each line, such as: "done\\npath includes Work\\ndescription includes roof". "base" is the YAML of an Obsidian base. JavaScript is not run. Read one of the notes to learn its property names. Tasks have keys for check_task, except with GROUP BY.',
   effect: 'reads',
   input: {
     query: z.string().min(1).max(baseLengthMax).describe('Without a code fence'),

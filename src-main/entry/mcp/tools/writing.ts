@@ -10,7 +10,7 @@ export const createNote = tool({
   name: 'create_note',
   title: 'Create a note',
   description:
-    'Creates a note. It never replaces one, even of the same title. Link to other notes as [[Title]].',
+    'Creates a note. It never replaces one, even of the same title. Link to other notes as [[Title]]. A query from run_query stays up to date in a code fence marked with its language, which lists tasks without copying them.',
   effect: 'adds',
   input: {
     text: textArgument.describe('Markdown. It may begin with YAML front matter'),
