@@ -20,6 +20,14 @@ export const budgets = {
   phoneWorkerScriptBytes: 1_515_000,
 
   // One key
+  /** Components rendered until the key is saved. Each key of fast typing costs this. */
+  keyComponentsAtOnce: 0,
+  /** Components rendered until the window rests again, with the list, the badge and the word count. */
+  keyComponents: 29,
+  /** Messages in both directions until the key is saved: the push, its response and its step. */
+  keyMessagesAtOnce: 3,
+  /** Messages in both directions until the window rests again. An event that the device batches by time counts once. */
+  keyMessages: 11,
 
   // Views after one edit
   /** Notes whose properties, links and tasks are taken from the cache of derived data again. */
