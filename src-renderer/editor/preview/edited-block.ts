@@ -11,7 +11,7 @@ export const editedBlockLengthMax = 16_384
 const farReaching = /\]:|\[\^|\^\[|\$\$|%%/
 
 /** The block's whole lines, in the texts before and after the edit. */
-export interface EditedBlock {
+interface EditedBlock {
   readonly before: Span
   readonly after: Span
 }

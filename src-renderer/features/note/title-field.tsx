@@ -19,8 +19,8 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { useIsReading } from './mode-button.tsx'
-import { useRename } from './use-rename.ts'
 import type { SteadyNote } from './use-note.ts'
+import { useRename } from './use-rename.ts'
 
 interface TitleFieldProps {
   readonly session: NoteSession
