@@ -139,7 +139,8 @@ function check(note: Modeled, result: string | undefined, before, after, context
   const assert = (actual: unknown) => expect.soft(actual, context)
 
   const typed = (text: string) => withoutLinks(text).match(/\b1\d\d\b/g) ?? []
-  assert(typed(after.text)).toEqual(expect.arrayContaining(typed(before.text)))
+  const wanted = typed(before.text).filter((each) => !note.removed.includes(each))
+  assert(typed(after.text)).toEqual(expect.arrayContaining(wanted))
   assert([after.tags, after.notebook]).toEqual([expected.tags, expected.notebook])
   if (result === 'conflict') return
 

@@ -25,6 +25,8 @@ export interface Modeled {
   /** The subjects of the lines, the properties and the fields that each has changed. */
   readonly byAssistant: Set<string>
   readonly byPerson: Set<string>
+  /** Numbers that the person has removed. A concurrent edit of the assistant's may have kept them. */
+  readonly removed: string[]
   lineCount: number
 }
 
@@ -146,6 +148,7 @@ export class Story {
     const edit = async () => {
       const { subject, line, change } = this.#lineEdit(note, text, number)
       if (line === undefined) return
+      note.removed.push(...line.match(/\d+/g).filter((each) => !change(line).includes(each)))
       const own = linesOf(expected.text).find((each) => subjectOf(each) === subjectOf(line))
       // A new line below one of the assistant's has no place in the model, and goes to the end.
       const added = subject === subjectOf(line) ? '' : change('')
@@ -221,6 +224,7 @@ export class Story {
       expected: { ...first },
       byAssistant: new Set(),
       byPerson: new Set(),
+      removed: [],
       lineCount: 0,
     })
   }
