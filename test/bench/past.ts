@@ -1,6 +1,6 @@
 /** Going back in time on a device whose notes have all been edited since: in the window, and through the API beside the present list. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { type Browser, chromium } from '@playwright/test'
+import { type Browser, chromium, type Page } from '@playwright/test'
 import { findChromium } from '../e2e/support/chromium.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { rounded, statsOf } from './editing/stats.ts'
@@ -83,8 +83,7 @@ async function goBack(browser: Browser, { device, notes, at }: Edited) {
   const used = meter([device.pid])
   await page.keyboard.press('Enter')
   await shown('.moment-form')
-  await page.getByLabel('Date', { exact: true }).fill(at.slice(0, 10))
-  await page.getByLabel('Time', { exact: true }).fill(at.slice(11, 19))
+  await enterTime(page, at)
   await page.keyboard.press('Enter')
   await shown('.past-row')
   const { seconds, cpuMs } = used()
@@ -93,6 +92,14 @@ async function goBack(browser: Browser, { device, notes, at }: Edited) {
   await page.close()
   await quiet([device.pid])
   return { firstRowsMs: 1_000 * seconds, firstRowsCpuMs: cpuMs, allRowsMs }
+}
+
+async function enterTime(page: Page, at: string): Promise<void> {
+  // Release 0.5.0 has one field for both, which writes a whole minute without seconds.
+  const both = page.locator('.moment-form [type=datetime-local]')
+  if ((await both.count()) > 0) return both.fill(at.slice(0, 19).replace(/:00$/, ''))
+  await page.locator('.moment-form [type=date]').fill(at.slice(0, 10))
+  await page.locator('.moment-form [aria-label=Time]').fill(at.slice(11, 19))
 }
 
 async function throughApi(contenders: Named<Edited>, print: Print): Promise<void> {
