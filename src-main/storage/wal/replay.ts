@@ -79,7 +79,8 @@ function replayEntry(replay: Replay, payload: Uint8Array): string | null {
     replay.base = Math.min(replay.base, entry.index - 1)
   }
   const { type, term, index } = entry
-  const data = index > replay.coveredUpTo ? (entry.data?.slice() ?? null) : null
+  // Not `slice`, which on a Buffer is a view.
+  const data = index > replay.coveredUpTo && entry.data !== null ? new Uint8Array(entry.data) : null
   replay.entries.push({ type, term, index, data })
   return null
 }
