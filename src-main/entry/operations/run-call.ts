@@ -1,5 +1,4 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { CallName } from '../../../src-shared/ipc/calls.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
@@ -30,7 +29,7 @@ export async function runCall(
 }
 
 /** Run while the device still starts. */
-const early: ReadonlySet<string> = new Set<CallName>(['status/alive', 'notes/first-text'])
+const early: ReadonlySet<string> = new Set(['status/alive', 'notes/first-text'])
 
 /** Like `runCall`, on a device that may still be opening its notes [E18]. */
 export async function runWhenOpen(

@@ -68,7 +68,7 @@ export function stepOf(change: NoteChange): Step | null {
   return change.before !== null && areAlike(before, after) ? null : { before, after }
 }
 
-export function areAlike(one: Content, other: Content): boolean {
+function areAlike(one: Content, other: Content): boolean {
   return one.trashed === other.trashed && aspectsBetween(one, other).length === 0
 }
 
