@@ -157,6 +157,13 @@ test('a canvas and a base are edited as their source, and stay readable', async 
   expect(JSON.parse(await textOf('Board')).nodes[0].text).toBe('- [x] Paint the door')
 })
 
+test('added lines get the line breaks of the note, unlike those of a script', async () => {
+  const note = await create('Pantry\r\n')
+  await call('append_to_note', { note, text: '- tea\n- jam' })
+  await app.device.notes.appendText(note, '- oil\n', { ms: 0 })
+  expect(await textOf(note)).toBe('Pantry\r\n- tea\r\n- jam\r\n- oil\n')
+})
+
 test('an edit changes only its passage, literally, and keeps what was written since the reading', async () => {
   const note = await create('Costs\n\n# Week 5\n\n**Next (a.*):**\n\nPay\nPay\n')
   await app.device.notes.appendText(note, 'Typed meanwhile', { ms: 0 })

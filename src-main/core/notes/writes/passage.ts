@@ -11,19 +11,18 @@ export interface Replacement {
 /** An error counts up to this many occurrences. */
 export const countedOccurrencesMax = 100
 
-/** Both texts are literal, except that their line breaks become CRLF in a text that has no others. */
+const notFound = failWith(
+  'does-not-fit',
+  '`find` was not found in the note. Read the note again, and copy the passage exactly, with its case, spaces and Markdown.',
+)
+
+/** Both texts are literal, apart from what a reader cannot see: the kind of line break, and whether an accent is stored separately. */
 export function withPassageReplaced(text: string, request: Replacement): Outcome<string, ApiError> {
-  const isCrlf = text.includes('\r\n') && !/(?<!\r)\n/.test(text)
-  const spelled = (part: string): string => (isCrlf ? part.replace(/\r?\n/g, '\r\n') : part)
-  const find = spelled(request.find)
-  const starts = occurrencesOf(find, text)
-  const [from] = starts
-  if (from === undefined) {
-    return failWith(
-      'does-not-fit',
-      '`find` was not found in the note. Read the note again, and copy the passage exactly, with its case, spaces and Markdown.',
-    )
-  }
+  const find = normalized(request.find)
+  const searched = normalized(text)
+  const starts = occurrencesOf(find, searched)
+  const [start] = starts
+  if (start === undefined) return notFound
   if (starts.length > 1) {
     const count =
       starts.length > countedOccurrencesMax ? `more than ${countedOccurrencesMax}` : starts.length
@@ -32,7 +31,34 @@ export function withPassageReplaced(text: string, request: Replacement): Outcome
       `\`find\` occurs ${count} times in the note, and must occur exactly once. Include more of the text around it.`,
     )
   }
-  return ok(text.slice(0, from) + spelled(request.replace) + text.slice(from + find.length))
+  const stored = (offset: number) => (searched === text ? offset : storedOffset(text, offset))
+  const from = stored(start)
+  const to = stored(start + find.length)
+  // Normalizing can reorder the marks of one letter, and `find` may end between them.
+  if (normalized(text.slice(from, to)) !== find) return notFound
+  return ok(text.slice(0, from) + withLineBreaksOf(text, request.replace) + text.slice(to))
+}
+
+/** The line breaks of `added` become CRLF if `text` has no others. */
+export function withLineBreaksOf(text: string, added: string): string {
+  const isCrlf = text.includes('\r\n') && !/(?<!\r)\n/.test(text)
+  return isCrlf ? added.replace(/\r?\n/g, '\r\n') : added
+}
+
+function normalized(text: string): string {
+  return text.replaceAll('\r\n', '\n').normalize('NFC')
+}
+
+/** Where an offset of the normalized text is in `text`. */
+function storedOffset(text: string, offset: number): number {
+  let low = 0
+  let high = text.length
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2)
+    if (normalized(text.slice(0, middle)).length <= offset) low = middle
+    else high = middle - 1
+  }
+  return low
 }
 
 /** Also those that overlap: two of three equal lines name no single place. */

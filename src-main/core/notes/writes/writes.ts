@@ -15,7 +15,7 @@ import { awaitedSeqOf, type Fate, type OpenNote, type Waiter } from '../document
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, keepingDate, withMetadataEdits, withTrashRecord } from './metadata-edit.ts'
-import { type Replacement, withPassageReplaced } from './passage.ts'
+import { type Replacement, withLineBreaksOf, withPassageReplaced } from './passage.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
 import { type Confirm, createRecorded, type NoteChange, type RecordChange } from './recorder.ts'
 import { restoringText } from './restoring.ts'
@@ -147,8 +147,12 @@ export class Writes {
     return this.#merge(id, merge.base, wait, (document, rev) => planMerge(document, merge, rev))
   }
 
+  /** A script's text is added exactly. An assistant's gets the line breaks of the note. */
   appendText(id: NoteId, text: string, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, (document, at) => appended(document, text, at))
+    const isExact = this.#ports.record === undefined
+    return this.#edit(id, wait, (document, at) =>
+      appended(document, isExact ? text : withLineBreaksOf(document.text, text), at),
+    )
   }
 
   /** The passage is looked for in the text as it is when the edit is made. */

@@ -50,3 +50,34 @@ test('mixed line breaks are taken as they are', () => {
     value: 'a\r\nc\nb',
   })
 })
+
+test('a passage is found however its accents and line breaks are stored, and the rest keeps its bytes', () => {
+  const storedLine = fc
+    .tuple(
+      fc.constantFrom('Café', 'Été 😀', '한글', 'Việt', ''),
+      fc.constantFrom('NFC', 'NFD'),
+      fc.constantFrom('\n', '\r\n'),
+    )
+    .map(([words, form, lineBreak]) => lineBreak + words.normalize(form))
+  const stored = fc.array(storedLine, { maxLength: 3 }).map((each) => each.join(''))
+  fc.assert(
+    fc.property(stored, stored, stored, stored, (before, head, tail, after) => {
+      const passage = `${head} 1100 ${tail}`
+      for (const form of ['NFC', 'NFD']) {
+        const find = passage.replaceAll('\r', '').normalize(form)
+        expect(
+          withPassageReplaced(before + passage + after, { find, replace: 'Tea' }),
+        ).toMatchObject({ value: `${before}Tea${after}` })
+      }
+    }),
+    { numRuns: 500 },
+  )
+})
+
+test.each([
+  ['a letter without its accent', 'Cafe\u0301', 'Cafe', 'not found'],
+  ['one of two marks', 'a\u0301\u0323', '\u1ea1', 'not found'],
+  ['a word that is stored in both ways', 'Caf\u00e9 Cafe\u0301', 'Caf\u00e9', '2 times'],
+])('%s is not replaced', (_, text, find, reason) => {
+  expect(JSON.stringify(withPassageReplaced(text, { find, replace: 'Bar' }))).toContain(reason)
+})
