@@ -10,7 +10,7 @@ import type { AssistantsPorts } from './ports.ts'
 import type { Review } from './review.ts'
 
 /** A kill may have come between a permanent deletion and its sweep, which is repeated this long after a start. */
-const lateSweepMs = 60_000
+export const lateSweepMs = 60_000
 
 export class Assistants implements Recorder {
   readonly #ports: AssistantsPorts

@@ -144,6 +144,24 @@ test('a new note that takes a former name has links repaired only within the not
   expect(await otherNotes()).toEqual(before)
 })
 
+test('a link elsewhere follows a reused name until the undo', async () => {
+  const { id } = await limited.call('create_note', { text: 'Agenda' })
+  const { id: note } = await unlimited.call('create_note', { text: 'Elsewhere\n\n[[Agenda]]' })
+  await limited.call('edit_note', { note: id, find: 'Agenda', replace: 'Minutes' })
+  const leadsTo = (target: string) =>
+    until(
+      'the link',
+      async () => (await unlimited.call('list_links', { note })).results[0].id === target,
+    )
+  await otherNotes()
+  await leadsTo(id)
+  const later = await connectAssistant(dir, ['--write', '--notebook', 'Work'])
+  await leadsTo((await later.call('create_note', { text: 'Agenda' })).id)
+  await later.close()
+  await quire(['--data-dir', dir, 'mcp', '--undo'])
+  await leadsTo(id)
+})
+
 test('a daily note elsewhere is refused, and a template elsewhere is not used', async () => {
   await limited.refusal('daily_note', { date: '2027-05-01' })
   const { id } = await limited.call('daily_note', { date: '2027-05-02' })

@@ -1,9 +1,14 @@
 import { randomUUID } from 'node:crypto'
 import { afterEach, expect, test } from 'vitest'
 import { actingFor } from '../../../src-main/app/device/acting-device.ts'
+import { lateSweepMs } from '../../../src-main/features/assistants/assistants.ts'
 import { RecordStore, recordLimits } from '../../../src-main/features/assistants/record-store.ts'
+import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import { errorOf, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
-import { linksOn, run, versionsOf } from '../../app/support/operations.ts'
+import { linksOn, membersOn, run, versionsOf } from '../../app/support/operations.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
+import { canvasText, fileCard } from '../../support/canvases.ts'
+import { fileText, holdDataNotes } from '../../support/data-notes.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import fixture from './fixtures/version-1.json' with { type: 'json' }
 import { create, now, shown, undo } from './support.ts'
@@ -14,9 +19,10 @@ afterEach(async () => {
   house = new Household()
 })
 
-async function startOn(disk = new LyingDisk()) {
+async function startOn(disk = new LyingDisk(), clock = systemClock) {
   const device = await house.start('Laptop', undefined, {
     disk: Object.assign(disk, { close: async () => undefined }),
+    clock,
   })
   return { disk, device, assistant: actingFor(device, { id: randomUUID(), client: 'Claude' }) }
 }
@@ -143,6 +149,54 @@ test('the records go with a note or its versions, on whichever device they are d
     value(await device.notes.mark('purge', id, now))
   await house.stop(device)
   expect(recordsOn(disk)).toEqual([expect.stringContaining('The soup')])
+})
+
+test('a record that outlived its note goes by itself after a start [AS4]', async () => {
+  const { disk, device, assistant } = await startOn()
+  await create(assistant, 'The soup')
+  const id = await create(device, 'The pin')
+  value(await device.notes.mark('purge', id, wait))
+  await house.stop(device)
+  await disk.write(`assistants/${randomUUID()}.${id}.json`, 0, Buffer.from(JSON.stringify(fixture)))
+  const late = new ManualClock()
+  await startOn(disk, {
+    ...systemClock,
+    after: (ms, call) => (ms === lateSweepMs ? late : systemClock).after(ms, call),
+  })
+  late.advance(lateSweepMs)
+  await until('the sweep', () => recordsOn(disk).length === 1)
+  expect(recordsOn(disk)).toEqual([expect.stringContaining('The soup')])
+})
+
+test('erasing a device removes its records', async () => {
+  const { disk, device, assistant } = await startOn()
+  const desktop = await house.start('Desktop')
+  await house.pair(device, desktop)
+  await house.settled([device, desktop])
+  const { id } = value(await device.notes.create({ body: 'The pin' }, wait))
+  value(await assistant.notes.appendText(id, 'Noted', wait))
+  value(await membersOn(desktop).remove(device.id))
+  await until('it is removed', async () => (await device.status()).device.role === 'removed')
+  expect(recordsOn(disk)).toHaveLength(1)
+  value(await device.group.erase('Laptop'))
+  expect(recordsOn(disk)).toEqual([])
+  expect((await run(device, 'assistants/list', null)).connections).toEqual([])
+})
+
+test.each([
+  ['Board.canvas', canvasText([fileCard('a', 'Trip.md')])],
+  ['Linked.base', 'filters: file.hasLink("Trip")\n'],
+])('a rename that would rewrite the attachment %s is refused [AS1]', async (path, text) => {
+  const { disk, device, assistant } = await startOn()
+  await holdDataNotes(device)
+  const id = await create(device, 'Pack', { title: 'Trip' })
+  value(await device.files.put(path, [Buffer.from(text)], wait, true))
+  expect(errorOf(await linksOn(assistant).rename(id, 'Rome')).kind).toBe('not-now')
+  expect((await shown(device, id)).title).toBe('Trip')
+  expect(await fileText(device, path)).toBe(text)
+  expect(recordsOn(disk)).toEqual([])
+  value(await linksOn(device).rename(id, 'Rome'))
+  expect(await fileText(device, path)).toContain('Rome')
 })
 
 const size = JSON.stringify(fixture).length
