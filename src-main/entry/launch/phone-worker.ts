@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path'
-import { type InlineConfig, normalizePath, type Plugin } from 'vite'
+import type { InlineConfig, Plugin } from 'vite'
 
 const root = resolve(import.meta.dirname, '../../..')
 const phone = join(root, 'src-main/entry/phone')
@@ -54,7 +54,7 @@ export function phoneWorkerConfig(outDir: string, input = join(phone, 'worker.ts
           // No part may import the entry, which a browser could then run a second time.
           codeSplitting: {
             groups: [
-              { name: 'engine', tags: ['$initial'], test: (id) => id !== normalizePath(input) },
+              { name: 'engine', tags: ['$initial'], test: (id) => resolve(id) !== resolve(input) },
             ],
           },
         },
