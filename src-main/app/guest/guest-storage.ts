@@ -61,7 +61,7 @@ const noCredential: Credential = {
 }
 
 /** A start reads the whole log, of which only whole segments can be removed. */
-const guestSegmentBytes = 2 * 1024 * 1024
+export const guestSegmentBytes = 2 * 1024 * 1024
 
 type Opening = Promise<Outcome<GuestMembership, RecoverError>>
 
