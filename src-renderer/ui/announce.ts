@@ -1,4 +1,5 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { Lock } from '../../src-shared/base/lock.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { escapeBidi } from './number-format.ts'
 import { createService } from './service.ts'
@@ -56,7 +57,7 @@ export function createNotices(): Notices {
   let last = 0
   let steps: Step[] = []
   /** Steps are undone in turn, because each builds on the state that the one before leaves. */
-  let queue: Promise<unknown> = Promise.resolve()
+  const lock = new Lock()
   const notify: Notices['notify'] = (text, action = null, about = []) => {
     last += 1
     if (action?.undo) {
@@ -70,12 +71,10 @@ export function createNotices(): Notices {
     const step = steps.find((each) => each.id === id)
     steps = steps.filter((each) => each !== step)
     store.set(null)
-    const outcome = queue.then(async () => {
+    const text = await lock.run(async () => {
       if (step === undefined) return t('Nothing to undo.')
       return (await step.undo()) ?? t('Undone: {action}', { action: step.text })
     })
-    queue = Promise.allSettled([outcome])
-    const text = await outcome
     // An action taken meanwhile keeps its own notice.
     if (!store.get()?.action) notify(text, null, step?.about)
   }

@@ -1,3 +1,4 @@
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { PairedGuest } from '../../../src-shared/ipc/guest.ts'
 import { HostLink, type HostLinkPorts } from '../../features/guests/host-link.ts'
 import type { DialPorts } from '../../features/guests/host-socket.ts'
@@ -20,7 +21,7 @@ export class KeptPairing {
   #stored: StoredPairing
   /** As of the last write that has ended. */
   #written: StoredPairing
-  #writing: Promise<void> = Promise.resolve()
+  readonly #lock = new Lock()
 
   constructor(ports: Ports, stored: StoredPairing, guest: Guest, changed: () => void) {
     const { lastContact } = stored
@@ -56,23 +57,23 @@ export class KeptPairing {
   save(change: Partial<StoredPairing>): Promise<void> {
     const { disk, log } = this.#ports
     const next = { ...this.#stored, ...change }
-    if (JSON.stringify(next) === JSON.stringify(this.#stored)) return this.#writing
+    if (JSON.stringify(next) === JSON.stringify(this.#stored)) return this.#lock.settled()
     this.#stored = next
-    this.#writing = this.#writing
-      .then(() => writeJsonFile(disk, pairingFile, next))
-      .catch((error: unknown) => log.warn(`app: cannot store the pairing: ${error}`))
-      .then(() => {
-        this.#written = next
-        this.#changed()
-      })
+    void this.#lock.run(async () => {
+      await writeJsonFile(disk, pairingFile, next).catch((error: unknown) =>
+        log.warn(`app: cannot store the pairing: ${error}`),
+      )
+      this.#written = next
+      this.#changed()
+    })
     this.#changed()
-    return this.#writing
+    return this.#lock.settled()
   }
 
   close(): Promise<void> {
     this.#stopClock()
     this.link.close()
-    return this.#writing
+    return this.#lock.settled()
   }
 
   #followLink(): void {

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { type HostProblem, hostProblems } from '../../../src-shared/ipc/guest.ts'
 import type { Greeting } from '../../features/guests/protocol.ts'
 import { type JsonFile, readJsonFile, writeJsonFile } from '../../storage/disk/json-file.ts'
@@ -40,7 +41,7 @@ export class KeptStanding {
   readonly #ports: Ports
   #stored: Stored | null = null
   #isSaved = true
-  #writing: Promise<void> = Promise.resolve()
+  readonly #lock = new Lock()
 
   constructor(ports: Ports) {
     this.#ports = ports
@@ -65,8 +66,8 @@ export class KeptStanding {
     const stored = { copy, ...standing }
     this.#stored = stored
     this.#isSaved = true
-    this.#writing = this.#writing
-      .then(() => writeJsonFile(disk, standingFile, stored))
+    void this.#lock
+      .run(() => writeJsonFile(disk, standingFile, stored))
       .catch((error: unknown) => {
         this.#isSaved = false
         log.warn(`app: cannot store ${standingFile.path}: ${error}`)
@@ -75,6 +76,6 @@ export class KeptStanding {
   }
 
   settled(): Promise<void> {
-    return this.#writing
+    return this.#lock.settled()
   }
 }

@@ -1,5 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { sleep } from '../../../src-shared/base/time-slices.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { remergedData } from '../../features/history/data-notes/remerge-data.ts'
@@ -36,7 +37,7 @@ class Thread {
   readonly #clock: Clock
   readonly #log: ThreadLog
   #worker: Worker | null = null
-  #last: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   #stopLingering: () => void = () => undefined
 
   constructor(clock: Clock, log: ThreadLog) {
@@ -45,9 +46,7 @@ class Thread {
   }
 
   run<A extends readonly unknown[], R>(work: (...args: A) => R, args: A): Promise<R> {
-    const result = this.#last.then(() => this.#do(work, args))
-    this.#last = result.catch(() => undefined) // the caller gets the error
-    return result
+    return this.#lock.run(() => this.#do(work, args))
   }
 
   async #do<A extends readonly unknown[], R>(work: (...args: A) => R, args: A): Promise<R> {

@@ -1,6 +1,7 @@
 /** Stores the bytes of new and replaced files, and hands them over to be named. */
 
 import { folded } from '../../../src-shared/base/fold.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { type FileRecord, type NamedFile, validatePath } from '../../../src-shared/files/file.ts'
 import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
@@ -32,7 +33,7 @@ interface ShownFiles {
 export class FileWriter {
   readonly #ports: Ports
   readonly #files: ShownFiles
-  #replacing: Promise<unknown> = Promise.resolve()
+  readonly #replaceLock = new Lock()
 
   constructor(ports: Ports, files: ShownFiles) {
     this.#ports = ports
@@ -77,7 +78,7 @@ export class FileWriter {
       const { hash } = content
       const file = { source, path, ...content }
       // One at a time, so that each sees the one before it.
-      const saved = this.#replacing.then(async (): Result<boolean> => {
+      const saved = this.#replaceLock.run(async (): Result<boolean> => {
         const shown = this.#files.at(address)
         if (isDataFile(shown)) return this.#writeNote(shown, file, baseHash ?? shown.hash)
         // After a crash the writer may know a name that this device has yet to apply again.
@@ -88,7 +89,6 @@ export class FileWriter {
         }
         return ok(await this.#addReplacement({ file, baseHash: baseHash ?? hash }, shown))
       })
-      this.#replacing = saved.catch(() => undefined)
       return { hash, merged: await saved }
     })
     if (!stored.ok) return stored

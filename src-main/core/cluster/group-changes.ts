@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import {
@@ -97,7 +98,7 @@ interface Exchange {
 export class GroupChanges {
   readonly #ports: GroupChangesPorts
   readonly #awaited = new AwaitedMembers()
-  #changing: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   /** Changes queued or in progress. A role change decided meanwhile would be out of date when its turn came. */
   #pending = 0
 
@@ -365,9 +366,7 @@ export class GroupChanges {
 
   #oneAtATime(change: () => Promise<PeerReply>): Promise<PeerReply> {
     this.#pending++
-    const turn = this.#changing.then(change).finally(() => this.#pending--)
-    this.#changing = turn
-    return turn
+    return this.#lock.run(change).finally(() => this.#pending--)
   }
 
   #isMember(id: DeviceId): boolean {

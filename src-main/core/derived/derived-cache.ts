@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
@@ -66,7 +67,7 @@ export class DerivedCache {
   readonly #historyStarts = new Map<NoteId, number>()
   #loading: Promise<void> | null = null
   #isLoaded = false
-  #storing: Promise<void> = Promise.resolve()
+  readonly #lock = new Lock()
   #storeTimer: { readonly ms: number; cancel(): void } | null = null
   #isFailing = false
   #isStarted = false
@@ -244,7 +245,7 @@ export class DerivedCache {
 
   /** One at a time. Never rejects. */
   #store(): Promise<void> {
-    this.#storing = this.#storing.then(async () => {
+    return this.#lock.run(async () => {
       try {
         await this.load()
         await this.#pack()
@@ -256,7 +257,6 @@ export class DerivedCache {
         this.#storeAfter(retryMs)
       }
     })
-    return this.#storing
   }
 
   /** Rewrites the stale segments, and puts the fresh notes into one. */

@@ -1,5 +1,7 @@
 /** Runs the calls of one connection. */
+
 import { randomUUID } from 'node:crypto'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import { type ApiClient, ApiError } from '../serve/api-client.ts'
 import { DeviceAccess, type DeviceConnection } from './device-access.ts'
@@ -27,7 +29,7 @@ interface Call {
 export class Calls {
   readonly #ports: CallPorts
   readonly #connectionId = randomUUID()
-  #last: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   #waiting = 0
   /** A device has a new token after each start. */
   #checkedToken: string | null = null
@@ -43,13 +45,11 @@ export class Calls {
         `${waitingCallsMax} calls are waiting. Send this one again after their answers.`,
       )
     this.#waiting++
-    const answer = this.#last.then(() => this.#attempt(call, input)).finally(() => this.#waiting--)
-    this.#last = answer.catch(() => undefined) // the caller gets the error
-    return answer
+    return this.#lock.run(() => this.#attempt(call, input)).finally(() => this.#waiting--)
   }
 
   async settled(): Promise<void> {
-    await this.#last
+    await this.#lock.settled()
   }
 
   async #attempt(call: Call, input: unknown, attempt = 1): Promise<string> {

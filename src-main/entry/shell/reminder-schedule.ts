@@ -1,6 +1,8 @@
 /** Decides when a task reminds. It compares times as the wall clock shows them, so a change of zone or of the clocks loses and repeats none. */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 import { addDays, localMinuteOf } from '../../../src-shared/time/local-time.ts'
 
@@ -47,7 +49,7 @@ export class ReminderSchedule {
   #tasks: readonly ListedTask[] = []
   #isOutdated = true
   readonly #raised = new Set<Raised>()
-  #checking: Promise<void> = Promise.resolve()
+  readonly #lock = new Lock()
   #cancelTick: () => void = () => undefined
   #cancelSettling: () => void = () => undefined
   #isStopped = false
@@ -105,8 +107,7 @@ export class ReminderSchedule {
   }
 
   #check(): Promise<void> {
-    this.#checking = this.#checking.then(() => this.#checkOnce()).catch(this.#ports.failed)
-    return this.#checking
+    return this.#lock.run(() => this.#checkOnce()).catch(this.#ports.failed)
   }
 
   async #checkOnce(): Promise<void> {

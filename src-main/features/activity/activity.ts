@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import {
   type ActivityEvent,
@@ -61,7 +62,7 @@ export class Activity {
   /** For each membership, the log index up to which earlier runs have reported. */
   readonly #reported = new Map<DeviceId, number>()
   readonly #unsaved = new Set<number>()
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   #isFailing = false
   #stopAwaiting: () => void = () => undefined
 
@@ -245,8 +246,8 @@ export class Activity {
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(work)
-    this.#turn = mine.catch((error: unknown) => this.#warn(error))
+    const mine = this.#lock.run(work)
+    mine.catch((error: unknown) => this.#warn(error))
     return mine
   }
 }

@@ -1,5 +1,6 @@
 /** The part of this module that a device always has. The rest loads when there is something to record, to show or to remove. */
 
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { ActivityEvent } from '../../../src-shared/ipc/activity.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import { assistantsDir } from '../../core/data-dir/layout.ts'
@@ -15,7 +16,7 @@ export const lateSweepMs = 60_000
 export class Assistants implements Recorder {
   readonly #ports: AssistantsPorts
   #review: Promise<Review> | null = null
-  #cleaning: Promise<void> = Promise.resolve()
+  readonly #lock = new Lock()
   #isSweepQueued = false
   #isRunning = false
   #isClosed = false
@@ -72,11 +73,11 @@ export class Assistants implements Recorder {
     this.#isClosed = true
     this.#cancelLateSweep()
     this.#clean(async () => (await this.#review)?.records.settled())
-    await this.#cleaning
+    await this.#lock.settled()
   }
 
   #clean(work: () => Promise<void>): void {
-    this.#cleaning = this.#cleaning.then(work).catch(this.#ports.warn)
+    void this.#lock.run(work).catch(this.#ports.warn)
   }
 
   async #reviewIfUsed(): Promise<Review | null> {

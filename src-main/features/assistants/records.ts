@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type NoteId, newEpoch } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { Confirm, NoteChange } from '../../core/notes/writes/recorder.ts'
@@ -19,23 +20,21 @@ export class Records {
   /** Notes that have a record, but do not exist yet. */
   readonly #creating = new Set<NoteId>()
   #store: RecordStore | null = null
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
 
   constructor(ports: AssistantsPorts) {
     this.#ports = ports
   }
 
   inTurn<T>(work: (store: RecordStore) => Promise<T>): Promise<T> {
-    const result = this.#turn.then(async () => {
+    return this.#lock.run(async () => {
       this.#store ??= await RecordStore.open(this.#ports.disk)
       return work(this.#store)
     })
-    this.#turn = result.catch(() => undefined) // the caller gets the error
-    return result
   }
 
   async settled(): Promise<void> {
-    await this.#turn
+    await this.#lock.settled()
   }
 
   async record(connection: AssistantConnection, planned: NoteChange): Result<Confirm> {

@@ -2,6 +2,7 @@
 
 import { join, resolve } from 'node:path'
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { causeOf, englishOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
@@ -70,7 +71,7 @@ export class Backups {
   /** Where a trial restore goes. */
   readonly #scratch: string
   #settings = noSettings
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   #loading: Promise<void> | null = null
   #running = 0
   /** The last error of this run. Only its English is stored. */
@@ -96,7 +97,7 @@ export class Backups {
   async close(): Promise<void> {
     this.#stopTimer()
     this.#closing.abort(new BackupError(message('device.closing', 'Quire is closing.')))
-    await this.#turn
+    await this.#lock.settled()
   }
 
   get status(): BackupStatus {
@@ -309,8 +310,6 @@ export class Backups {
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(() => this.#loadForChange()).then(work)
-    this.#turn = mine.catch(() => undefined) // the caller gets the error
-    return mine
+    return this.#lock.run(() => this.#loadForChange().then(work))
   }
 }

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { Events, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Draft, ListedDraft } from '../../../src-shared/ipc/drafts.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
@@ -34,7 +35,7 @@ export class StoredDrafts {
   /** By the draft's id. Not stored, so a start releases all drafts. */
   readonly #holders = new Map<string, WindowId>()
   readonly #sweeps: Coalesced
-  #queue: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   #isLoaded = false
   #isClosed = false
 
@@ -100,13 +101,13 @@ export class StoredDrafts {
   async close(): Promise<void> {
     this.#isClosed = true
     this.#sweeps.close()
-    await this.#queue
+    await this.#lock.settled()
   }
 
   /** One at a time, so that a removal never overtakes a write. Resolves to whether the work was done. */
   #enqueue(work: () => Promise<void>): Promise<boolean> {
     if (this.#isClosed) return Promise.resolve(false)
-    const done = this.#queue.then(async () => {
+    return this.#lock.run(async () => {
       try {
         if (!this.#isLoaded) await this.#load()
         await work()
@@ -116,8 +117,6 @@ export class StoredDrafts {
         return false
       }
     })
-    this.#queue = done
-    return done
   }
 
   /** A damaged or newer file is left alone. */

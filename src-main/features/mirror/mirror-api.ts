@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { isAbsolute, resolve } from 'node:path'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
@@ -45,7 +46,7 @@ export class MirrorApi {
   /** Why a mirror that was asked for at the start does not run. */
   #failed: MirrorStatus | null = null
   #unsubscribe: () => void = () => undefined
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
 
   constructor(ports: MirrorApiPorts) {
     this.#ports = ports
@@ -68,11 +69,10 @@ export class MirrorApi {
   /** Resumes the stored mirror, unless another folder is `requested`. A folder that cannot be used does not stop the device. */
   async start(requested: string | undefined): Promise<void> {
     let error: Text | null = null
-    const resuming = this.#turn.then(() => this.#resume(requested))
-    this.#turn = resuming.catch((cause: unknown) => {
+    const resuming = this.#lock.run(() => this.#resume(requested))
+    await resuming.catch((cause: unknown) => {
       error = cause instanceof NewerFile ? messageOf(cause, '') : unreadableSettings
     })
-    await this.#turn
     if (requested !== undefined) {
       const chosen = await this.choose(requested)
       error = chosen.ok ? null : causeOf(chosen.error)
@@ -88,13 +88,12 @@ export class MirrorApi {
 
   /** Null turns the mirror off. The old folder keeps its files. `confirm`: take in the changes that the mirror has stopped at. */
   choose(folder: string | null, confirm = false): Result<MirrorStatus | null> {
-    const choosing = this.#turn.then(async () => {
+    const choosing = this.#lock.run(async () => {
       await this.#choose(folder)
       await this.#mirror?.checkGroups()
       if (confirm) this.#mirror?.confirm()
       this.#ports.changed()
     })
-    this.#turn = choosing.catch(() => undefined)
     return choosing.then(
       () => ok(this.status),
       (error: unknown) =>
@@ -108,7 +107,7 @@ export class MirrorApi {
   }
 
   async close(): Promise<void> {
-    await this.#turn
+    await this.#lock.settled()
     await this.#stop()
   }
 
@@ -231,9 +230,7 @@ export class MirrorApi {
     if ((await readSmallFile(this.#ports.disk, settingsFile.path)) === null) {
       const running = this.#running
       await this.#removeKept(folder)
-      this.#turn = this.#turn
-        .then(() => (this.#running === running ? this.#choose(null) : undefined))
-        .catch(() => undefined)
+      void this.#lock.run(() => (this.#running === running ? this.#choose(null) : undefined))
       throw new MirrorError(message('mirror.off', 'Mirroring is off.'))
     }
     return mirroredNotes(parts, this.#ports.clock)

@@ -2,8 +2,10 @@
  * Cleans the records of a mirror that is switched off. They stay so that it can resume, but permanently deleted and expired texts are
  * removed.
  */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'
 import { KeptFiles } from './kept-files.ts'
 import type { MirrorPorts } from './mirror.ts'
@@ -21,7 +23,7 @@ export class StoppedMirror {
   readonly #changed = new Set<NoteId>()
   #haveFilesChanged = true
   #expireAt = 0
-  #cleaning: Promise<void> = Promise.resolve()
+  readonly #lock = new Lock()
   #cancel: (() => void) | null = null
   readonly #cancelExpiry: () => void
 
@@ -39,21 +41,21 @@ export class StoppedMirror {
 
   reset(): void {
     // After a cleaning that is under way, which may still open the notes of the former group.
-    this.#cleaning = this.#cleaning.then(() => this.#close())
+    void this.#lock.run(() => this.#close())
     this.#schedule()
   }
 
   async stop(): Promise<void> {
     this.#cancelExpiry()
     this.#cancel?.()
-    await this.#cleaning
+    await this.#lock.settled()
   }
 
   #schedule(): void {
     this.#cancel ??= this.#ports.clock.after(delayMs, () => {
       this.#cancel = null
       // After an error, such as an unplugged disk, the next time starts anew.
-      this.#cleaning = this.#cleaning.then(() => this.#clean()).catch(() => void this.#close())
+      void this.#lock.run(() => this.#clean()).catch(() => void this.#close())
     })
   }
 

@@ -1,3 +1,4 @@
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isPdf } from '../../../src-shared/files/media.ts'
 import type { FileInfo, Searchability } from '../../../src-shared/ipc/files.ts'
@@ -31,7 +32,7 @@ export class PdfTexts {
   readonly #ports: PdfTextsPorts
   #pdfs: ReadonlyMap<string, Pdf> | null = null
   #cache: Promise<TextCache> | null = null
-  #following: Promise<void> = Promise.resolve()
+  readonly #lock = new Lock()
   #stopTimer: (() => void) | null = null
   #isRunning = false
   #isClosed = false
@@ -89,7 +90,7 @@ export class PdfTexts {
     this.#isRunning = false
     this.#isClosed = true
     this.#stopTimer?.()
-    await this.#following
+    await this.#lock.settled()
     await (await this.#cache?.catch(() => null))?.close()
     if (wasRunning) await keepOnly(this.#ports.disk, () => this.#all())
   }
@@ -103,7 +104,7 @@ export class PdfTexts {
     if (!this.#isRunning) return
     this.#stopTimer ??= this.#ports.clock.after(delayMs, () => {
       this.#stopTimer = null
-      this.#following = this.#following.then(() => this.#follow())
+      void this.#lock.run(() => this.#follow())
     })
   }
 

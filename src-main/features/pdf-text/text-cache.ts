@@ -1,3 +1,4 @@
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { removeIfThere, writeAll } from '../../storage/disk/durable.ts'
@@ -67,7 +68,7 @@ export class TextCache {
   readonly #texts = new Map<string, StoredText>()
   readonly #unread = new Map<string, Unread>()
   readonly #jobs = new Map<string, Job>()
-  #refreshing: Promise<void> = Promise.resolve()
+  readonly #lock = new Lock()
   #waiting = 0
   #stopTimer: () => void = () => undefined
   #isClosed = false
@@ -91,8 +92,7 @@ export class TextCache {
 
   /** Follows the files. When it resolves, nothing is being written for a PDF that is gone. */
   refresh(): Promise<void> {
-    this.#refreshing = this.#refreshing.then(() => this.#refresh())
-    return this.#refreshing
+    return this.#lock.run(() => this.#refresh())
   }
 
   /** Reads without waiting for idle time, until all PDFs are read or the time is over. */
@@ -114,7 +114,7 @@ export class TextCache {
     this.#isClosed = true
     this.#stopTimer()
     this.#conditions.close()
-    await this.#refreshing
+    await this.#lock.settled()
     await this.#stop([...this.#jobs.values()])
     await this.#rest()
   }

@@ -4,6 +4,7 @@ import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isSameValue } from '../../../src-shared/base/json.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import {
@@ -55,7 +56,7 @@ export class Catalog implements Vault {
   #namesVersion = -1
   #fileNames: FileNames | null = null
   #backlinks: ReadonlyMap<VaultFile, readonly VaultFile[]> | null = null
-  #updating: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
 
   constructor(ports: CatalogPorts) {
     this.#ports = ports
@@ -83,13 +84,13 @@ export class Catalog implements Vault {
 
   /** Resolves when every change from before the call is in. Backlinks are counted ahead, in slices, only if they are needed. */
   update(needsBacklinks: boolean): Promise<void> {
-    const updated = this.#updating.then(async () => {
+    const updated = this.#lock.run(async () => {
       await this.#update()
       if (!needsBacklinks || this.#backlinks !== null) return
       const slice = this.#ports.slices()
       for (const _ of this.#countBacklinks()) await slice()
     })
-    this.#updating = updated.catch(() => {
+    updated.catch(() => {
       this.#changed = null
     })
     return updated

@@ -1,3 +1,4 @@
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { type Disk, type DiskEntry, DiskFailed } from './disk.ts'
 import { ifThere, isTransient, unlessTransient, writeAll } from './durable.ts'
 import { OverlayDisk } from './overlay-disk.ts'
@@ -21,7 +22,7 @@ export class DeferringDisk implements Disk {
   /** Null: no change is deferred any more. */
   #dir: string | null = null
   #lockedDir = ''
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
 
   /** `refused`: a write has failed for lack of space. */
   constructor(base: Disk, refused: (name: string) => void) {
@@ -37,12 +38,12 @@ export class DeferringDisk implements Disk {
 
   /** Stores the changes that wait, as far as there is space. */
   async flush(): Promise<void> {
-    while (await this.#inTurn(() => this.#storeNext()));
+    while (await this.#lock.run(() => this.#storeNext()));
   }
 
   /** False: changes still wait, and so it goes on. */
   stopDeferring(): Promise<boolean> {
-    return this.#inTurn(async () => {
+    return this.#lock.run(async () => {
       if (this.#overlay === null) this.#dir = null
       return this.#dir === null
     })
@@ -114,7 +115,7 @@ export class DeferringDisk implements Disk {
 
   #change(path: string, change: Change, bytes = 0): Promise<void> {
     if (!this.#defers(path)) return change(this.#base)
-    return this.#inTurn(async () => {
+    return this.#lock.run(async () => {
       if (!this.#defers(path)) return change(this.#base)
       if (this.#overlay === null && (await unlessTransient(change(this.#base)))) return
       if (this.#deferredBytes + bytes > deferredBytesMax) throw full(path)
@@ -136,12 +137,6 @@ export class DeferringDisk implements Disk {
       this.#deferredBytes = 0
     }
     return true
-  }
-
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(work)
-    this.#turn = mine.catch(() => undefined) // the caller gets the error
-    return mine
   }
 }
 

@@ -1,3 +1,4 @@
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { SyncFailed } from './durable.ts'
 
 /**
@@ -7,7 +8,7 @@ import { SyncFailed } from './durable.ts'
 export class RewrittenFile {
   readonly #write: () => Promise<void>
   readonly #failed: (cause: unknown) => void
-  #writing: Promise<void> = Promise.resolve()
+  readonly #lock = new Lock()
   #isQueued = false
   #isBroken = false
 
@@ -21,7 +22,7 @@ export class RewrittenFile {
   changed(): void {
     if (this.#isQueued) return
     this.#isQueued = true
-    this.#writing = this.#writing.then(async () => {
+    void this.#lock.run(async () => {
       this.#isQueued = false
       try {
         if (!this.#isBroken) await this.#write()
@@ -34,6 +35,6 @@ export class RewrittenFile {
 
   /** Resolves when the changes so far are written, or have failed. */
   settled(): Promise<void> {
-    return this.#writing
+    return this.#lock.settled()
   }
 }

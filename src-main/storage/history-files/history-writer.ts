@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { AuthorOf } from '../../logic/edits/parcels/authors.ts'
 import {
@@ -62,7 +63,7 @@ export class HistoryWriter {
   #timer: { readonly at: number; cancel(): void } | null = null
   /** When the first and the last command since the last flush were reported; null: none was. */
   #burst: { readonly first: number; last: number } | null = null
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   /** The last write found the disk full or read-only. */
   #isDiskUnwritable = false
   /** More than `backlogNotesMax` notes have waited, and the write that takes them has not ended. */
@@ -175,9 +176,7 @@ export class HistoryWriter {
 
   /** Serializes access to the files. */
   inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(work)
-    this.#turn = mine.catch(() => undefined) // the caller gets the error
-    return mine
+    return this.#lock.run(work)
   }
 
   async #writeAll(): Promise<void> {

@@ -1,5 +1,6 @@
 import type { Adapter } from 'lowdb'
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { freeze } from '../../logic/replicated/state.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
@@ -69,7 +70,7 @@ export class StateFile implements Adapter<AppliedState> {
   #isTorn = true
   /** Raised to abandon the writes that were asked for until then. */
   #epoch = 0
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
 
   constructor(options: StateFileOptions) {
     this.#options = options
@@ -142,7 +143,7 @@ export class StateFile implements Adapter<AppliedState> {
     const snapshotIndex = source.snapshotIndex()
     const change = { state: freeze(data), position, seriesSeen, snapshotIndex }
     const epoch = this.#epoch
-    return this.#inTurn(() => this.#write(change, source.logId, () => this.#epoch !== epoch))
+    return this.#lock.run(() => this.#write(change, source.logId, () => this.#epoch !== epoch))
   }
 
   /** Ends the writes under way soon. The file keeps its last whole state. */
@@ -154,17 +155,11 @@ export class StateFile implements Adapter<AppliedState> {
   remove(): Promise<void> {
     this.abandon()
     this.#stored = null
-    return this.#inTurn(async () => {
+    return this.#lock.run(async () => {
       this.#stored = null
       await removeForGood(this.#options.disk, this.#name + temporarySuffix)
       await removeForGood(this.#options.disk, this.#name)
     })
-  }
-
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const mine = this.#turn.then(work)
-    this.#turn = mine.catch(() => undefined) // the caller gets the error
-    return mine
   }
 
   async #write(change: Omit<Change, 'since'>, logId: string, isAbandoned: () => boolean) {

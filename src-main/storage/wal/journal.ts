@@ -1,5 +1,6 @@
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { Entry, HardState, SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import type {
   FrozenState,
@@ -46,7 +47,7 @@ export interface JournalParts {
 export class DiskJournal implements Journal {
   readonly #parts: JournalParts
   /** Snapshots are written and installed one at a time. */
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   #received = 0
   /** See `erase`; 0: nothing waits for a scrub. */
   #erasedUpTo = 0
@@ -210,7 +211,7 @@ export class DiskJournal implements Journal {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#stopClock()
-    await this.#turn
+    await this.#lock.settled()
     const { disk, log, mark } = this.#parts
     await log.settled()
     mark.stop()
@@ -258,14 +259,13 @@ export class DiskJournal implements Journal {
   }
 
   async #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(async () => {
+    const mine = this.#lock.run(async () => {
       await this.#dropDoubtful()
       const checkSpare = this.#checkSpare
       this.#checkSpare = null
       await checkSpare?.()
       return work()
     })
-    this.#turn = mine.catch(() => undefined) // the caller gets the error
     try {
       return await mine
     } catch (cause) {

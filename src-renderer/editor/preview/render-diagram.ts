@@ -1,6 +1,7 @@
 /** Diagrams are pictures with a `data:` address: as a picture, an SVG runs no script, loads nothing, and may have its own styles. */
 
 import library from 'mermaid/dist/mermaid.min.js?url'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { DiagramRequest, DiagramResponse } from './diagram-worker.ts'
 import { showRenderError } from './render-error.ts'
@@ -49,7 +50,7 @@ function configFor(theme: Theme): object {
 
 let worker: Worker | null = null
 /** Diagrams are laid out one at a time. */
-let queue: Promise<unknown> = Promise.resolve()
+const lock = new Lock()
 const cache = new Map<string, DiagramResponse>()
 /** The source that each element is waiting for. While somebody types, earlier ones are skipped. */
 const requested = new WeakMap<HTMLElement, string>()
@@ -91,10 +92,7 @@ export async function renderDiagram(
   for (const each of theme === undefined ? (['light', 'dark'] as const) : [theme]) {
     let drawn = cache.get(each + source) ?? null
     if (drawn === null) {
-      const turn = queue.then(() =>
-        requested.get(element) === source ? layOut(source, each) : null,
-      )
-      queue = turn.catch(() => null)
+      const turn = lock.run(() => (requested.get(element) === source ? layOut(source, each) : null))
       drawn = await turn.catch(() => ({ error: t('Mermaid couldn’t be loaded.') }))
     }
     if (drawn === null || requested.get(element) !== source) return

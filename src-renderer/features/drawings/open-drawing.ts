@@ -1,8 +1,10 @@
 /** A drawing while it is edited: saves the user's changes into the note's session, and shows those of others. */
+
 import type { EditorState } from '@codemirror/state'
 import { CaptureUpdateAction, hashElementsVersion } from '@excalidraw/excalidraw'
 import type { ExcalidrawElement } from '@excalidraw/excalidraw/element/types'
 import type { BinaryFileData, ExcalidrawImperativeAPI } from '@excalidraw/excalidraw/types'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { Drawing } from '../../../src-shared/drawings/read.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
@@ -52,7 +54,7 @@ export function followDrawing(
   let isBehind = session.state.doc.toString() !== text
   let isOpen = true
   /** The device takes one upload of a window at a time. */
-  let uploads = Promise.resolve()
+  const uploadLock = new Lock()
 
   const write = (state: EditorState) => {
     const saved = draft.save(state.doc.toString(), screen)
@@ -143,12 +145,11 @@ export function followDrawing(
       for (const file of Object.values(files)) {
         if (stored.has(file.id) || draft.embeds.has(file.id)) continue
         stored.add(file.id)
-        const adding: Promise<void> = uploads
-          .then(() => attach(file))
+        const adding: Promise<void> = uploadLock
+          .run(() => attach(file))
           .catch((error) => notices.notify(errorMessage(error)))
           .finally(() => additions.delete(adding))
         additions.set(adding, session)
-        uploads = adding
       }
       noticeChange()
       if (changedAt !== null || isBehind) advanceIn(0)

@@ -1,6 +1,7 @@
 /** Prints the open note, or saves it as PDF or as one HTML file. This module loads when that is first asked for. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
@@ -69,13 +70,11 @@ async function findNote(
   return part === null ? null : { id, text: part }
 }
 
-let lastJob: Promise<unknown> = Promise.resolve()
+const lock = new Lock()
 
 /** A window has one sheet, so each request waits until the one before it is done. */
 export function putOnPaper(...request: Parameters<typeof runJob>): Promise<void> {
-  const job = lastJob.then(() => runJob(...request))
-  lastJob = job.catch(() => undefined) // its caller gets the error
-  return job
+  return lock.run(() => runJob(...request))
 }
 
 async function runJob(

@@ -1,6 +1,7 @@
 /** Opens the note that a link leads to, and creates it if there is none. */
 
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -76,14 +77,14 @@ export function createFollowing(
     return true
   }
   /** One after the other, so that a double click creates one note. */
-  let last = Promise.resolve(true)
+  const lock = new Lock()
   return {
     open,
     follow: (from, link, event) => {
-      last = last
-        .then(() => follow(from, link, event))
+      const followed = lock
+        .run(() => follow(from, link, event))
         .catch((error) => notices.report(errorMessage(error)))
-      keysWaitFor(last)
+      keysWaitFor(followed)
     },
     openAddress: (address, event) => {
       const id = idIn(address.split('#')[0] ?? '')

@@ -1,4 +1,5 @@
 /** Lets the list, saved searches and pins follow the renames of notebooks and tags that this window did not make. */
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import { unlessLost, whenConnected } from '../../bridge/bridge.ts'
 import { renamer } from '../../notes/name-changes.ts'
@@ -18,12 +19,10 @@ type Ports = Pick<Services, 'bridge' | 'status' | 'store' | 'browse' | 'organize
 export function followRenames({ bridge, status, store, browse, organize }: Ports): void {
   /** The same for what this window shows. */
   let shownIds: readonly unknown[] = []
-  let last: Promise<unknown> = Promise.resolve()
+  const lock = new Lock()
   /** One window at a time, so that the one which renames is the one which can undo what has followed. */
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
-    const result = last.then(() => globalThis.navigator?.locks?.request(key, work) ?? work())
-    last = result.catch(() => undefined) // the caller gets the error
-    return result
+    return lock.run(() => globalThis.navigator?.locks?.request(key, work) ?? work())
   }
 
   /** `own` is left to the action that made it. */

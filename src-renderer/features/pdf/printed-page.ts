@@ -1,4 +1,5 @@
 import type { PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
@@ -12,11 +13,11 @@ const pictureSize = 1_750
 /** A page that takes longer is printed as a link, in ms. */
 const drawingMsMax = 30_000
 
-let lastPage: Promise<unknown> = Promise.resolve()
+const lock = new Lock()
 
 /** The linked page as a picture with a caption; null if the PDF is locked or cannot be drawn. One at a time, to bound the memory. */
 export function printedPage(ports: PdfPorts, file: FileInfo, page = 1): Promise<Node | null> {
-  const printing = lastPage.then(async () => {
+  return lock.run(async () => {
     const document = openShared(ports, file)
     const draw = async (): Promise<Node | null> => {
       await new Promise<void>((resolve) =>
@@ -37,8 +38,6 @@ export function printedPage(ports: PdfPorts, file: FileInfo, page = 1): Promise<
     const late = new Promise<null>((resolve) => setTimeout(resolve, drawingMsMax, null))
     return Promise.race([draw().catch(() => null), late]).finally(document.close)
   })
-  lastPage = printing
-  return printing
 }
 
 /** `upright` turns a landscape page, so that it fills a sheet. */

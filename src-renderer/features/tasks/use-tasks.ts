@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react'
+import { Lock } from '../../../src-shared/base/lock.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { ChangedTask, TasksRequest } from '../../../src-shared/ipc/daily.ts'
@@ -108,7 +109,7 @@ function useRows(request: TasksRequest) {
   const ticked = useRef(new Set<string>())
   const rows = useRef<readonly Row[]>([])
   const shown = useRef({ data: null as typeof data, pending, ownChanges: 0 })
-  const queue = useRef<Promise<unknown>>(Promise.resolve())
+  const [lock] = useState(() => new Lock())
   const rewrites = useRef(0)
   const hasWritten = shown.current.pending !== pending
   // During a write, a response may have the task's old key or its new one.
@@ -127,15 +128,13 @@ function useRows(request: TasksRequest) {
   const write = (task: Row, isDone: boolean, send: Send) => {
     const change = { id: task.id, isDone }
     setPending((old) => [...old, change])
-    const written = queue.current.then(async () => {
+    return lock.run(async () => {
       const { key } = rows.current.find(({ id }) => id === task.id) ?? task
       const outcome = await attempt(send({ id: task.noteId, key }))
       if (outcome.ok && outcome.value !== null) record(change, outcome.value)
       void refresh('tasks/list').then(() => setPending((old) => (old.at(-1) === change ? [] : old)))
       return outcome
     })
-    queue.current = written
-    return written
   }
   return {
     rows: data === null ? null : rows.current,

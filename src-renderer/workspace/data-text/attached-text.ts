@@ -1,4 +1,5 @@
 /** A canvas or a base that is an attachment. Each save leaves a copy among the deleted files, so changes wait for a pause. */
+import { Lock } from '../../../src-shared/base/lock.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
@@ -39,11 +40,8 @@ export function createAttachedText(ports: Ports): AttachedText {
   let timer: ReturnType<typeof setTimeout> | undefined
   let deadline: number | null = null
   /** Reads and saves take turns, so that no read brings back an older content. */
-  let queue = Promise.resolve()
-  const inTurn = (work: () => Promise<void>) => (): Promise<void> => {
-    queue = queue.then(work, work)
-    return queue
-  }
+  const lock = new Lock()
+  const inTurn = (work: () => Promise<void>) => (): Promise<void> => lock.run(work)
   const load = inTurn(async () => {
     const now = await ports.read()
     const { file, unsaved } = store.get()

@@ -1,4 +1,5 @@
 import { type NoteId, newEpoch } from '../../../../src-shared/base/ids.ts'
+import { Lock } from '../../../../src-shared/base/lock.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { validateTag } from '../../../../src-shared/notes/replicated/command-check.ts'
@@ -44,7 +45,7 @@ export class BulkRenames {
   readonly lateArrivals: LateArrivals
   readonly lateTexts: LateTexts
   /** Renames are queued one at a time, because each works on the result of the one before. */
-  #queue: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   #isSending = false
   #retryAt = 0
 
@@ -57,7 +58,7 @@ export class BulkRenames {
 
   /** Call after the outbox was resumed. Completes the moves that a crash interrupted. */
   open(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#lock.run(async () => {
       await this.log.open()
       for (const job of this.#unsent) this.lateTexts.made(job.id, job.checked)
       for (const job of this.#unsent) if (job.stage === 'moving') await this.#move(job)
@@ -67,7 +68,7 @@ export class BulkRenames {
 
   /** Resolves when the moves of the stored entries are queued. */
   async moved(): Promise<void> {
-    await this.#queue
+    await this.#lock.settled()
   }
 
   /** The latest renames of all devices, in the order in which they take effect. Those of format 1 are known only if made here. */
@@ -113,7 +114,7 @@ export class BulkRenames {
 
   /** Gives the job `id` its entry, unless it has one. Resolves to the moved notes, when the moves are saved here. */
   async rename(change: NameChange, id = newEpoch(this.#ports.random)): Result<readonly NoteId[]> {
-    const moved = await this.#inTurn(() => this.#begin(change, id))
+    const moved = await this.#lock.run(() => this.#begin(change, id))
     void this.#send()
     return moved
   }
@@ -143,12 +144,6 @@ export class BulkRenames {
   tick(): void {
     void this.#send()
     this.lateArrivals.tick()
-  }
-
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(work)
-    this.#queue = result.catch(() => undefined) // the caller gets the error
-    return result
   }
 
   async #begin(change: NameChange, id: string): Result<readonly NoteId[]> {
@@ -225,7 +220,7 @@ export class BulkRenames {
     const [job] = this.#unsent
     if (job === undefined || this.#isSending || !isLed() || clock.now() < this.#retryAt) return
     this.#isSending = true
-    await this.#queue // its moves are queued then
+    await this.#lock.settled() // its moves are queued then
     const isSent = await this.#trySending(job)
     this.#isSending = false
     if (!isSent) return

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import { isWallTime } from '../../../../src-shared/base/json.ts'
+import { Lock } from '../../../../src-shared/base/lock.ts'
 import type { Log } from '../../../consensus/replica/ports.ts'
 import { phonesDir } from '../../../core/data-dir/layout.ts'
 import { deviceIdSchema } from '../../../network/identity/schemas.ts'
@@ -82,7 +83,7 @@ export class StoredPhones implements GuestTable {
   readonly #unsavedFirst = new Set<DeviceId>()
   #listener: ListenerSettings | null
   #error: JsonFileError | null
-  #writing: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   /** Not null while something is unsaved. */
   #cancelLater: (() => void) | null = null
 
@@ -144,7 +145,7 @@ export class StoredPhones implements GuestTable {
   }
 
   async erase(): Promise<void> {
-    await this.#writing
+    await this.#lock.settled()
     this.#stopLater()
     const hasFile = this.#listener !== null
     this.#records.clear()
@@ -154,20 +155,20 @@ export class StoredPhones implements GuestTable {
   }
 
   async close(): Promise<void> {
-    await this.#writing
+    await this.#lock.settled()
     if (this.#cancelLater !== null) await this.#save().catch(this.#warn)
     this.#stopLater()
   }
 
   #save(): Promise<void> {
-    const saving = this.#writing.then(async () => {
+    const saving = this.#lock.run(async () => {
       this.#stopLater()
       const stored = { listener: this.#listener, guests: this.all() }
       await makeDurableDir(this.#ports.disk, phonesDir)
       await writeJsonFile(this.#ports.disk, phonesFile, stored)
       this.#error = null
     })
-    this.#writing = saving.catch(() => this.#saveLater())
+    saving.catch(() => this.#saveLater())
     return saving
   }
 

@@ -1,4 +1,5 @@
 import { type DeviceId, newPhoneId } from '../../../../src-shared/base/ids.ts'
+import { Lock } from '../../../../src-shared/base/lock.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { causeOf, englishOf, type Text, textField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -44,7 +45,7 @@ export class Phones {
   #listener: PhoneListener | null = null
   #error: ListenerError | null = null
   #stopRefreshing: () => void = () => undefined
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   #isClosed = false
 
   constructor(ports: PhonesPorts) {
@@ -294,8 +295,8 @@ export class Phones {
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(work)
-    this.#turn = mine.catch((error: unknown) => this.#ports.log.warn(`guests: ${String(error)}`))
+    const mine = this.#lock.run(work)
+    mine.catch((error: unknown) => this.#ports.log.warn(`guests: ${String(error)}`))
     return mine
   }
 }

@@ -1,6 +1,8 @@
 /** Keeps what the history files say about all notes in memory, and reads again only those of the notes that have changed. */
+
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import { Lock } from '../../../../src-shared/base/lock.ts'
 import { type Slice, sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import {
   type ActionKind,
@@ -67,7 +69,7 @@ export class Timelines {
   #covered = { index: -1, adoptions: 0 }
   /** The last answer, which holds until a note changes. Paging and searching ask for it again and again. */
   #last: { readonly when: When; readonly collection: Collection } | null = null
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
 
   constructor(ports: TimelinePorts) {
     this.#ports = ports
@@ -108,9 +110,7 @@ export class Timelines {
   }
 
   #whenCurrent<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(() => this.#update()).then(work)
-    this.#turn = mine.catch(() => undefined) // the caller gets the error
-    return mine
+    return this.#lock.run(() => this.#update().then(work))
   }
 
   async #update(): Promise<void> {

@@ -1,5 +1,7 @@
 /** The steps of one clip: the page, its article, the pictures, and then the note. */
+
 import { assert } from '../../../../src-shared/base/assert.ts'
+import { Lock } from '../../../../src-shared/base/lock.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../../src-shared/base/utf8.ts'
 import { englishOf } from '../../../../src-shared/i18n/fields.ts'
@@ -122,12 +124,10 @@ async function pageFor(
 }
 
 /** One page is parsed at a time, because each may take a reader's whole memory. */
-let reading: Promise<unknown> = Promise.resolve()
+const readerLock = new Lock()
 
 function readArticle(page: Page, options: ReaderOptions, signal: AbortSignal): Result<Article> {
-  const article = reading.then(() => inReader(page, options, signal)).catch(readerFailure)
-  reading = article.catch(() => undefined) // the caller gets the error
-  return article
+  return readerLock.run(() => inReader(page, options, signal)).catch(readerFailure)
 }
 
 async function inReader(page: Page, options: ReaderOptions, signal: AbortSignal): Result<Article> {

@@ -1,6 +1,8 @@
 /** Reads the exports in one scratch file in another process, and starts that again after each file that exceeds a limit [I5]. */
+
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { assert } from '../../../../src-shared/base/assert.ts'
+import { Lock } from '../../../../src-shared/base/lock.ts'
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -40,7 +42,7 @@ export class ExportReader {
   readonly #limits: ReaderLimits
   #process: ReaderProcess | null = null
   #exports = 0
-  #rereading: Promise<unknown> = Promise.resolve()
+  readonly #rereadLock = new Lock()
 
   /** The reader writes behind the end of `scratch`, so nothing may be appended between `open` and `close`. */
   constructor(scratch: Scratch, options: ReaderOptions) {
@@ -165,11 +167,7 @@ export class ExportReader {
       if (!response.outcome.ok) throw new Unreadable(response.outcome.error)
       return response.outcome.value
     }
-    return () => {
-      const text = this.#rereading.then(reread)
-      this.#rereading = text.catch(() => undefined) // the caller gets the error
-      return text
-    }
+    return () => this.#rereadLock.run(reread)
   }
 }
 

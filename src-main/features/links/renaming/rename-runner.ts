@@ -1,6 +1,8 @@
 /** [E21] Carries out every kind of rename as one job, and finishes it after a crash. README.md lists the steps. */
+
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { Lock } from '../../../../src-shared/base/lock.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { AssistantConnection } from '../../../../src-shared/ipc/assistants.ts'
 import type { RenameProgress } from '../../../../src-shared/ipc/status.ts'
@@ -76,7 +78,7 @@ const quietMs = 300
 export class RenameRunner {
   readonly #ports: RenamesPorts
   readonly #kindOf: (subject: Subject) => RenameKind
-  #last: Promise<unknown> = Promise.resolve()
+  readonly #lock = new Lock()
   #isResumed = false
   #requests = 0
   #percent = 0
@@ -120,15 +122,13 @@ export class RenameRunner {
 
   /** Resolves when the rename in progress is saved or refused. */
   async settled(): Promise<void> {
-    if (this.#ports.bulk.log.isOpen) await this.#last
+    if (this.#ports.bulk.log.isOpen) await this.#lock.settled()
   }
 
   /** One rename at a time, each planned on the result of the one before. */
   inTurn<T>(work: () => Promise<T>): Promise<T> {
     this.resume()
-    const result = this.#last.then(work)
-    this.#last = result.catch(() => undefined) // the caller gets the error
-    return result
+    return this.#lock.run(work)
   }
 
   /** [E30] Stores the job at once, since planning can take seconds, and carries it out in turn. */

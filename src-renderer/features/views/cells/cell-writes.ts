@@ -1,6 +1,7 @@
 /** Sends the edits of cells to the device, also after a lost connection, and knows which of them the views do not show yet. */
 
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { Lock } from '../../../../src-shared/base/lock.ts'
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell } from '../../../../src-shared/ipc/views.ts'
@@ -163,11 +164,11 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
   }
   const unanswered = createStore(0)
   /** Writes go in turn, because each builds on the one before. */
-  let queue: Promise<unknown> = Promise.resolve()
+  const lock = new Lock()
   const inTurn: typeof deliver = (...request) => {
     unanswered.set(unanswered.get() + 1)
-    const sent = queue.then(() => deliver(...request))
-    queue = sent.then(() => unanswered.set(unanswered.get() - 1))
+    const sent = lock.run(() => deliver(...request))
+    void sent.then(() => unanswered.set(unanswered.get() - 1))
     return sent
   }
 
@@ -274,6 +275,6 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
       return () => void views.delete(view)
     },
     isUnsaved: () => unanswered.get() > 0,
-    flush: async () => void (await queue),
+    flush: () => lock.settled(),
   }
 }
