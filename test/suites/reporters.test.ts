@@ -3,10 +3,11 @@ import { execFile } from 'node:child_process'
 import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { playwright, playwrightReporters, root, vitest, vitestReporters } from './programs.ts'
 import { mergeByFile } from './results.ts'
 import { runFiles } from './run-folder.ts'
+import VitestReporter, { unnamedRunMsMax } from './vitest-reporter.ts'
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quire-reporters-')))
 symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction')
@@ -24,6 +25,20 @@ async function resultsOf(program: readonly string[]) {
   expect(hasSucceeded).toBe(false)
   return Object.fromEntries(mergeByFile(results).map((result) => [basename(result.file), result]))
 }
+
+test('a file that does not end is named', () => {
+  vi.useFakeTimers()
+  const print = vi.spyOn(console, 'info').mockReturnValue()
+  onTestFinished(() => {
+    vi.useRealTimers()
+    print.mockRestore()
+  })
+  new VitestReporter().onTestModuleQueued({ moduleId: join(root, 'test/stuck.test.ts') })
+  vi.advanceTimersByTime(unnamedRunMsMax - 1)
+  expect(print).not.toHaveBeenCalled()
+  vi.advanceTimersByTime(1)
+  expect(print).toHaveBeenCalledWith('Still running: test/stuck.test.ts')
+})
 
 test('Vitest reports passes, skips and failures, also those outside a test', async () => {
   writeFileSync(join(folder, 'broken.test.mjs'), `throw new Error('cannot load')`)

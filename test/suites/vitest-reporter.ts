@@ -2,17 +2,27 @@ import type { Reporter, SerializedError, TestModule } from 'vitest/node'
 import { failedResult } from './results.ts'
 import { projectPath, reportResult } from './run-folder.ts'
 
+/** A loop that never yields also blocks its test's timeout. So a file that runs this long is named in the output. */
+export const unnamedRunMsMax = 10 * 60_000
+
 /** Reports each file to the runner as it ends. */
 // biome-ignore lint/style/noDefaultExport: Vitest loads a reporter's default export.
 export default class VitestReporter implements Reporter {
   #fileCount = 0
   #endedCount = 0
+  readonly #timers = new Map<string, NodeJS.Timeout>()
 
   onTestRunStart(files: readonly unknown[]): void {
     this.#fileCount = files.length
   }
 
+  onTestModuleQueued({ moduleId }: TestModule): void {
+    const warn = (): void => console.info(`Still running: ${projectPath(moduleId)}`)
+    this.#timers.set(moduleId, setInterval(warn, unnamedRunMsMax).unref())
+  }
+
   onTestModuleEnd(module: TestModule): void {
+    clearInterval(this.#timers.get(module.moduleId))
     const failures = [module, ...module.children.allSuites()].flatMap((suite) =>
       suite.errors().map(({ message }) => ({
         title: suite.type === 'suite' ? suite.fullName : '',

@@ -1,6 +1,6 @@
 /** A code is shown at once, and its port opens a moment later. The user may act in between. */
 import { afterEach, expect, test } from 'vitest'
-import { Household, value } from '../../app/support/devices.ts'
+import { Household, until, value } from '../../app/support/devices.ts'
 
 const house = new Household()
 afterEach(() => house.close())
@@ -10,9 +10,11 @@ test.each(['open', 'host'] as const)(
   async (how) => {
     const device = await house.start('Laptop')
     const { pairing, peerAddress } = device
+    await until('it has a leader', async () => (await device.status()).cluster.leaderId !== null)
     const opening = pairing[how]()
-    // No timer or socket gets a turn in this loop.
-    while ((await pairing.state()).state !== 'waiting');
+    // No timer or socket gets a turn in this loop, so the test's timeout could not end it.
+    for (let turn = 0; (await pairing.state()).state !== 'waiting'; turn++)
+      expect(turn, 'the code is shown at once').toBeLessThan(1_000)
     await pairing.close()
     expect(await opening).toMatchObject({ ok: true, value: { state: 'closed' } })
     expect(value(await pairing[how]()).address).toBe(peerAddress)
