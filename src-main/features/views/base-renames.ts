@@ -13,6 +13,7 @@ import { planTexts } from '../../core/attachments/text-files.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Renaming } from '../../core/link-index/name-changes.ts'
 import { emptyPlan, type RenamePlan, type Repair } from '../../core/notes/renaming/rename-job.ts'
+import { UndoTable } from '../../core/undoing/undo-table.ts'
 
 export interface BaseRenamesPorts {
   readonly links: IndexedNotes
@@ -33,7 +34,7 @@ export const restorableMax = 20
 export class BaseRenames {
   readonly #ports: BaseRenamesPorts
   /** For each rename, the former YAML by its home and the new one. */
-  readonly #former = new Map<string, ReadonlyMap<string, string>>()
+  readonly #former = new UndoTable<ReadonlyMap<string, string>>(restorableMax)
 
   constructor(ports: BaseRenamesPorts) {
     this.#ports = ports
@@ -49,11 +50,7 @@ export class BaseRenames {
       return emptyPlan
     const { renamedInBase } = await import('../../logic/evaluator/renamed-names.ts')
     const former = new Map<string, string>()
-    if (change !== undefined) {
-      this.#former.delete(keyOf(change))
-      this.#former.set(keyOf(change), former)
-      for (const old of [...this.#former.keys()].slice(0, -restorableMax)) this.#former.delete(old)
-    }
+    if (change !== undefined) this.#former.add(keyOf(change), former)
     const ofNote = renaming && linkRenamer(renaming)
     const renamedLink = files ? (name: string) => files.nameInBase(ofNote?.(name) ?? name) : ofNote
     return this.#plan((yaml, home) => {
@@ -69,8 +66,7 @@ export class BaseRenames {
 
   /** Takes a rename back in the bases that have not changed since. The reverse rename would not undo a merge. */
   async planRestoring(change: NameChange): Promise<RenamePlan> {
-    const former = this.#former.get(keyOf(change))
-    this.#former.delete(keyOf(change))
+    const former = this.#former.take(keyOf(change))
     return former?.size
       ? this.#plan((yaml, home) => former.get(`${home}\n${yaml}`) ?? yaml)
       : emptyPlan

@@ -15,6 +15,7 @@ import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import { type Content, contentIn, undone, withContent } from '../../../core/undoing/contents.ts'
 import { revertedByMerge } from '../../../core/undoing/reverted-texts.ts'
+import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
@@ -60,7 +61,7 @@ type Stepped = Outcome<Step | null, ApiError>
 
 export class Restorer {
   readonly #ports: RestorerPorts
-  readonly #undoable = new Map<string, readonly Step[]>()
+  readonly #undoable = new UndoTable<readonly Step[]>(undoableMax)
 
   constructor(ports: RestorerPorts) {
     this.#ports = ports
@@ -96,14 +97,13 @@ export class Restorer {
     const [error = null] = errors
     if (steps.length === 0 && error !== null) return fail(error)
     const undo = newNoteId(this.#ports.random)
-    this.#undoable.set(undo, steps)
-    for (const old of [...this.#undoable.keys()].slice(0, -undoableMax)) this.#undoable.delete(old)
+    this.#undoable.add(undo, steps)
     return ok({ undo, restored: steps.length, failed: errors.length, error })
   }
 
   /** Keeps what was changed after the restoration. Fails with the first error, after it has tried every note. */
   async undo(undo: string): Result<null> {
-    const steps = this.#undoable.get(undo)
+    const steps = this.#undoable.take(undo)
     if (steps === undefined) {
       return failWith(
         'not-now',
@@ -113,7 +113,6 @@ export class Restorer {
         ),
       )
     }
-    this.#undoable.delete(undo)
     const [error] = (await this.#each(steps, (step) => this.#undoNote(step))).errors
     return error === undefined ? ok(null) : fail(error)
   }

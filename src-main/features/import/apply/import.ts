@@ -15,6 +15,7 @@ import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
+import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { DiskScratch } from '../containers/scratch.ts'
@@ -63,10 +64,9 @@ export class Importing {
   readonly #disk: Disk
   readonly #hasMirroredFile: (id: NoteId) => boolean
   readonly #options: ImportOptions
-  readonly #undoable = new Map<
-    string,
-    { readonly member: ImportParts; readonly undo: ImportUndo }
-  >()
+  readonly #undoable = new UndoTable<{ readonly member: ImportParts; readonly undo: ImportUndo }>(
+    undoableImportsMax,
+  )
   #scratches = 0
   /** The latest multi-part import. Its parts share one index of the existing notes, and one batch of writes. */
   #last: { run: string; member: ImportParts; importer: NoteImporter; writes: Writes } | null = null
@@ -117,7 +117,7 @@ export class Importing {
   async undo(id: string): Result<ImportUndone> {
     const member = await this.#member()
     if (!member.ok) return member
-    const undoable = this.#undoable.get(id)
+    const undoable = this.#undoable.take(id)
     if (undoable?.member !== member.value) {
       return failWith(
         'not-found',
@@ -127,7 +127,6 @@ export class Importing {
         ),
       )
     }
-    this.#undoable.delete(id)
     return ok(await undoable.undo.run())
   }
 
@@ -169,9 +168,7 @@ export class Importing {
       metadata: (id) => member.view.metadata(id),
       text: (id) => textOf(member, id),
     })
-    this.#undoable.set(id, { member, undo })
-    for (const old of [...this.#undoable.keys()].slice(0, -undoableImportsMax))
-      this.#undoable.delete(old)
+    this.#undoable.add(id, { member, undo })
     return ok({ ...report, ...describe(opened), id, isCancelled: control.isCancelled })
   }
 

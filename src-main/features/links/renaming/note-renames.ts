@@ -16,6 +16,7 @@ import {
   beyondLimit,
   type NotebookLimit,
 } from '../../../core/requests/notebook-limit.ts'
+import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import {
   type LinkRepair,
   type NotesPlan,
@@ -44,7 +45,7 @@ export class NoteRenames {
   readonly #ports: RenamesPorts
   readonly #runner: RenameRunner
   readonly #by: AssistantConnection | undefined
-  readonly #undos = new Map<string, () => Promise<Result>>()
+  readonly #undos = new UndoTable<() => Promise<Result>>(undosMax)
   /** Moving the notes back undoes the latest move exactly. */
   #latest: {
     readonly reverse: readonly NameRequest[]
@@ -122,14 +123,12 @@ export class NoteRenames {
   /** Returns the token for `undo`. */
   keepUndo(undo: () => Promise<Result>): string {
     const token = this.#ports.newToken()
-    this.#undos.set(token, undo)
-    for (const old of [...this.#undos.keys()].slice(0, -undosMax)) this.#undos.delete(old)
+    this.#undos.add(token, undo)
     return token
   }
 
   undo(token: string): Promise<Result> {
-    const undo = this.#undos.get(token)
-    this.#undos.delete(token)
+    const undo = this.#undos.take(token)
     return (
       undo?.() ??
       Promise.resolve(fail(notNow(message('undo.expired', 'This can no longer be undone.'))))
