@@ -1,0 +1,300 @@
+/**
+ * Creates the parts of a device that outlive a membership, and connects them. Parts call each other through functions, so a part may
+ * name one that is created after it. `device.ts` starts and stops them.
+ */
+
+import { type DeviceId, newEpoch } from '../../../src-shared/base/ids.ts'
+import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
+import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
+import { DiscoveryState } from '../../core/cluster/discovery/discovery-state.ts'
+import type { DeviceSettings } from '../../core/data-dir/device-settings.ts'
+import { Activity } from '../../features/activity/activity.ts'
+import { Assistants } from '../../features/assistants/assistants.ts'
+import { BackupApi } from '../../features/backup/backup-api.ts'
+import { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
+import { FileApi } from '../../features/files/file-api.ts'
+import { GuestHost } from '../../features/guests/guest-host.ts'
+import type { GuestTable } from '../../features/guests/guest-table.ts'
+import type { StartListener } from '../../features/guests/phones/listener-port.ts'
+import { Phones } from '../../features/guests/phones/phones.ts'
+import type { StoredPhones } from '../../features/guests/phones/phones-file.ts'
+import type { ImportOptions } from '../../features/import/apply/import.ts'
+import { ClipApi } from '../../features/import/clip/clip-api.ts'
+import { MirrorApi } from '../../features/mirror/mirror-api.ts'
+import { mayJoin } from '../../features/pairing/inviting.ts'
+import { PairingApi } from '../../features/pairing/pairing-api.ts'
+import type { PeerListener } from '../../network/transport/listener.ts'
+import { Contents } from '../../storage/contents/contents.ts'
+import { NotesApi } from '../api/notes-api.ts'
+import { TransferApi } from '../api/transfer-api.ts'
+import { WindowsApi } from '../api/windows-api.ts'
+import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
+import { joinGroup } from '../membership/join.ts'
+import type { Membership } from '../membership/membership.ts'
+import { appVersion } from '../version.ts'
+import { DeviceEvents } from './device-events.ts'
+import { GroupApi } from './group-api.ts'
+import { Notices } from './notices.ts'
+import { StoredSettings } from './stored-settings.ts'
+
+export interface DevicePorts
+  extends Pick<
+    MembershipsPorts,
+    'disk' | 'clock' | 'random' | 'log' | 'offload' | 'channel' | 'vault' | 'tickMs' | 'limits'
+  > {
+  readonly dataDir: string
+  /** Has a port, but is not listening yet. */
+  readonly listener: PeerListener
+  /** The user has named no peer port. */
+  readonly isPortAutomatic: boolean
+  readonly settings: DeviceSettings
+  /** Whether others are looked for, and found, by multicast. */
+  readonly discovery: boolean
+  /** The device's id at startup. */
+  readonly id: DeviceId
+  /** A name that the person chose just now. */
+  readonly requestedName: string | null
+  /** The shell's warning about this machine, if any. */
+  readonly caution: Text | null
+  /** The cost of a backup passphrase, if not the default. */
+  readonly workFactor?: number | undefined
+  readonly guestTable?: GuestTable | undefined
+  readonly storedPhones: StoredPhones
+  readonly startPhoneListener?: StartListener | undefined
+  /** The address that the user has named for the peer listener. */
+  readonly peerHost: string | null
+  readonly importing?: ImportOptions | undefined
+  readonly mcpLaunch: McpLaunch
+  /** Unlocks the data directory. Called last. */
+  release(): Promise<void>
+}
+
+export class DeviceParts {
+  readonly ports: DevicePorts
+  readonly events: DeviceEvents
+  readonly memberships: CurrentMembership
+  readonly discovery: DiscoveryState
+  readonly contents: Contents
+  readonly notes: NotesApi
+  readonly backup: BackupApi
+  readonly mirror: MirrorApi
+  readonly transfer: TransferApi
+  readonly files: FileApi
+  readonly clips: ClipApi
+  readonly windows: WindowsApi
+  readonly drafts: StoredDrafts
+  readonly pairing: PairingApi
+  readonly group: GroupApi
+  readonly activity: Activity
+  readonly assistants: Assistants
+  readonly guests: GuestHost
+  readonly phones: Phones
+  readonly settings: StoredSettings
+  readonly notices: Notices
+  isClosed = false
+
+  constructor(ports: DevicePorts, eventsFor: (parts: DeviceParts) => MembershipsPorts['events']) {
+    this.ports = ports
+    const { clock, random, log, listener, disk, dataDir, caution } = ports
+    const settings = new StoredSettings(ports.settings, disk, log)
+    this.settings = settings
+    this.events = new DeviceEvents({
+      clock,
+      status: () => this.status(),
+      presence: () => this.windows.presence(),
+      summary: (id) => this.memberships.current.view.displaySummary(id),
+    })
+    this.assistants = new Assistants({
+      disk,
+      clock,
+      random,
+      member: () => this.memberships.settled(),
+      changed: () => this.activity.assistantsChanged(),
+      warn: (error) => log.warn(`assistants: ${String(error)}`),
+    })
+    this.activity = new Activity({
+      disk,
+      clock,
+      log,
+      mirror: () => this.mirror.status,
+      assistants: () => this.assistants.events(),
+      changed: () => this.events.emit({ name: 'activity', event: null }),
+    })
+    this.contents = new Contents({ disk, warn: (line) => log.warn(line) })
+    const table = ports.guestTable ?? ports.storedPhones
+    this.guests = new GuestHost({
+      table,
+      clock,
+      log,
+      member: () => this.hostingMember(),
+      forked: () => this.activity.record({ kind: 'older-copy' }),
+    })
+    this.memberships = new CurrentMembership({
+      ...ports,
+      contents: this.contents,
+      recorder: this.assistants,
+      guests: this.guests,
+      name: () => settings.current.name,
+      isPresenceOn: () => settings.current.presence,
+      notices: caution === null ? [] : [englishOf(caution)],
+      removals: () => settings.current.removals,
+      events: eventsFor(this),
+    })
+    const memberships = this.memberships
+    this.notices = new Notices({ memberships, settings, caution })
+    const current = () => memberships.current
+    const member = () => memberships.settled()
+    const name = () => settings.current.name
+    this.files = new FileApi(member)
+    this.notes = new NotesApi({
+      clock,
+      member,
+      files: this.files,
+      isStarting: () => this.memberships.opening !== null,
+    })
+    const { install } = ports.settings
+    const changed = () => this.events.status()
+    this.backup = new BackupApi(member, {
+      ...ports,
+      install,
+      name,
+      changed,
+      ended: (error) => this.activity.backupEnded(error),
+      restored: (notes) => this.activity.record({ kind: 'notes-restored', notes }),
+    })
+    this.mirror = new MirrorApi({
+      clock,
+      dataDir,
+      disk,
+      install,
+      changed: () => {
+        changed()
+        this.activity.check()
+      },
+      parts: member,
+      group: async () => ({
+        id: (await member()).identity.clusterId,
+        deviceName: name(),
+        formerIds: await memberships.formerGroups(),
+      }),
+      subscribe: (mirror) =>
+        this.events.subscribe(
+          ({ name, event }) => {
+            if (name === 'notes')
+              mirror.changed([...event.changed.map(({ id }) => id), ...event.gone])
+            else if (name === 'files') mirror.changed(null)
+            else mirror.reset()
+          },
+          ['notes', 'files', 'device'],
+        ),
+    })
+    this.transfer = new TransferApi(
+      member,
+      disk,
+      (id) => this.mirror.hasFoundFile(id),
+      ports.importing,
+    )
+    this.clips = new ClipApi({
+      files: this.files,
+      notes: this.notes,
+      writeBlocker: async () => (await member()).self.writeBlocker(),
+      reader: ports.importing ?? {},
+    })
+    this.windows = new WindowsApi({
+      member,
+      current,
+      epoch: newEpoch(random),
+      isPresenceOn: () => settings.current.presence,
+      turnPresence: (presence) => settings.save({ presence }),
+    })
+    this.drafts = new StoredDrafts({
+      disk,
+      clock,
+      log,
+      member,
+      changed: (event) => this.events.emit({ name: 'drafts', event }),
+    })
+    this.discovery = new DiscoveryState({
+      ...ports,
+      isDiscovering: ports.discovery,
+      member: current,
+      mayJoin: () => mayJoin(current()),
+      expectsPeers: () => this.pairing.expectsPeers,
+      announced: () => this.pairing.announced(),
+      changed,
+    })
+    const discovery = this.discovery
+    this.pairing = new PairingApi({
+      ...ports,
+      memberships,
+      join: (joining) => joinGroup(memberships, joining),
+      discovery,
+      name,
+      portChanged: () => {
+        settings.save({ peerPort: listener.port })
+        this.events.emit({ name: 'device', event: { id: this.id } })
+      },
+      isGuessedAt: () => settings.current.isGuessedAt,
+      guessedAt: (isGuessedAt) => {
+        if (settings.current.isGuessedAt !== isGuessedAt) settings.save({ isGuessedAt })
+      },
+      emit: (event) => {
+        this.events.emit({ name: 'pairing', event })
+        this.events.status()
+      },
+    })
+    const port = () => this.pairing.port
+    this.group = new GroupApi({ clock, dataDir, memberships, discovery, name, port })
+    this.phones = new Phones({
+      ...ports,
+      stored: ports.storedPhones,
+      guests: this.guests,
+      startListener: ports.startPhoneListener,
+      member,
+      name,
+      changed: () => this.events.emit({ name: 'phones', event: null }),
+      record: (event) => {
+        this.activity.record(event)
+        this.events.status()
+      },
+    })
+  }
+
+  get id(): DeviceId {
+    return this.memberships.opening === null ? this.memberships.current.selfId : this.ports.id
+  }
+
+  get peerAddress(): string {
+    return this.ports.listener.addresses[0] ?? ''
+  }
+
+  /** The membership that serves guests, or null while the device opens, changes groups or closes. */
+  hostingMember(): Membership | null {
+    const isBusy =
+      this.memberships.opening !== null || this.memberships.isSwitching || this.isClosed
+    return isBusy ? null : this.memberships.current
+  }
+
+  status(): Status {
+    const status = this.memberships.current.reports.status({
+      name: this.settings.current.name,
+      version: appVersion,
+      peerAddress: this.peerAddress,
+      dataDir: this.ports.dataDir,
+      parent: this.memberships.parent,
+      ...this.notices.visible(),
+      isUnreachable: this.discovery.isUnreachable,
+      isJoining: this.pairing.isJoining,
+    })
+    const renaming = this.memberships.current.links.progress()
+    const phoneNames = this.phones.names()
+    return {
+      ...status,
+      ...(phoneNames.length > 0 && { phoneNames }),
+      ...(renaming && { renaming }),
+      backup: this.backup.backups.status,
+      mirror: this.mirror.status,
+    }
+  }
+}
