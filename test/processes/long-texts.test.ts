@@ -72,6 +72,6 @@ test('the conflicts of a long note are found in a thread', async () => {
   const { body } = await device(0).call('GET', `/v1/notes/${id}/receipts`)
   expect(JSON.stringify(body)).toContain('"mine":"Meet on Friday","theirs":"Meet on Tuesday"')
   await until('the log to name the thread', async () =>
-    readFileSync(join(device(0).dataDir, 'logs/quire.log'), 'utf8').includes('remerged ran in a'),
+    readFileSync(join(device(0).dataDir, 'logs/quire.log'), 'utf8').includes('remerge ran in a'),
   )
 })

@@ -11,9 +11,9 @@ import type { Identity } from '../../network/identity/identity.ts'
 import type { Membership } from '../membership/membership.ts'
 import { openStored, openWithoutKey } from '../membership/open-current.ts'
 import type { DeviceEvent } from './device-events.ts'
-import type { NoticeName } from './notices.ts'
 import { DeviceParts, type DevicePorts } from './device-parts.ts'
 import { membershipEvents, startLinks } from './membership-events.ts'
+import type { NoticeName } from './notices.ts'
 
 const nameWaitMs = 60_000
 

@@ -3,8 +3,8 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import { Lock } from '../../../src-shared/base/lock.ts'
 import { sleep } from '../../../src-shared/base/time-slices.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
-import { remergedData } from '../../features/history/data-notes/remerge-data.ts'
-import { remerged } from '../../features/history/remerge.ts'
+import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
+import { remerge } from '../../features/history/remerge.ts'
 import { advance } from '../../logic/edits/advance.ts'
 import { receive } from '../../logic/edits/parcels/carrying.ts'
 import { rebased, rebasedFile } from '../../logic/edits/rebase.ts'
@@ -17,7 +17,7 @@ export const offloadLengthMin = 512 * 1024
 /** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
 const lingerMs = 2_000
 
-const merging: readonly unknown[] = [advance, receive, rebased, rebasedFile, remerged, remergedData]
+const merging: readonly unknown[] = [advance, receive, rebased, rebasedFile, remerge, remergeData]
 
 type ThreadLog = Pick<Log, 'debug' | 'warn'>
 

@@ -6,12 +6,12 @@ import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
 import { decodedMarkdown } from '../../core/note-files/markdown-file.ts'
-import { revertedByMerge, revertedInTurn } from '../../core/undoing/reverted-texts.ts'
-import { remergedData } from '../../features/history/data-notes/remerge-data.ts'
-import { reinsertion } from '../../features/history/deleted/reinsertion.ts'
-import { cardReinsertion } from '../../features/history/deleted/returning-cards.ts'
-import { remerged } from '../../features/history/remerge.ts'
-import { reverted } from '../../features/history/reverted.ts'
+import { revertByMerge, revertInTurn } from '../../core/undoing/reverted-texts.ts'
+import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
+import { reinsertInCanvas } from '../../features/history/deleted/canvas-reinsertion.ts'
+import { reinsertPassage } from '../../features/history/deleted/reinsertion.ts'
+import { remerge } from '../../features/history/remerge.ts'
+import { revertChange } from '../../features/history/revert-change.ts'
 import { advance } from '../../logic/edits/advance.ts'
 import { receive, replayAll } from '../../logic/edits/parcels/carrying.ts'
 import { rebased, rebasedFile } from '../../logic/edits/rebase.ts'
@@ -43,15 +43,15 @@ export const works: readonly ((...args: never) => unknown)[] = [
   mentionsIn,
   rebased,
   rebasedFile,
-  reinsertion,
-  remerged,
-  remergedData,
-  cardReinsertion,
+  reinsertPassage,
+  remerge,
+  remergeData,
+  reinsertInCanvas,
   replayAll,
   returnedPassages,
-  reverted,
-  revertedByMerge,
-  revertedInTurn,
+  revertChange,
+  revertByMerge,
+  revertInTurn,
   textHash,
   walked,
   writeJson,

@@ -1,4 +1,7 @@
-/** What restoring sets of a note, and the edits that do it. */
+/**
+ * A note's content is what a restoration or an undo can set: its text, title, tags, fields, date and whether it is in Trash. This file
+ * reads and compares contents, and builds the metadata edits that lead from one to another.
+ */
 
 import type { Aspect } from '../../../src-shared/ipc/past.ts'
 import { namesOf, pathOf, remembering, renamedField } from '../../../src-shared/links/note-names.ts'
@@ -21,7 +24,7 @@ import type { Edited } from '../notes/writes/planned-edit.ts'
 export interface Content extends FieldValues {
   readonly text: string
   readonly title: string | null
-  /** An imported note is named by its title, not by its file. */
+  /** True if an imported note takes its name from its title, and no longer from its file. */
   readonly isRenamed: boolean
   readonly tags: readonly string[]
   readonly trashed: boolean
@@ -34,7 +37,7 @@ export function contentOf(note: NoteMetadata, text: string): Content {
   return { text, title, isRenamed, tags, trashed, updatedAt, ...fieldsWithDefaults(fields) }
 }
 
-/** Null: the note is deleted. */
+/** The content with the pending edits, or null if the note is purged. */
 export function contentIn(document: Document): Content | null {
   const draft = draftOfDocument(document)
   return draft === null || draft.purged ? null : contentOf(draft, document.text)
@@ -60,8 +63,8 @@ export function aspectsBetween(one: Content, other: Content): readonly Aspect[] 
   return [...aspects, ...fieldNames.filter((name) => one[name] !== other[name])]
 }
 
-/** `before` for each value that is still as `after` left it. The caller merges the text. */
-export function undone(now: Content, before: Content, after: Content): Content {
+/** Undoes the change from `before` to `after` in each value that has not changed again since. The caller merges the text. */
+export function revertContent(now: Content, before: Content, after: Content): Content {
   const names = Object.keys(now) as (keyof Content)[]
   const values = names.map((name) => [name, now[name] === after[name] ? before[name] : now[name]])
   const content = Object.fromEntries(values) as Content
@@ -73,7 +76,10 @@ export function undone(now: Content, before: Content, after: Content): Content {
   }
 }
 
-/** Sets all but the text and the place in Trash. `edited` is `document` with its new text. `isAlone`: see `Plan`. */
+/**
+ * Sets all of `target` except the text and `trashed`. `edited` is `document` with its new text. `isAlone` says that the other notes of
+ * the notebook are not restored, so one of them may have taken the note's old path.
+ */
 export function withContent(
   document: Document,
   edited: Document,
@@ -98,8 +104,8 @@ export function withContent(
 }
 
 /**
- * No other note is rewritten, so links that use the note's later name or notebook find it as a former one. With `since`, it has
- * its old path only from then on, so a note that has taken that path keeps its links.
+ * Records the name that the note gives up as a former name, so that links which use it still resolve without being rewritten. With
+ * `since`, the note claims its old path only from that time, so a note that has taken the path keeps its links.
  */
 function formerNameEdits(
   before: Document,

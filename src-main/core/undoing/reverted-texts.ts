@@ -1,4 +1,4 @@
-/** Undoes changes of which only the texts are known. */
+/** Undoes changes by a three-way merge, for callers that know only the texts before and after each change, and not its edits. */
 
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
@@ -15,8 +15,11 @@ export interface RevertedText {
   readonly hasConflict: boolean
 }
 
-/** Undoes one change by a merge. `winner`: whose value a property keeps if both have changed it. */
-export function revertedByMerge(
+/**
+ * Undoes one change in the text `now`. `isShared` says that other devices have edited the note since, perhaps before they saw the
+ * change. `winner` says whose value a property keeps if both have changed it.
+ */
+export function revertByMerge(
   change: TextChange,
   now: string,
   rewrites: readonly Rewrite[],
@@ -40,7 +43,7 @@ export function revertedByMerge(
 }
 
 /** Undoes changes, given oldest first, and keeps what was written between and after them. Without a conflict, nothing of them is left. */
-export function revertedInTurn(
+export function revertInTurn(
   made: readonly TextChange[],
   now: string,
   rewrites: readonly Rewrite[],
@@ -51,7 +54,7 @@ export function revertedInTurn(
   for (const change of made.toReversed()) {
     const texts = followingRewrites([change.after, change.before, text], rewrites, kind)
     const [after, before, later] = texts
-    const reverted = revertedByMerge({ before, after }, later, [], true, kind, 'now')
+    const reverted = revertByMerge({ before, after }, later, [], true, kind, 'now')
     text = splice(later, reverted.changes)
     hasConflict ||= reverted.hasConflict || !hasBothChanges(texts, text)
   }
@@ -67,10 +70,10 @@ function hasBothChanges(texts: Texts, merged: string): boolean {
   const counts = [...texts, merged].map(wordCounts)
   return [...new Set(counts.flatMap((each) => [...each.keys()]))].every((word) => {
     const [base = 0, one = 0, other = 0, result = 0] = counts.map((each) => each.get(word))
-    const apart = one + other - base
-    const isAlike = (one - base) * (other - base) > 0
-    const shared = one > base ? Math.max(one, other) : Math.min(one, other)
-    return isAlike ? (result - apart) * (result - shared) <= 0 : result === apart
+    const ifDistinct = one + other - base
+    const isSameDirection = (one - base) * (other - base) > 0
+    const ifSame = one > base ? Math.max(one, other) : Math.min(one, other)
+    return isSameDirection ? (result - ifDistinct) * (result - ifSame) <= 0 : result === ifDistinct
   })
 }
 

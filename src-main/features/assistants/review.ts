@@ -23,7 +23,7 @@ import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { type ApiError, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { Content } from '../../core/undoing/contents.ts'
-import { revertedInTurn } from '../../core/undoing/reverted-texts.ts'
+import { revertInTurn } from '../../core/undoing/reverted-texts.ts'
 import { rewritesIn } from '../../logic/edits/rewrites/records.ts'
 import { offloadFor } from '../../logic/scheduling/offload.ts'
 import { type NoteRecord, runsOf } from './note-record.ts'
@@ -103,7 +103,7 @@ export class Review {
     }
     if (record?.isCreated) return ok({ before: null, after: sideOf(after) })
     const reverted = await offloadFor(offload, lengthOf(runs)).run(
-      revertedInTurn,
+      revertInTurn,
       textChangesOf(runs),
       after.text,
       rewritesIn(note.fields),

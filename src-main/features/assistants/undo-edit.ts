@@ -12,10 +12,10 @@ import {
   aspectsBetween,
   type Content,
   contentIn,
-  undone,
+  revertContent,
   withContent,
 } from '../../core/undoing/contents.ts'
-import { type RevertedText, revertedInTurn } from '../../core/undoing/reverted-texts.ts'
+import { type RevertedText, revertInTurn } from '../../core/undoing/reverted-texts.ts'
 import {
   type Document,
   dataKindOfDocument,
@@ -82,17 +82,17 @@ function firstUndo(record: NoteRecord, { offload, isAlone, history, report }: Un
         ? withRecords(placed.value, [stepRecord(markOf(record, result))], at)
         : placed
     }
-    const args: Parameters<typeof revertedInTurn> = [
+    const args: Parameters<typeof revertInTurn> = [
       textChangesOf(runs),
       shown.text,
       rewritesOf(planned),
       dataKindOfDocument(planned),
     ]
-    return ok({ work: revertedInTurn, args, length: lengthOf(runs) + shown.text.length, finish })
+    return ok({ work: revertInTurn, args, length: lengthOf(runs) + shown.text.length, finish })
   })
 }
 
-export function textChangesOf(runs: readonly Step[]): Parameters<typeof revertedInTurn>[0] {
+export function textChangesOf(runs: readonly Step[]): Parameters<typeof revertInTurn>[0] {
   return runs.map(({ before, after }) => ({ before: before.text, after: after.text }))
 }
 
@@ -105,7 +105,10 @@ export function withoutRuns(
   runs: readonly Step[],
   { changes }: RevertedText,
 ): Content {
-  const content = runs.reduceRight((later, { before, after }) => undone(later, before, after), now)
+  const content = runs.reduceRight(
+    (later, { before, after }) => revertContent(later, before, after),
+    now,
+  )
   return { ...content, text: splice(now.text, changes) }
 }
 

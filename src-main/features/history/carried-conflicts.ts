@@ -1,4 +1,7 @@
-/** Locates conflicts among edits that still wait for a majority. */
+/**
+ * Locates the conflicts among carried edits: pending edits that devices have exchanged directly while the group had no majority. Such
+ * a conflict has no committed record yet, so the window can mark it in the text but cannot offer a review.
+ */
 
 import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
@@ -9,12 +12,15 @@ import { type Document, dataKindOfDocument, rewritesOf } from '../../logic/edits
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { type NoteHistory, textAt } from '../../storage/history-files/note-history.ts'
 import { cardExcerpts } from './data-notes/card-review.ts'
-import { remergedData } from './data-notes/remerge-data.ts'
+import { remergeData } from './data-notes/remerge-data.ts'
 import type { ReviewedHistory } from './recorded-merges.ts'
-import { remerged } from './remerge.ts'
+import { remerge } from './remerge.ts'
 import { dataPlaces, excerptOf, reviewsOf } from './reviews.ts'
 
-/** In the order of the text. A range that a committed conflict also covers is left out. `history`: null for an uncommitted note. */
+/**
+ * Returns the conflicts in the order of the text, except those that overlap a committed conflict. `history` is null if the note's
+ * creation is not committed yet.
+ */
 export async function carriedConflictsOf(
   history: ReviewedHistory | null,
   document: Document,
@@ -33,10 +39,10 @@ export async function carriedConflictsOf(
 
 function excerptsOf(spans: readonly Span[], document: Document): readonly ConflictExcerpt[] {
   if (dataKindOfDocument(document) === 'canvas') return cardExcerpts(spans, document.text)
-  return joined(spans).map((span) => excerptOf(span, document.text))
+  return joinOverlapping(spans).map((span) => excerptOf(span, document.text))
 }
 
-/** None if the texts that were merged are not known here. */
+/** Repeats one merge to find its conflicts in the current text. Finds none if this device lacks the texts that were merged. */
 async function spansOf(
   { base, changes, over }: MergedFrom,
   history: NoteHistory,
@@ -53,11 +59,11 @@ async function spansOf(
   if (kind !== null) {
     const texts = [original, theirs, splice(original, changes)] as const
     return dataPlaces(
-      await thread.run(remergedData, kind, 'merge', texts, text, rewritesOf(document)),
+      await thread.run(remergeData, kind, 'merge', texts, text, rewritesOf(document)),
       text,
     )
   }
-  const merged = await thread.run(remerged, original, theirs, changes, text, rewritesOf(document))
+  const merged = await thread.run(remerge, original, theirs, changes, text, rewritesOf(document))
   return merged.conflicts
 }
 
@@ -71,8 +77,8 @@ function overlap(one: Span, other: Span): boolean {
   return common > 0 || (common === 0 && (one.from === one.to || other.from === other.to))
 }
 
-/** Several merges may dispute one place. */
-function joined(spans: readonly Span[]): readonly Span[] {
+/** Several merges may conflict in the same range, which should be marked only once. */
+function joinOverlapping(spans: readonly Span[]): readonly Span[] {
   const all: Span[] = []
   for (const span of spans.toSorted((one, other) => one.from - other.from)) {
     const last = all.at(-1)

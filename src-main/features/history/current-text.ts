@@ -1,4 +1,4 @@
-/** Connects a note's committed versions with the text on the screen. */
+/** Relates a note's committed versions to its current text, which is the committed text with the pending edits on top. */
 
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -10,17 +10,17 @@ import {
   type NoteHistory,
 } from '../../storage/history-files/note-history.ts'
 
-/** The changes from the text of the document's note to the text on the screen. */
+/** The changes that lead from the committed text to the current text. */
 export function pendingChanges({ note, pending }: Document): readonly Changes[] {
   const edits = pending.commands.flatMap((each) =>
     each.kind === 'note.change' ? [each.changes] : [],
   )
   // After a restart, or during a long merge, the pending commands are based on another revision.
-  const isElsewhere = note !== null && note.rev !== pending.base
-  return isElsewhere ? [diff(note.body, pending.baseText), ...edits] : edits
+  const hasOtherBase = note !== null && note.rev !== pending.base
+  return hasOtherBase ? [diff(note.body, pending.baseText), ...edits] : edits
 }
 
-/** The changes from `rev` to the text on the screen; null if one of them is not known here. */
+/** The changes that lead from the revision `rev` to the current text, or null if this device lacks one of them. */
 export function changesSince(
   history: NoteHistory,
   document: Document,

@@ -1,3 +1,8 @@
+/**
+ * Copies history files between members. A snapshot carries no history, so a device that has installed one lacks the old versions of
+ * its notes. It scans for such notes in the background and fetches their files one at a time. It also serves its own files.
+ */
+
 import { z } from 'zod'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
@@ -32,11 +37,10 @@ const responseSchema = z.union([
   z.strictObject({ bytes: z.base64(), size: z.int().min(0).max(fetchedBytesMax) }),
 ])
 
-/** A snapshot carries no history, so this fetches it from other members, one note at a time, in the background. */
 export class HistoryFetcher {
   readonly #ports: HistoryFetcherPorts
   readonly #answering: AnsweringPeers
-  #cancel: () => void = () => undefined
+  #cancelTimer: () => void = () => undefined
   #isScanning = false
   #isClosed = false
   /** The last scan found no peer that has what is missing. */
@@ -48,12 +52,12 @@ export class HistoryFetcher {
     ports.peers.on(historyRequest, requestSchema, (request) => this.#respond(request))
   }
 
-  /** Starts early if all history is missing, as after joining. */
+  /** Schedules the first scan. It comes early if this device has no history at all, as after joining. */
   begin(): void {
     this.#ports.history
       .isFresh()
       .then((isFresh) => this.scheduleScan(isFresh ? snapshotScanMs : firstScanMs))
-      .catch((error: unknown) => this.#failed(error))
+      .catch((error: unknown) => this.#logFailure(error))
   }
 
   onPeerConnected(): void {
@@ -61,16 +65,16 @@ export class HistoryFetcher {
   }
 
   scheduleScan(ms: number): void {
-    this.#cancel()
-    if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#scan())
+    this.#cancelTimer()
+    if (!this.#isClosed) this.#cancelTimer = this.#ports.clock.after(ms, () => void this.#scan())
   }
 
   close(): void {
     this.#isClosed = true
-    this.#cancel()
+    this.#cancelTimer()
   }
 
-  /** Fetches one note's history now. True: it is complete. */
+  /** Requests one note's history from each member in turn. Resolves to whether the history is complete afterwards. */
   async fetch(id: NoteId): Promise<boolean> {
     for await (const from of this.#answering.each()) {
       const bytes = await this.#read(from, id)
@@ -79,7 +83,7 @@ export class HistoryFetcher {
     return false
   }
 
-  #failed(error: unknown): void {
+  #logFailure(error: unknown): void {
     this.#ports.log.warn(`app: cannot fetch note history: ${String(error)}`)
   }
 
@@ -97,33 +101,33 @@ export class HistoryFetcher {
       const lacking = isAnyPeerOnline ? await this.#ports.history.lacking(notesPerScan) : []
       let found = 0
       for (const id of lacking) if (!this.#isClosed && (await this.fetch(id))) found++
-      const isAll = isAnyPeerOnline && lacking.length < notesPerScan && found === lacking.length
-      this.#isStalled = !isAll && found === 0
-      if (!isAll) this.scheduleScan(found > 0 ? nextScanMs : idleScanMs)
+      const isDone = isAnyPeerOnline && lacking.length < notesPerScan && found === lacking.length
+      this.#isStalled = !isDone && found === 0
+      if (!isDone) this.scheduleScan(found > 0 ? nextScanMs : idleScanMs)
     } catch (error) {
-      this.#failed(error)
+      this.#logFailure(error)
     } finally {
       this.#isScanning = false
     }
   }
 
-  /** Reads in chunks, at most `fetchedBytesMax`. Null: the member has no such history, or gave no valid answer. */
+  /** Downloads a history file in chunks. Resolves to null if the member lacks it, or its response is missing, invalid or too large. */
   async #read(from: DeviceId, id: NoteId): Promise<Uint8Array | null> {
     const chunks: Buffer[] = []
-    for (let have = 0; ; ) {
+    for (let received = 0; ; ) {
       const response = await this.#answering.request(
         from,
         historyRequest,
-        { id, from: have },
+        { id, from: received },
         chunkTimeoutMs,
       )
       const parsed = response.ok ? responseSchema.safeParse(response.value) : null
       if (parsed?.success !== true || parsed.data === null) return null
       const chunk = Buffer.from(parsed.data.bytes, 'base64')
       chunks.push(chunk)
-      have += chunk.length
-      if (have >= parsed.data.size) return Buffer.concat(chunks)
-      if (chunk.length === 0 || have > fetchedBytesMax) return null
+      received += chunk.length
+      if (received >= parsed.data.size) return Buffer.concat(chunks)
+      if (chunk.length === 0 || received > fetchedBytesMax) return null
     }
   }
 }

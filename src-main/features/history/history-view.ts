@@ -1,3 +1,5 @@
+/** The read side of one note's history: its list of versions, the text of a version, and its conflicts. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
@@ -69,7 +71,7 @@ export interface HistoryViewPorts {
   readonly offload: Offload
 }
 
-/** Answers queries about a note's history. Fetches missing history from other members on demand. */
+/** When a query needs versions that this device lacks, they are fetched from the other members first. */
 export class HistoryView {
   readonly #ports: HistoryViewPorts
 
@@ -77,18 +79,19 @@ export class HistoryView {
     this.#ports = ports
   }
 
+  /** One page of versions, newest first. The cursor is the last revision of the previous page. */
   async versions(id: NoteId, request: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
     const before = request.cursor === null ? Number.POSITIVE_INFINITY : Number(request.cursor)
     if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: invalid' })
     const history = await this.whole(id)
     if (history === null)
-      return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(none)
+      return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(emptyHistory)
     const all = versionsOf(history).filter(({ rev }) => rev < before)
-    const versions = all.slice(0, request.limit).map((version) => listed(history, version))
+    const versions = all.slice(0, request.limit).map((version) => describeVersion(history, version))
     const last = versions.at(-1)
-    const isMore = all.length > versions.length && last !== undefined
+    const hasMore = all.length > versions.length && last !== undefined
     const { isComplete } = history
-    const cursor = isMore ? String(last.rev) : null
+    const cursor = hasMore ? String(last.rev) : null
     return ok({ versions, cursor, isComplete, kept: retainedOf(history) })
   }
 
@@ -96,32 +99,33 @@ export class HistoryView {
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
     if (rev < 1 || rev > note.rev) return fail(noSuchVersion(rev, note.rev))
-    if (rev < oldestRetainedRev(note)) return fail(forgotten)
+    if (rev < oldestRetainedRev(note)) return fail(versionDeleted)
     let history = await this.#ports.history.read(note)
     if (!hasTextAt(history, rev)) history = (await this.whole(id)) ?? history
     const text = textAt(history, rev)
     const version = history.known.get(rev)?.version
-    if (text === null || version === undefined) return fail(notHere)
+    if (text === null || version === undefined) return fail(versionUnavailable)
     return ok({ ...version, text })
   }
 
+  /** The edits between two revisions and the text before them, from which `revert.ts` undoes them. */
   async change(id: NoteId, { from, to }: RevisionRange): Promise<Outcome<OldChange, ApiError>> {
     if (from >= to)
       return fail({ kind: 'malformed', message: 'from: expected a revision before `to`' })
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
     if (from < 1 || to > note.rev) return fail(noSuchVersion(from < 1 ? from : to, note.rev))
-    if (from < oldestRetainedRev(note)) return fail(forgotten)
+    if (from < oldestRetainedRev(note)) return fail(versionDeleted)
     let history = await this.#ports.history.read(note)
     if (changesBetween(history, from, note.rev) === null)
       history = (await this.whole(id)) ?? history
     const before = textAt(history, from)
     const changes = changesBetween(history, from, to)
-    if (before === null || changes === null) return fail(notHere)
+    if (before === null || changes === null) return fail(versionUnavailable)
     return ok({ from, to, history, before, changes })
   }
 
-  /** Fetches what is missing from other members. Null: the note is not committed. */
+  /** Reads the history, and tries to fetch what is missing. It may still be incomplete. Resolves to null for an uncommitted note. */
   async whole(id: NoteId): Promise<NoteHistory | null> {
     const { history, fetcher } = this.#ports
     const note = await this.#ports.note(id)
@@ -131,23 +135,26 @@ export class HistoryView {
     return history.read((await this.#ports.note(id)) ?? note)
   }
 
-  /** The commands that changed the note, as far as they can be had. Never rejects. */
+  /** The commands that changed the note, as far as this device or a connected member has them. Never rejects. */
   async commands(id: NoteId): Promise<readonly NoteCommand[]> {
-    await this.whole(id).catch(() => null) // what this device has will do
+    await this.whole(id).catch(() => null) // if the fetch fails, the local history is used
     return this.#ports.history.commands(id).catch(() => [])
   }
 
   /** The note with its pending edits, as of now; null if there is none. */
   async document(id: NoteId): Promise<Document | null> {
     const { documents } = this.#ports
-    await this.#ports.note(id) // its text may have left memory
+    await this.#ports.note(id) // loads the text if it was evicted
     const open = documents.find(id)
     if (open === null) return null
     documents.release(open)
     return open.document
   }
 
-  /** The edit that forgets the versions before `before`. It carries the hash of the oldest text that is kept. */
+  /**
+   * Builds the edit for "Delete older versions", which deletes those before the revision `before`. The edit carries the hash of the
+   * oldest text that is kept.
+   */
   async toForget(id: NoteId, before: number): Promise<Outcome<MetadataEdit, ApiError>> {
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
@@ -161,7 +168,7 @@ export class HistoryView {
     return ok({ kind: 'forget', before, text: textHash(historyStart.value.text) })
   }
 
-  /** Asks no other member, because a write waits for it. */
+  /** Finds a revision that had exactly this text. It reads only the local history, because a write is waiting for the result. */
   async revisionOf(id: NoteId, text: string): Promise<number | null> {
     const note = await this.#ports.note(id)
     return note === undefined ? null : revisionOf(await this.#ports.history.read(note), text)
@@ -177,7 +184,7 @@ export class HistoryView {
     return document === null ? fail(noSuchNote) : ok(reviewsOf(history, document))
   }
 
-  /** The conflicts among edits that no majority has yet; null: there are none. One whose place is unknown here is not listed. */
+  /** The conflicts among edits that no majority has yet, or null if there are none. Those that cannot be located are left out. */
   async carriedConflicts(id: NoteId): Promise<readonly ConflictExcerpt[] | null> {
     const { documents, offload } = this.#ports
     const known = documents.get(id)
@@ -186,7 +193,7 @@ export class HistoryView {
     return carriedConflictsOf(history, documents.get(id) ?? known, offload)
   }
 
-  /** The history with the base texts of the note's conflicts, if this device or a connected member has them. */
+  /** The history with the note's conflicts located. Fetches the base texts of their merges if this device lacks them. */
   async forReview(note: Note): Promise<ReviewedHistory> {
     const history = await this.#ports.history.read(note)
     const isKnown = note.conflicts.every(
@@ -197,7 +204,7 @@ export class HistoryView {
   }
 }
 
-function listed(history: NoteHistory, version: NoteVersion): NoteVersion {
+function describeVersion(history: NoteHistory, version: NoteVersion): NoteVersion {
   const changes = history.known.get(version.rev)?.changes
   const renames = history.renames
     ?.get(version.rev)
@@ -227,14 +234,14 @@ function noSuchVersion(rev: number, newest: number): ApiError {
 }
 
 /** The history of a note whose creation is still pending. */
-const none: HistoryPage = {
+const emptyHistory: HistoryPage = {
   versions: [],
   cursor: null,
   isComplete: true,
   kept: { from: 1, at: null, policy: 'everything' },
 }
 
-export const forgotten: ApiError = userError(
+export const versionDeleted: ApiError = userError(
   'not-found',
   message('history.deleted', 'This version was deleted from all devices.'),
 )
@@ -245,7 +252,7 @@ const reviewFirst: ApiError = userError(
     'A conflict in this note needs these versions. Review the conflict first.',
   ),
 )
-export const notHere: ApiError = userError(
+export const versionUnavailable: ApiError = userError(
   'not-now',
   message(
     'history.offline',

@@ -1,4 +1,5 @@
-/** Renumbers an ordered list after an item has left it or come back. */
+/** Renumbers an ordered Markdown list after a conflict's resolution has removed an item, or a deleted item was put back. */
+
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { indentOf } from '../../../src-shared/merging/segments.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
@@ -8,7 +9,7 @@ interface ItemNumber extends Span {
   readonly value: number
 }
 
-const numbered = /^([ \t]*)(\d{1,9})([.)])(?:\s|$)/
+const itemStart = /^([ \t]*)(\d{1,9})([.)])(?:\s|$)/
 
 function lineAt(text: string, at: number): Span {
   const end = text.indexOf('\n', at)
@@ -21,9 +22,9 @@ function lineAt(text: string, at: number): Span {
 /** The numbers of the item at `at` and of its siblings, in order. */
 function numbersAround(text: string, at: number): readonly ItemNumber[] {
   const start = lineAt(text, at)
-  const own = numbered.exec(text.slice(start.from, start.to))
-  if (own === null) return []
-  const indent = indentOf(own[0])
+  const item = itemStart.exec(text.slice(start.from, start.to))
+  if (item === null) return []
+  const indent = indentOf(item[0])
   const walk = (first: number, next: (line: Span) => number): ItemNumber[] => {
     const found: ItemNumber[] = []
     for (let position = first; position >= 0 && position <= text.length; ) {
@@ -31,8 +32,8 @@ function numbersAround(text: string, at: number): readonly ItemNumber[] {
       const content = text.slice(line.from, line.to)
       position = next(line)
       if (content.trim() === '' || indentOf(content) > indent + 1) continue
-      const [, space = '', digits = '', sign] = numbered.exec(content) ?? []
-      if (sign !== own[3] || indentOf(content) < indent - 1) break
+      const [, space = '', digits = '', sign] = itemStart.exec(content) ?? []
+      if (sign !== item[3] || indentOf(content) < indent - 1) break
       const from = line.from + space.length
       found.push({ from, to: from + digits.length, value: Number(digits) })
     }
@@ -55,12 +56,13 @@ export function firstItemAt(text: string, at: number): ItemNumber | undefined {
 }
 
 export interface NumberedList {
-  /** A position in one of its items' first lines. */
+  /** A position in the first line of any item of the list. */
   readonly at: number
   readonly first: number
 }
 
-export function numberingFrom(text: string, lists: readonly NumberedList[]): Changes {
+/** Returns the changes that make each list count up from its `first` number. */
+export function renumberLists(text: string, lists: readonly NumberedList[]): Changes {
   const edits = new Map<number, Replacement>()
   for (const { at, first } of lists) {
     for (const [index, { from, to, value }] of numbersAround(text, at).entries()) {

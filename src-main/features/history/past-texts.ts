@@ -1,4 +1,4 @@
-/** Walks through a note's texts, from the one on the screen back to the oldest that is kept. */
+/** Reconstructs a note's old texts by undoing its changes one by one, from the current text back to the oldest retained version. */
 
 import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
@@ -11,15 +11,15 @@ import {
 import type { Document } from '../../logic/edits/document.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import { pendingChanges } from './current-text.ts'
-import { composed } from './replacements.ts'
+import { composeChanges } from './replacements.ts'
 
-/** Other work gets a turn this often during a walk, in ms. */
+/** A long walk through the history yields to the event loop this often. */
 export const walkSliceMs = 8
 
 export interface PastText {
   readonly rev: number
   readonly text: string
-  /** Leads here from the text before this one in the walk; null after a gap in the history. */
+  /** The changes that turn the next newer text into this one. Null if versions between the two are missing. */
   readonly undoing: Changes | null
 }
 
@@ -30,10 +30,10 @@ export function oldestShownRev(note: Pick<Note, 'historyStart'>, document?: Docu
   return Math.max(oldestRetainedRev(note), ...limits)
 }
 
-/** `document` must have the history's note; without it, the screen shows that note's text. */
+/** Yields the committed texts, newest first. `document` supplies the pending edits, and must be at the history's revision. */
 export function* pastTexts(history: NoteHistory, document?: Document): Iterable<PastText> {
   const { note, known, texts } = history
-  const pending = composed(note.body, document === undefined ? [] : pendingChanges(document))
+  const pending = composeChanges(note.body, document === undefined ? [] : pendingChanges(document))
   yield { rev: note.rev, text: note.body, undoing: invert(pending, removedBy(note.body, pending)) }
   let text: string | null = note.body
   for (let rev = note.rev - 1, oldest = oldestShownRev(note, document); rev >= oldest; rev--) {

@@ -1,4 +1,7 @@
-/** Reads the texts of a note's conflict records from its history, and has them merged again. */
+/**
+ * Locates the conflicts of a note's conflict records. A record names only the revisions that were merged, so their texts are read from
+ * the history and merged again, in a worker thread if they are long.
+ */
 
 import { type DataKind, dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
@@ -12,11 +15,14 @@ import {
 import { rewritesIn } from '../../logic/edits/rewrites/records.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { type NoteHistory, textAt } from '../../storage/history-files/note-history.ts'
-import { type DataConflicts, type RecordKind, remergedData } from './data-notes/remerge-data.ts'
-import { type Remerged, remerged } from './remerge.ts'
+import { type DataConflicts, type RecordKind, remergeData } from './data-notes/remerge-data.ts'
+import { type Remerged, remerge } from './remerge.ts'
 
 export interface ReviewedHistory extends NoteHistory {
-  /** By the index of the conflict record. Missing: the history needed is not on this device, or the changes were too long for the conflict record. */
+  /**
+   * The conflicts of each record, by the record's log index. A record is absent if this device lacks its versions, or if its edit was
+   * too long to be recorded.
+   */
   readonly merges: ReadonlyMap<number, Remerged | DataConflicts>
 }
 
@@ -29,16 +35,19 @@ export async function withMerges(history: NoteHistory, offload: Offload): Promis
   return { ...history, merges }
 }
 
-/** A window requests it again after each keystroke, and a long text takes seconds to merge. Edits keep a note's conflict records the same objects. */
-const known = new WeakMap<TextConflictRecord, Promise<Remerged | DataConflicts>>()
+/**
+ * A window requests the reviews again after each keystroke, and a long text takes seconds to merge. The record can be the key because
+ * it stays the same object when its note is edited.
+ */
+const mergeCache = new WeakMap<TextConflictRecord, Promise<Remerged | DataConflicts>>()
 
 function mergeOf(
   record: TextConflictRecord,
   history: NoteHistory,
   offload: Offload,
 ): Promise<Remerged | DataConflicts> | null {
-  const before = known.get(record)
-  if (before !== undefined) return before
+  const cached = mergeCache.get(record)
+  if (cached !== undefined) return cached
   const { base, over, rev, changes } = record
   const text = textAt(history, base)
   const theirs = textAt(history, over[1])
@@ -49,17 +58,18 @@ function mergeOf(
   const mergeData = (dataKind: DataKind, as: RecordKind, mine: string): Promise<DataConflicts> => {
     const thread = offloadFor(offload, Math.max(theirs.length, result.length))
     const found = thread.run(
-      remergedData,
+      remergeData,
       dataKind,
       as,
       [text ?? '', theirs, mine],
       result,
       rewrites,
     )
-    known.set(record, found)
+    mergeCache.set(record, found)
     return found
   }
   if (isRemoval(record)) {
+    // This was no merge: another app saved the note and removed text (`base` is 0), or brought back text deleted since `base`.
     if (base > 0 && text === null) return null
     if (kind !== null) return mergeData(kind, base === 0 ? 'removal' : 'return', result)
     const passages =
@@ -67,19 +77,20 @@ function mergeOf(
         ? Promise.resolve(removedPassages(theirs, result))
         : offloadFor(offload, result.length).run(returnedPassages, text ?? '', theirs, result)
     const removal = passages.then((found) => removalOf(found, result))
-    known.set(record, removal)
+    mergeCache.set(record, removal)
     return removal
   }
   if (text === null || changes === null) return null
-  // Apply does not check a conflict record's changes, because it lacks the base text.
+  // The state machine cannot check that a record's changes fit their base text, because it no longer has that text.
   if (misfit(changes, text) !== null) return null
   if (kind !== null) return mergeData(kind, 'merge', splice(text, changes))
   const thread = offloadFor(offload, Math.max(text.length, theirs.length))
-  const merging = thread.run(remerged, text, theirs, changes, result, rewrites)
-  known.set(record, merging)
+  const merging = thread.run(remerge, text, theirs, changes, result, rewrites)
+  mergeCache.set(record, merging)
   return merging
 }
 
+/** Presents the passages as conflicts: "mine" leaves what the other app saved, and "theirs" reverses it. */
 function removalOf(passages: readonly RemovedPassage[], after: string): Remerged {
   const conflicts = passages.map((passage) => {
     const { from, to, theirs } = passage

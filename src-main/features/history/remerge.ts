@@ -1,4 +1,8 @@
-/** A conflict record holds what went into a merge, not its conflicts. They are found by merging again. */
+/**
+ * Finds the conflicts of a past merge by merging again, because a conflict record holds only the merge's inputs.
+ *
+ * "Theirs" is the text that was committed first, and "mine" is the edit that was merged into it, whichever device is looking.
+ */
 
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -15,7 +19,7 @@ import { type Swap, swapsFor } from './choices/swaps.ts'
 export interface Conflict extends Span {
   readonly mine: string
   readonly theirs: string
-  /** What stood there before both edits. A removal has only one edit. */
+  /** The text before both edits. Absent if the conflict is about another app's save, which is a single edit. */
   readonly original?: string
   /** What choosing each side changes. */
   readonly swaps: Readonly<Record<'mine' | 'theirs', readonly Swap[]>>
@@ -26,15 +30,18 @@ export interface Remerged {
   readonly conflicts: readonly Conflict[]
 }
 
-/** `result` is what the merge gave at the time. Another version of the app may have merged differently. */
-export function remerged(
+/**
+ * `changes` is my edit of `base`, and `result` is the text that the merge produced at the time. Another version of the app may have
+ * merged differently, so the ranges that are found now are mapped into `result`.
+ */
+export function remerge(
   base: string,
-  first: string,
+  committedText: string,
   changes: Changes,
   result: string,
   rewrites: readonly Rewrite[],
 ): Remerged {
-  const given = followingRewrites([base, first, splice(base, changes)], rewrites, null)
+  const given = followingRewrites([base, committedText, splice(base, changes)], rewrites, null)
   const texts = withSettledTasks(given)
   const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts, null)
@@ -47,13 +54,16 @@ export function remerged(
   const conflicts: Conflict[] = []
   for (const [at, { base: old, committed, ours }] of positions.entries()) {
     const range = ranges[at] as Span
-    const room = { from: conflicts.at(-1)?.to ?? 0, to: ranges[at + 1]?.from ?? result.length }
+    const searchRange = {
+      from: conflicts.at(-1)?.to ?? 0,
+      to: ranges[at + 1]?.from ?? result.length,
+    }
     const parts = { base: { whole: before, range: old }, merged: { whole: after, range } }
-    const own = { whole: myText, range: ours }
-    const other = { whole: theirText, range: committed }
+    const myPart = { whole: myText, range: ours }
+    const theirPart = { whole: theirText, range: committed }
     const swaps = {
-      mine: swapsFor({ ...parts, chosen: own, rejected: other }, room),
-      theirs: swapsFor({ ...parts, chosen: other, rejected: own }, room),
+      mine: swapsFor({ ...parts, chosen: myPart, rejected: theirPart }, searchRange),
+      theirs: swapsFor({ ...parts, chosen: theirPart, rejected: myPart }, searchRange),
     }
     const touched = [...swaps.mine, ...swaps.theirs].map(({ rejected }) => rejected)
     conflicts.push({

@@ -1,4 +1,5 @@
-/** Converts between recorded changes and lists of replacements. */
+/** Converts between change sets, as the history records them, and lists of replaced ranges, which are easier to compare. */
+
 import type { EditExtent } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import {
@@ -15,14 +16,15 @@ export interface Replacement {
   readonly insert: string
 }
 
-export function composed(text: string, [first, ...rest]: readonly Changes[]): Changes {
+/** Combines consecutive change sets of `text` into one. An empty list gives the change set that keeps everything. */
+export function composeChanges(text: string, [first, ...rest]: readonly Changes[]): Changes {
   return first === undefined ? normalize([text.length]) : composeAll([first, ...rest])
 }
 
-/** What really differs, in order: a passage that was typed or pasted again is no change. */
+/** The ranges that `changes` really alters, in order. Text that it replaces with the same text is left out. */
 export function replacementsOf(text: string, changes: Changes): readonly Replacement[] {
-  return joined(changes, 0).flatMap(({ from, to, insert }) =>
-    joined(diff(text.slice(from, to), insert), from),
+  return toReplacements(changes, 0).flatMap(({ from, to, insert }) =>
+    toReplacements(diff(text.slice(from, to), insert), from),
   )
 }
 
@@ -37,10 +39,11 @@ export function changesOf(replacements: readonly Replacement[], length: number):
   return normalize([...sections, length - done])
 }
 
+/** Summarizes where an edit was made and how large it is. `gap` is the largest distance between two neighboring replacements. */
 export function extentOf(changes: Changes): EditExtent {
-  const all = joined(changes, 0)
-  // Typing also renumbers a list and aligns a table.
-  const typed = all.filter(({ from, to, insert }) => !isUpkeep(insert, to - from))
+  const all = toReplacements(changes, 0)
+  // The editor renumbers lists and aligns tables during typing. Those edits do not show where the user was writing.
+  const typed = all.filter(({ from, to, insert }) => !isAutomaticEdit(insert, to - from))
   const places = typed.length > 0 ? typed : all
   return {
     from: places[0]?.from ?? 0,
@@ -54,12 +57,12 @@ export function extentOf(changes: Changes): EditExtent {
   }
 }
 
-function isUpkeep(insert: string, removed: number): boolean {
+function isAutomaticEdit(insert: string, removed: number): boolean {
   return removed <= 2 && /^(?:\d{0,2}|[ -]+)$/.test(insert)
 }
 
-/** Adjacent sections become one replacement. */
-function joined(changes: Changes, start: number): readonly Replacement[] {
+/** Adjacent sections become one replacement. `start` is added to all positions. */
+function toReplacements(changes: Changes, start: number): readonly Replacement[] {
   const found: Replacement[] = []
   let to = start
   for (const section of changes) {

@@ -1,4 +1,7 @@
-/** Undoes the changes between two revisions, and keeps all later ones. */
+/**
+ * "Undo this change": previews or writes a new edit that undoes the changes between two revisions, and keeps all later ones. This file
+ * reads the history and writes the note; `revert-change.ts` computes the edit.
+ */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -16,7 +19,7 @@ import { spliceAll } from '../../logic/edits/text.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { changesSince, isEditedByOthers } from './current-text.ts'
 import type { HistoryView, OldChange, RevisionRange } from './history-view.ts'
-import { reverted } from './reverted.ts'
+import { revertChange } from './revert-change.ts'
 
 export interface RevertPorts {
   readonly historyView: Pick<HistoryView, 'change' | 'document'>
@@ -32,8 +35,8 @@ export async function previewRevert(
   if (!change.ok) return change
   const document = await historyView.document(id)
   if (document === null) return fail(noSuchNote)
-  const { args, length } = plan(change.value, document)
-  const { changes, isOverlapping } = await offloadFor(offload, length).run(reverted, ...args)
+  const { args, length } = planRevert(change.value, document)
+  const { changes, isOverlapping } = await offloadFor(offload, length).run(revertChange, ...args)
   const current = document.text
   return ok({ ...range, current, text: splice(current, changes), isOverlapping })
 }
@@ -48,17 +51,18 @@ export async function revert(
   const change = await historyView.change(id, range)
   if (!change.ok) return change
   const edit = offloaded(offload, (document) =>
-    ok({ ...plan(change.value, document), work: reverted, finish: pushRestoration }),
+    ok({ ...planRevert(change.value, document), work: revertChange, finish: pushRestoration }),
   )
   return writes.changeAmended(id, edit, wait)
 }
 
-function plan({ history, before, changes, to }: OldChange, document: Document) {
+/** The arguments for `revertChange`, and the text length that decides whether it runs in a worker thread. */
+function planRevert({ history, before, changes, to }: OldChange, document: Document) {
   const later = changesSince(history, document, to) ?? [
     diff(spliceAll(before, changes), document.text),
   ]
   const author = history.known.get(to)?.version.deviceId ?? document.client
-  const args: Parameters<typeof reverted> = [
+  const args: Parameters<typeof revertChange> = [
     before,
     changes,
     later,

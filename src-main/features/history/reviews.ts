@@ -1,4 +1,9 @@
-/** Reviews of merges: both sides' text and the current text at each conflict, and the edit that a choice results in. */
+/**
+ * Lists and resolves a note's reviews. A review presents one conflict record to the user: two competing titles, or a merge with its
+ * conflicts, which the API calls `places`. For each conflict the user keeps one side or both, or types a new text.
+ *
+ * "Theirs" is the edit that was committed first, and "mine" is the one that was merged into it, whichever device is looking.
+ */
 
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -30,21 +35,21 @@ import { between } from '../../logic/edits/merge-offline.ts'
 import { isRemoval } from '../../logic/edits/removal.ts'
 import { resolve } from '../../logic/edits/resolving.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
-import { chosenText } from './choices/chosen-text.ts'
+import { applySwaps } from './choices/chosen-text.ts'
 import { changesSince } from './current-text.ts'
 import { basePlaces, withBaseChoices } from './data-notes/base-review.ts'
 import { cardPlaces, withCardChoices } from './data-notes/card-review.ts'
 import type { DataConflicts } from './data-notes/remerge-data.ts'
-import { firstNumberAt, type NumberedList, numberingFrom } from './list-numbers.ts'
+import { firstNumberAt, type NumberedList, renumberLists } from './list-numbers.ts'
 import type { ReviewedHistory } from './recorded-merges.ts'
 import type { Conflict } from './remerge.ts'
-import { changesOf, composed, type Replacement } from './replacements.ts'
+import { changesOf, composeChanges, type Replacement } from './replacements.ts'
 
 export interface ResolveReview {
   /** `Review.id`. */
   readonly review: string
   readonly as: ReviewChoice
-  /** One for each conflict, in order; absent: the same for all. */
+  /** A choice for each conflict, in order. If it is absent, `as` applies to all. */
   readonly places?: readonly ConflictChoice[] | undefined
 }
 
@@ -64,10 +69,10 @@ export function reviewsOf(history: ReviewedHistory, document: Document): readonl
     const deviceId = history.authorOf?.(record) ?? record.client
     const common = { id: reviewId(record), rev, deviceId, at }
     if (record.kind === 'title') {
-      const given = [...(history.renames?.values() ?? [])]
+      const lostRename = [...(history.renames?.values() ?? [])]
         .flat()
         .findLast(({ index, title }) => index < record.index && title === record.lost)
-      const author = given && { lostDeviceId: given.deviceId }
+      const author = lostRename && { lostDeviceId: lostRename.deviceId }
       return { kind: 'title', ...common, lost: record.lost, ...author, title: note.title }
     }
     const { base, over } = record
@@ -95,10 +100,12 @@ function placesOf(
   return places?.map(withoutRepeatedSides) ?? null
 }
 
+/** Locates the conflicts of a canvas or a base in its current text. */
 export function dataPlaces(merged: DataConflicts, text: string): readonly ReviewConflict[] {
   return merged.kind === 'canvas' ? cardPlaces(merged.conflicts, text) : basePlaces(merged, text)
 }
 
+/** The other devices that wrote the revisions with which the record's edit was merged. */
 function authorsOf(
   { known }: NoteHistory,
   { over, client }: TextConflictRecord,
@@ -113,18 +120,22 @@ function authorsOf(
 
 interface CurrentConflict extends Omit<Conflict, 'swaps'> {
   /** What replaces the range if that side is chosen. */
-  readonly keeping: (side: 'mine' | 'theirs') => string
+  readonly textIfChosen: (side: 'mine' | 'theirs') => string
 }
 
-function toReviewConflict({ keeping, ...conflict }: CurrentConflict, text: string): ReviewConflict {
+function toReviewConflict(
+  { textIfChosen, ...conflict }: CurrentConflict,
+  text: string,
+): ReviewConflict {
   return {
     ...conflict,
     ...excerptOf(conflict, text),
-    keepingMine: keeping('mine'),
-    keepingTheirs: keeping('theirs'),
+    keepingMine: textIfChosen('mine'),
+    keepingTheirs: textIfChosen('theirs'),
   }
 }
 
+/** Leaves out the result of choosing a side where it equals that side's text, which the response has anyway. */
 function withoutRepeatedSides({
   keepingMine,
   keepingTheirs,
@@ -150,7 +161,7 @@ export function excerptOf({ from, to }: Span, text: string): ConflictExcerpt {
   }
 }
 
-/** The conflicts with their ranges in the text on the screen. Null if they are not known here. */
+/** The conflicts with their ranges in the current text, or null if this device lacks the versions to locate them. */
 function currentConflicts(
   history: ReviewedHistory,
   document: Document,
@@ -164,13 +175,14 @@ function currentConflicts(
   for (const { swaps, ...conflict } of merged.conflicts) {
     const now = since.reduce<Span>(mapRange, conflict)
     if (now.from < (found.at(-1)?.to ?? 0)) continue // later edits have joined two conflicts
-    const keeping = (side: 'mine' | 'theirs') => chosenText(document.text, now, swaps[side], since)
-    found.push({ ...conflict, ...now, keeping })
+    const textIfChosen = (side: 'mine' | 'theirs') =>
+      applySwaps(document.text, now, swaps[side], since)
+    found.push({ ...conflict, ...now, textIfChosen })
   }
   return found
 }
 
-/** Ends the review of a merge; `history` is the note's. */
+/** Writes the user's choice to the note, and marks the conflict record as resolved. */
 export function resolveReview(
   writes: Pick<Writes, 'changeAmended'>,
   history: ReviewedHistory,
@@ -207,12 +219,12 @@ function changesOfChoice(
   const { text } = document
   const merged = history.merges.get(record.index)
   if (merged === undefined || !('kind' in merged)) {
-    const changes = chosen(history, document, record, as)
-    return changes === null || breaksScene(text, changes) ? fail(notKnown) : ok(changes)
+    const changes = changesOfTextChoice(history, document, record, as)
+    return changes === null || breaksScene(text, changes) ? fail(notComparable) : ok(changes)
   }
   const choices =
     typeof as === 'string' ? merged.conflicts.map(() => (as === 'done' ? 'both' : as)) : as
-  if (choices.length !== merged.conflicts.length) return fail(notKnown)
+  if (choices.length !== merged.conflicts.length) return fail(notComparable)
   const after =
     merged.kind === 'canvas'
       ? withCardChoices(merged.conflicts, text, choices)
@@ -220,13 +232,13 @@ function changesOfChoice(
   return after === null ? fail(unreadableData) : ok(between(text, after))
 }
 
-/** The conflict may lie in a damaged scene that a readable one has replaced since. */
+/** Whether the changes would make a drawing unreadable. The conflict may lie in a damaged scene that has been replaced since. */
 function breaksScene(text: string, changes: Changes): boolean {
   return isDrawing(text) && !parseDrawing(splice(text, changes)).ok && parseDrawing(text).ok
 }
 
-/** Null: the conflicts are unknown here, or their number differs from the number of choices. */
-function chosen(
+/** Returns null if the conflicts cannot be located, or if their number differs from the number of choices. */
+function changesOfTextChoice(
   history: ReviewedHistory,
   document: Document,
   record: TextConflictRecord,
@@ -244,7 +256,7 @@ function chosen(
     const choice = typeof as === 'string' ? as : as[at]
     const isSide = choice === 'mine' || choice === 'theirs'
     const insert = isSide
-      ? conflict.keeping(choice)
+      ? conflict.textIfChosen(choice)
       : typeof choice === 'object'
         ? choice.text
         : now
@@ -255,10 +267,10 @@ function chosen(
     shift += insert.length - now.length
   }
   const changes = changesOf(edits, text.length)
-  return composed(text, [changes, numberingFrom(splice(text, changes), lists)])
+  return composeChanges(text, [changes, renumberLists(splice(text, changes), lists)])
 }
 
-const notKnown: ApiError = userError(
+const notComparable: ApiError = userError(
   'not-now',
   message(
     'conflict.not-comparable',

@@ -1,4 +1,5 @@
-/** Finds which device added a selected text, and when. */
+/** "Where did this come from?": finds which devices added the parts of a selected text, and when, as `git blame` does for lines. */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -22,7 +23,7 @@ export interface OriginPorts {
   readonly clock: Clock
 }
 
-/** `from` is where the window has the text. Edits that it has not seen may have shifted it. */
+/** `from` is the selection's offset in the window. Edits that the window has not seen may have moved it, so the nearest match is used. */
 export async function textOrigins(
   { historyView, clock }: OriginPorts,
   id: NoteId,
@@ -49,8 +50,8 @@ export async function textOrigins(
   }
   const slice = timeSlices(clock, walkSliceMs, () => sleep(clock))
   const selection = { from: start, to: start + text.length }
-  const origins = grouped(
-    await traced(historyWith(read, document.note), document, selection, slice),
+  const origins = groupOrigins(
+    await traceParts(historyWith(read, document.note), document, selection, slice),
   ).map((origin) => (origin.kind === 'pending' ? { ...origin, ...pending } : origin))
   const visible = origins.filter(({ spans }) =>
     spans.some(({ from, to }) => text.slice(from, to).trim() !== ''),
@@ -58,8 +59,8 @@ export async function textOrigins(
   return ok(visible.length > 0 ? visible : origins)
 }
 
-/** One origin for each part. */
-async function traced(
+/** Walks back through the versions, and returns an origin for each part of the selection. */
+async function traceParts(
   history: NoteHistory,
   document: Document,
   selection: Span,
@@ -81,19 +82,20 @@ async function traced(
     placed: versionOf(part.placedBy),
     spans: [{ from: part.offset, to: part.offset + part.to - part.from }],
   })
+  // The parts that are still present are at least as old as the version at which the walk has ended.
   const isOldest = reached === oldestShownRev(history.note, document) && history.known.has(reached)
   const first = history.isImported ? 'imported' : 'created'
-  const rest = !isOldest ? 'unavailable' : reached > 1 ? 'older' : first
+  const remainingKind = !isOldest ? 'unavailable' : reached > 1 ? 'older' : first
   return [
-    ...trace.present.map((part) => origin(rest, reached, part)),
+    ...trace.present.map((part) => origin(remainingKind, reached, part)),
     ...[...trace.added].map((part) =>
       origin(part.rev > history.note.rev ? 'pending' : 'added', part.rev, part),
     ),
   ]
 }
 
-/** In the order of the text. */
-function grouped(parts: TextOrigin[]): readonly TextOrigin[] {
+/** Joins the parts that one device wrote without a long pause, and sorts the groups by their position in the text. */
+function groupOrigins(parts: TextOrigin[]): readonly TextOrigin[] {
   const groups: (TextOrigin & { spans: Span[] })[] = []
   const latest = new Map<string, (typeof groups)[number]>()
   const timeOf = (version: NoteVersion | null): number =>
@@ -110,11 +112,11 @@ function grouped(parts: TextOrigin[]): readonly TextOrigin[] {
     }
   }
   return groups
-    .map((group) => ({ ...group, spans: joined(group.spans) }))
+    .map((group) => ({ ...group, spans: joinAdjacent(group.spans) }))
     .sort((a, b) => (a.spans[0]?.from ?? 0) - (b.spans[0]?.from ?? 0))
 }
 
-function joined(spans: Span[]): readonly Span[] {
+function joinAdjacent(spans: Span[]): readonly Span[] {
   const found: Span[] = []
   for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {
     const last = found.at(-1)?.to === from ? found.pop() : undefined

@@ -1,10 +1,19 @@
-/** Follows a selection back through a note's versions, to the ones that added its parts. */
+/**
+ * Follows a selection back through a note's versions, to the ones that added its parts.
+ *
+ * Each step undoes one revision. The parts that this revision inserted move from `present` to `added`. An insertion may have been a
+ * move or a restore, though. So an added part stays a candidate, and returns to `present` if an older text turns out to have it.
+ */
+
 import { firstWhere } from '../../../src-shared/base/collections.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Replacement, replacementsOf } from './replacements.ts'
 
-/** Shorter text may equal deleted text by chance, so it does not count as moved, unless it is a whole line that was added at once. In UTF-16 units. */
+/**
+ * Shorter text may equal deleted text by chance. It counts as moved only if it is a whole line that was inserted by the revision that
+ * deleted it, or by the next. In UTF-16 units.
+ */
 export const movedLengthMin = 16
 const movedLineLengthMin = 3
 /** Bounds on the added parts that are still looked for in older versions: their number, and the length of their texts. */
@@ -23,10 +32,10 @@ export interface AddedPart extends Part {
   readonly rev: number
 }
 
-/** An added part that may be older. `line`: what was inserted on its line, without the white space around it. */
+/** An added part that may turn out to be moved or restored text. `line` is what was inserted on its line, trimmed. */
 interface Candidate {
   readonly line: Span & { readonly text: string; readonly isWhole: boolean }
-  /** The whole text of its revision; an older one that equals it was restored. */
+  /** The note's whole text after the insertion. If an older text equals it, the revision restored that version. */
   readonly text: string
 }
 
@@ -43,7 +52,7 @@ export class TextTrace {
     this.present = [{ ...selection, offset: 0, placedBy: null }]
   }
 
-  /** Older versions can change nothing. */
+  /** Whether every part has its final origin, so that older versions need not be read. */
   get isDone(): boolean {
     return this.present.length === 0 && this.#candidates.size === 0
   }
@@ -67,19 +76,19 @@ export class TextTrace {
         const isAdded = edit !== undefined && edit.from <= from
         const to = Math.min(part.to, isAdded ? edit.to : (edit?.from ?? part.to))
         const piece = { ...part, from, to, offset: part.offset + from - part.from }
-        if (!isAdded) this.present.push(shifted(piece, edit?.shift ?? shift))
-        else this.#add({ ...piece, rev }, edit)
+        if (!isAdded) this.present.push(shiftPart(piece, edit?.shift ?? shift))
+        else this.#recordAdded({ ...piece, rev }, edit)
         if (isAdded) next++
         from = to
       }
     }
     if (this.#candidates.size > count) this.#comparedLength += this.#text.length
-    this.#recognize(rev, edits, before)
+    this.#resumeMovedParts(rev, edits, before)
     this.#text = before
   }
 
-  /** Line by line, because a moved passage may have been edited. */
-  #add(part: AddedPart, edit: Span): void {
+  /** Records each line of the part separately, because some lines of a moved passage may have been edited. */
+  #recordAdded(part: AddedPart, edit: Span): void {
     const text = this.#text
     for (let from = part.from; from < part.to; ) {
       const lineEnd = text.indexOf('\n', from) + 1 || text.length
@@ -94,9 +103,9 @@ export class TextTrace {
       const to = Math.min(part.to, lineEnd)
       const piece = { ...part, from, to, offset: part.offset + from - part.from }
       this.added.add(piece)
-      const mayBeHeld =
+      const hasRoom =
         this.#candidates.size < candidatesMax && this.#comparedLength < comparedLengthMax
-      if (line.to - line.from >= movedLineLengthMin && mayBeHeld) {
+      if (line.to - line.from >= movedLineLengthMin && hasRoom) {
         const isWhole = text.slice(lineStart, lineEnd).trim() === inserted.trim()
         this.#candidates.set(piece, { line: { ...line, text: inserted.trim(), isWhole }, text })
       }
@@ -104,8 +113,8 @@ export class TextTrace {
     }
   }
 
-  /** Goes on with the added parts that `before` has: where this revision deleted them, or because it was restored as a whole. */
-  #recognize(
+  /** Returns a candidate to `present` if the revision `rev` deleted its text, or if `before` is the version that it restored. */
+  #resumeMovedParts(
     rev: number,
     edits: readonly (Replacement & { readonly shift: number })[],
     before: string,
@@ -129,21 +138,24 @@ export class TextTrace {
       this.#candidates.delete(part)
       this.added.delete(part)
       const offset = part.offset + from - part.from
-      this.present.push(shifted({ from, to, offset, placedBy: part.placedBy ?? part.rev }, shift))
+      this.present.push(shiftPart({ from, to, offset, placedBy: part.placedBy ?? part.rev }, shift))
     }
   }
 }
 
-function shifted(part: Part, by: number): Part {
+function shiftPart(part: Part, by: number): Part {
   return by === 0 ? part : { ...part, from: part.from + by, to: part.to + by }
 }
 
+/** The offset of an inserted line in a deleted text, or -1 if the line does not count as moved from there. */
 function positionIn(
   deleted: string,
   { text, isWhole }: Candidate['line'],
-  isAtOnce: boolean,
+  isJustDeleted: boolean,
 ): number {
   const at = deleted.indexOf(text)
   if (at < 0 || text.length >= movedLengthMin) return at
-  return isAtOnce && isWhole && deleted.split('\n').some((line) => line.trim() === text) ? at : -1
+  return isJustDeleted && isWhole && deleted.split('\n').some((line) => line.trim() === text)
+    ? at
+    : -1
 }

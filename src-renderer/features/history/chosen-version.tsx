@@ -1,3 +1,5 @@
+/** The right side of the version history. */
+
 import type { ChangeSet, Text } from '@codemirror/state'
 import { useId, useMemo, useState } from 'react'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -62,7 +64,7 @@ export function ChosenVersion(props: ChosenVersionProps) {
         />
       </div>
       {view === 'current' ? (
-        <AgainstNow note={note} session={session} version={version} blocked={blocked} />
+        <ComparisonWithCurrent note={note} session={session} version={version} blocked={blocked} />
       ) : null}
       {view === 'changes' ? (
         <WhatChanged note={note} versionGroup={versionGroup} version={version} />
@@ -152,9 +154,9 @@ function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
   return <VersionText before={known} after={after.value} />
 }
 
-type AgainstNowProps = Pick<ChosenVersionProps, 'note' | 'session' | 'version' | 'blocked'>
+type ComparisonProps = Pick<ChosenVersionProps, 'note' | 'session' | 'version' | 'blocked'>
 
-function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
+function ComparisonWithCurrent({ note, session, version, blocked }: ComparisonProps) {
   useStore(session.edits)
   const then = useText(note, version.rev)
   if (then === null) return null

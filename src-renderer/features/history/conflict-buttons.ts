@@ -1,10 +1,14 @@
-/** A button in the margin beside each conflict. They lie outside the text, so tables, folds and the properties panel get theirs too. */
+/**
+ * Puts a button that opens the review in the editor's margin, beside each conflict. The buttons lie outside the text, so conflicts in
+ * tables, folds and the properties panel get one too.
+ */
+
 import type { Extension } from '@codemirror/state'
 import { type EditorView, ViewPlugin } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { icon } from '../../editor/preview/icons.ts'
 import { editorButton } from '../../editor/preview/widgets.ts'
-import { markedIn } from './conflict-marks.ts'
+import { markStateOf } from './conflict-marks.ts'
 import './conflict-marks.css'
 
 /** Anything higher is a block, not a line of text. In CSS pixels. */
@@ -26,14 +30,14 @@ export const conflictButtons: Extension = ViewPlugin.define((view) => {
     }
     if (count > 0) view.requestMeasure(measure)
   }
-  show(markedIn(view.state).marks.length)
-  return { update: ({ state }) => show(markedIn(state).marks.length), destroy: () => show(0) }
+  show(markStateOf(view.state).marks.length)
+  return { update: ({ state }) => show(markStateOf(state).marks.length), destroy: () => show(0) }
 })
 
 function buttonFor(view: EditorView, at: number): HTMLElement {
   const label = t('Review conflict {number}', { number: at + 1 })
   const button = editorButton('conflict-button', label, () => {
-    const { marks, open } = markedIn(view.state)
+    const { marks, open } = markStateOf(view.state)
     const mark = marks[at]
     if (mark !== undefined) open(mark)
   })
@@ -41,10 +45,10 @@ function buttonFor(view: EditorView, at: number): HTMLElement {
   return button
 }
 
-/** Relative to the scrolled content. Buttons of one line stand below each other. */
+/** The top of each button, relative to the scrolled content. Buttons that would overlap are stacked. */
 function topsIn(view: EditorView, size: number): readonly number[] {
   const origin = view.scrollDOM.getBoundingClientRect().top - view.scrollDOM.scrollTop
-  const wanted = markedIn(view.state).marks.map(({ from }, at) => {
+  const preferred = markStateOf(view.state).marks.map(({ from }, at) => {
     const line = view.coordsAtPos(from)
     const isText = line !== null && line.bottom - line.top < lineHeightMax
     const y = isText
@@ -53,10 +57,10 @@ function topsIn(view: EditorView, size: number): readonly number[] {
     return { at, top: y - origin }
   })
   const tops: number[] = []
-  let free = 0
-  for (const { at, top } of wanted.sort((one, other) => one.top - other.top)) {
-    tops[at] = Math.max(top, free)
-    free = Math.max(top, free) + size + 2
+  let nextFreeTop = 0
+  for (const { at, top } of preferred.sort((one, other) => one.top - other.top)) {
+    tops[at] = Math.max(top, nextFreeTop)
+    nextFreeTop = Math.max(top, nextFreeTop) + size + 2
   }
   return tops
 }

@@ -20,24 +20,24 @@ export interface MarkedConflict {
 
 export interface ConflictMark extends MarkedConflict, Span {}
 
-interface Marked {
+interface MarkState {
   readonly marks: readonly ConflictMark[]
   readonly open: (place: MarkedConflict) => void
 }
 
-/** A placeholder review id for conflicts among carried edits, which have no review yet. */
+/** Stands for the review id of conflicts among carried edits, which devices exchanged without a majority. They have no review yet. */
 export const carriedReview = 'carried'
 
-/** Further conflicts are only in the review. */
+/** Further conflicts get no mark, and appear only in the review dialog. */
 export const conflictMarksMax = 100
 
-export const unmarked: Marked = { marks: [], open: () => undefined }
-export const setMarked = StateEffect.define<Marked>()
+export const noMarks: MarkState = { marks: [], open: () => undefined }
+export const setMarks = StateEffect.define<MarkState>()
 
-const field = StateField.define<Marked>({
-  create: () => unmarked,
+const field = StateField.define<MarkState>({
+  create: () => noMarks,
   update: (marked, { effects, changes }) => {
-    const set = effects.findLast((effect) => effect.is(setMarked))
+    const set = effects.findLast((effect) => effect.is(setMarks))
     if (set !== undefined) return set.value
     if (changes.empty || marked.marks.length === 0) return marked
     // Text typed at an edge belongs to the conflict, as it does when a version is chosen.
@@ -50,16 +50,16 @@ const field = StateField.define<Marked>({
   },
 })
 
-export function markedIn(state: EditorState): Marked {
-  return state.field(field, false) ?? unmarked
+export function markStateOf(state: EditorState): MarkState {
+  return state.field(field, false) ?? noMarks
 }
 
 const highlight = Decoration.mark({ class: 'conflict-text' })
 
 /** The marked part of each line that `range` touches, without the line's indentation. */
-export function highlightedIn(state: EditorState, range: Span): readonly Span[] {
+export function highlightsIn(state: EditorState, range: Span): readonly Span[] {
   const spans: Span[] = []
-  for (const mark of markedIn(state).marks) {
+  for (const mark of markStateOf(state).marks) {
     const end = Math.min(mark.to, range.to, state.doc.length)
     for (let at = Math.max(mark.from, range.from); at < end; ) {
       const line = state.doc.lineAt(at)
@@ -78,20 +78,23 @@ export const conflictMarks: Extension = [
   Prec.highest(
     EditorView.decorations.of(({ state, viewport }) =>
       Decoration.set(
-        highlightedIn(state, viewport).map(({ from, to }) => highlight.range(from, to)),
+        highlightsIn(state, viewport).map(({ from, to }) => highlight.range(from, to)),
         true,
       ),
     ),
   ),
 ]
 
-/** The device's offsets lag behind while the user types. A mark then stays where the edits have moved it. */
+/**
+ * Places a mark for each conflict that the device reports. The device's offsets lag behind while the user types. If they do not fit,
+ * an existing mark stays where the edits have moved it, and a new one goes to the nearest occurrence of its text.
+ */
 export function marksFor(
   state: EditorState,
   reviews: readonly Review[],
   carried: readonly ConflictExcerpt[] = [],
 ): readonly ConflictMark[] {
-  const known = markedIn(state).marks
+  const known = markStateOf(state).marks
   const committed = reviews.flatMap((each) =>
     (each.kind === 'text' ? (each.places ?? []) : []).map((conflict, place) => ({
       review: each.id,
@@ -105,7 +108,7 @@ export function marksFor(
     const span = isInPlace(state.doc, conflict)
       ? conflict
       : (known.find((mark) => mark.review === review && mark.place === place) ??
-        nearest(state.doc, conflict))
+        findNearest(state.doc, conflict))
     return span === null ? [] : { review, place, from: span.from, to: span.to }
   })
 }
@@ -121,10 +124,10 @@ function isInPlace(doc: Text, { from, to, before, now, after }: ConflictExcerpt)
   return withLineFeeds(found) === withLineFeeds(before + now + after)
 }
 
-function nearest(doc: Text, { from, before, now, after }: ConflictExcerpt): Span | null {
+function findNearest(doc: Text, { from, before, now, after }: ConflictExcerpt): Span | null {
   const text = withLineFeeds(doc.toString())
-  const wanted = withLineFeeds(before + now + after)
-  const [start] = [text.lastIndexOf(wanted, from), text.indexOf(wanted, from)]
+  const excerpt = withLineFeeds(before + now + after)
+  const [start] = [text.lastIndexOf(excerpt, from), text.indexOf(excerpt, from)]
     .filter((at) => at >= 0)
     .map((at) => at + before.length)
     .sort((one, other) => Math.abs(one - from) - Math.abs(other - from))
@@ -133,5 +136,5 @@ function nearest(doc: Text, { from, before, now, after }: ConflictExcerpt): Span
 
 export function markAtCursor(state: EditorState): ConflictMark | null {
   const { head } = state.selection.main
-  return markedIn(state).marks.find(({ from, to }) => from <= head && head <= to) ?? null
+  return markStateOf(state).marks.find(({ from, to }) => from <= head && head <= to) ?? null
 }

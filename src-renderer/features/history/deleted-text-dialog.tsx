@@ -2,7 +2,10 @@ import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { DeletedMatch, DeletedSearchProgress } from '../../../src-shared/ipc/history.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { readDeletedQuery } from '../../../src-shared/notes/deleted-query.ts'
 import { queryLengthMax } from '../../../src-shared/notes/query.ts'
+import { matchesOf } from '../../../src-shared/notes/search-matches.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { Button } from '../../ui/button.tsx'
@@ -11,8 +14,7 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { MarkedText } from './marked-text.tsx'
 import { deviceAndTime } from './origin-wording.ts'
-import { queryMatches } from './query-matches.ts'
-import { ReturningText } from './returning-text.tsx'
+import { PutBackPreview } from './put-back-preview.tsx'
 import { useDeletedSearch } from './use-deleted-search.ts'
 import { usePutBack } from './use-put-back.ts'
 
@@ -121,7 +123,7 @@ interface MatchProps {
 
 function Match({
   note,
-  match: { excerpt, deleted, ...held },
+  match: { excerpt, deleted, ...lastVersion },
   query,
   onShow,
   onPutBack,
@@ -137,11 +139,11 @@ function Match({
         {note.trashed ? <small>{t('In Trash')}</small> : null}
       </h3>
       <MarkedText text={excerpt} spans={queryMatches(query, excerpt)} />
-      <ReturningText id={note.id} query={query} excerpt={excerpt} />
+      <PutBackPreview id={note.id} query={query} excerpt={excerpt} />
       <div className="answer-foot">
         <span>
           {deleted === null
-            ? t('Last saved on {device}, {time}', deviceAndTime(held, nameOf))
+            ? t('Last saved on {device}, {time}', deviceAndTime(lastVersion, nameOf))
             : t('Deleted on {device}, {time}', deviceAndTime(deleted, nameOf))}
         </span>
         <div>
@@ -155,4 +157,12 @@ function Match({
       </div>
     </li>
   )
+}
+
+/** What to highlight in a result of the search for deleted text: the phrase, or without it the single words. */
+function queryMatches(typed: string, excerpt: string): readonly Span[] {
+  const query = readDeletedQuery(typed)
+  if (query === null) return []
+  const phrases = matchesOf([query.phrase.pattern], excerpt)
+  return phrases.length > 0 ? phrases : matchesOf(query.words, excerpt)
 }

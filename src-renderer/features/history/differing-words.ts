@@ -24,40 +24,40 @@ function wordsOf(text: string): readonly string[] {
 }
 
 /** For each of `words`: whether `other` lacks it at that place. */
-function lackedBy(words: readonly string[], other: string): readonly boolean[] {
+function missingFrom(words: readonly string[], other: string): readonly boolean[] {
   const ids = new Map<string, number>()
   const idOf = (word: string): number => ids.get(word) ?? ids.set(word, ids.size).size - 1
-  const lacked = words.map(() => false)
+  const missing = words.map(() => false)
   for (const { from, to } of align(words.map(idOf), wordsOf(other).map(idOf), effortMax)) {
-    lacked.fill(true, from, to)
+    missing.fill(true, from, to)
   }
-  return lacked
+  return missing
 }
 
 /** Marks the words of `text` that at least one of `others` does not have at that place. */
 export function differingWords(text: string, others: readonly string[]): readonly TextPart[] {
   const words = wordsOf(text)
-  const lacked = others.map((other) => lackedBy(words, other))
-  return partsOf(words, (at) => lacked.some((each) => each[at]))
+  const missing = others.map((other) => missingFrom(words, other))
+  return partsOf(words, (at) => missing.some((each) => each[at]))
 }
 
 /** A merged text may hold the original's words twice, once for each side. Marks only what a side or a later edit brought in. */
-export function mergedWords(
+export function newWordsOfMerge(
   text: string,
   original: string,
   sides: readonly string[],
 ): readonly TextPart[] {
   const old = new Set(wordsOf(original))
   for (const side of sides.map(wordsOf)) {
-    const lacked = lackedBy(side, original)
-    for (const word of side.filter((_, at) => lacked[at])) old.delete(word)
+    const missing = missingFrom(side, original)
+    for (const word of side.filter((_, at) => missing[at])) old.delete(word)
   }
   const words = wordsOf(text)
-  const lacked = lackedBy(words, original)
-  return partsOf(words, (at) => lacked[at] === true && !old.has(words[at] ?? ''))
+  const missing = missingFrom(words, original)
+  return partsOf(words, (at) => missing[at] === true && !old.has(words[at] ?? ''))
 }
 
-/** A space is marked only between two marked words. */
+/** Joins the words into marked and unmarked runs. A space is marked only between two marked words. */
 function partsOf(words: readonly string[], isMarked: (at: number) => boolean): readonly TextPart[] {
   const parts: TextPart[] = []
   words.forEach((word, at) => {

@@ -16,7 +16,7 @@ interface ForgetDialogProps {
   readonly onForgotten: () => void
 }
 
-/** Asks before older versions are forgotten, and names what is lost. */
+/** Confirms "Delete older versions" (`forget` in the API), and says which versions will be lost. */
 export function ForgetDialog(props: ForgetDialogProps) {
   const { note, versionGroup, kept, onClose, onForgotten } = props
   const bridge = useBridge()

@@ -1,3 +1,5 @@
+/** The version history of the open note, where the user restores a version, undoes an old change or deletes older versions. */
+
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -18,9 +20,9 @@ import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
 import { changesOf, wholeChange } from './old-changes.ts'
-import { forgettingBlocked, retentionSentence, waitingSentence } from './retained-history.ts'
+import { forgetDisabledReason, retentionSentence, waitingSentence } from './retained-history.ts'
 import { RevertDialog } from './revert-dialog.tsx'
-import { takeBack } from './take-back.ts'
+import { undoTextAction } from './undo-text-action.ts'
 import { VersionGroupList } from './version-group-list.tsx'
 import { findVersion, groupVersions } from './version-groups.ts'
 import './history.css'
@@ -52,7 +54,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const isWaiting = useSelected(useStatusStore(), (status) => status?.steady.isWaiting ?? false)
   const waiting = waitingSentence(note, isWaiting)
   const currentRev = waiting === null ? note.rev : null
-  const { versions, isComplete, kept, cursor, problem, more } = useVersions(
+  const { versions, isComplete, kept, cursor, problem, loadMore } = useVersions(
     note.id,
     waiting !== null,
   )
@@ -61,12 +63,12 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
     memberName(device) ?? versions?.find(({ deviceId }) => deviceId === device)?.deviceName ?? null
   const [chosenRev, choose] = useState(rev ?? Number.POSITIVE_INFINITY)
   const { chosen, versionGroup, version } = findVersion(versionGroups, chosenRev)
-  // The oldest version group that is loaded may go on in the next page, and an older revision may be wanted.
+  // The next page is loaded while the last group is selected: that group may continue there, or the requested revision be older.
   const isCutOff = cursor !== null && problem === null && versionGroup === versionGroups.at(-1)
   const isSeeking = isCutOff && version !== undefined && version.rev > chosenRev
   // biome-ignore lint/correctness/useExhaustiveDependencies: each cursor is asked for once.
   useEffect(() => {
-    if (isCutOff) more()
+    if (isCutOff) loadMore()
   }, [isCutOff, cursor])
   const isOpen = useSelected(session.status, ({ phase }) => phase === 'open')
   const unwritable = readOnlyReason ?? (note.trashed ? t('This note is in Trash.') : null)
@@ -75,14 +77,14 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const [isReverting, setReverting] = useState(false)
   const oldestKept = kept?.from ?? 1
   const whole = versionGroup ? wholeChange(versionGroup, oldestKept) : null
-  const unchangeable =
+  const undoDisabledReason =
     version === undefined || isCutOff
       ? t('Select a version first.')
       : whole === null
         ? t('There are no older versions.')
         : null
   // Restoring the newest version would only discard the waiting edits, which have no version to come back to.
-  const unrestorable =
+  const restoreDisabledReason =
     version?.rev === note.rev
       ? (waiting ?? t('This is the current version.'))
       : version === undefined
@@ -100,7 +102,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
     const time = relativeTimePhrase(at, Date.now())
     notices.notify(
       t('Restored the version saved {time}.', { time }),
-      takeBack(sessions, session, before, text),
+      undoTextAction(sessions, session, before, text),
       [note.id],
     )
   }
@@ -119,7 +121,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
               onChoose={(at) => choose(versionGroups[at]?.newest.rev ?? chosenRev)}
             />
             {cursor === null || isCutOff ? null : (
-              <Button variant="quiet" onClick={more}>
+              <Button variant="quiet" onClick={loadMore}>
                 {t('Show older versions')}
               </Button>
             )}
@@ -137,7 +139,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
                 blocked={blocked}
                 nameOf={nameOf}
                 note={note.id}
-                onChoose={(slid) => choose(slid.rev)}
+                onChoose={(selected) => choose(selected.rev)}
               />
             )}
           </div>
@@ -148,17 +150,17 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           </p>
           <Button
             variant="quiet"
-            blocked={forgettingBlocked(versionGroup, kept, readOnlyReason)}
+            blocked={forgetDisabledReason(versionGroup, kept, readOnlyReason)}
             onClick={() => setForgetting(true)}
           >
             {t('Delete older versions…')}
           </Button>
-          <Button blocked={blocked ?? unchangeable} onClick={() => setReverting(true)}>
+          <Button blocked={blocked ?? undoDisabledReason} onClick={() => setReverting(true)}>
             {t('Undo this change…')}
           </Button>
           <Button
             variant="main"
-            blocked={blocked ?? unrestorable}
+            blocked={blocked ?? restoreDisabledReason}
             onClick={() => {
               if (version !== undefined) void restore(version)
               onClose()
@@ -193,7 +195,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   )
 }
 
-/** Loads the versions, and again when the note's waiting edits have become safe. */
+/** Loads the versions page by page, and again when the note's pending edits have been committed. */
 function useVersions(id: string, isWaiting: boolean) {
   const bridge = useBridge()
   const { data, error, fetchNextPage, refetch } = useInfiniteQuery(
@@ -216,6 +218,6 @@ function useVersions(id: string, isWaiting: boolean) {
   }, [isWaiting, refetch])
   const versions = useMemo(() => data?.pages.flatMap((page) => page.versions), [data])
   const { cursor = null, isComplete = true, kept = null } = data?.pages.at(-1) ?? {}
-  const more = () => void fetchNextPage({ cancelRefetch: false })
-  return { versions, cursor, isComplete, kept, problem: error?.message ?? null, more }
+  const loadMore = () => void fetchNextPage({ cancelRefetch: false })
+  return { versions, cursor, isComplete, kept, problem: error?.message ?? null, loadMore }
 }

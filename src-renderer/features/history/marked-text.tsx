@@ -13,12 +13,12 @@ export function MarkedText({
 }) {
   return (
     <blockquote className="answer-text" dir="auto">
-      {marked(text, spans)}
+      {highlightSpans(text, spans)}
     </blockquote>
   )
 }
 
-export function marked(text: string, spans: readonly Span[]): ReactNode[] {
+export function highlightSpans(text: string, spans: readonly Span[]): ReactNode[] {
   const parts: ReactNode[] = []
   let at = 0
   for (const { from, to } of spans) {

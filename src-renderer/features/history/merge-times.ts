@@ -1,18 +1,24 @@
-/** Formats the times of edits and merges. An edit records when it was written; of its merge, only the preceding versions are known. */
+/**
+ * Formats the times of edits and merges. A version records when it was written, but not when it was merged. All that is known of an
+ * offline edit's merge is that it came after the versions that precede it in the log.
+ */
+
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { calendarDate, clockTime, sameDay } from '../../ui/time.ts'
 import type { VersionGroup } from './version-groups.ts'
 
-/** Whether the times would be shown in this order. They are shown by the minute. */
+/** Compares whole minutes, because times are shown without seconds. */
 export function isEarlier(one: string, other: string): boolean {
   return Math.floor(Date.parse(one) / 60_000) < Math.floor(Date.parse(other) / 60_000)
 }
 
 /**
- * For each version group, newest first: the latest time among the groups before it in the log, if the group began before that time.
- * Otherwise null.
+ * For each version group, newest first: the time after which it must have been merged, which is the latest date before it in the log.
+ * Null for a group that began after that time, and so was not merged late.
  */
-export function mergedAfter(versionGroups: readonly VersionGroup[]): readonly (string | null)[] {
+export function earliestMergeTimes(
+  versionGroups: readonly VersionGroup[],
+): readonly (string | null)[] {
   let latest: string | null = null
   const times = versionGroups.toReversed().map(({ oldest, versions }) => {
     const after = latest !== null && isEarlier(oldest.at, latest) ? latest : null

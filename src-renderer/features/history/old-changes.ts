@@ -1,4 +1,8 @@
-/** Splits a version group into the changes that a person would undo one by one. */
+/**
+ * Splits a version group into the changes that "Undo this change" offers. A version is often a single keystroke, so versions that one
+ * device wrote in one spot, without a long pause, are joined into one change.
+ */
+
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 import type { VersionGroup } from './version-groups.ts'
@@ -18,7 +22,7 @@ export interface OldChange {
 
 /** A longer pause ends a change. */
 export const changePauseMsMax = 30_000
-/** An edit further from the one before starts a new change. Stepping over closing marks does not. In UTF-16 units. */
+/** An edit further than this from the previous one starts a new change. It allows for stepping over closing marks. In UTF-16 units. */
 export const jumpMax = 8
 /** Consecutive deletions of this many units are a change of their own. Fewer are a correction while typing. */
 export const ownDeletionMin = 20
@@ -28,7 +32,7 @@ type Run = [NoteVersion, ...NoteVersion[]]
 /** Newest first. Each version is in exactly one change, except the oldest that is kept, which has no text before it. */
 export function changesOf({ versions }: VersionGroup, oldestKept: number): readonly OldChange[] {
   const edits = versions.filter(({ rev }) => rev > oldestKept).reverse()
-  return runsOf(edits, goesOn).flatMap(splitAtDeletions).map(changeOf).reverse()
+  return runsOf(edits, continuesChange).flatMap(splitAtDeletions).map(changeOf).reverse()
 }
 
 /** All edits of the version group as one change; null if it has none. */
@@ -50,14 +54,14 @@ function runsOf(
   return runs
 }
 
-function goesOn(earlier: NoteVersion, later: NoteVersion): boolean {
+function continuesChange(earlier: NoteVersion, later: NoteVersion): boolean {
   const one = earlier.extent
   const next = later.extent
   if (one === undefined || next === undefined || earlier.deviceId !== later.deviceId) return false
   if (Math.abs(Date.parse(later.at) - Date.parse(earlier.at)) > changePauseMsMax) return false
-  // Typing over a long selection.
+  // Typing over a long selection starts a new change.
   if (next.added > 0 && later.shrank >= ownDeletionMin) return false
-  // An edit in many places, such as Replace all, stands alone. Typing with several cursors goes on at the first.
+  // An edit in many places, such as Replace all, stands alone. Typing with several cursors continues if the first cursor does.
   if (one.gap > jumpMax || next.gap > jumpMax) {
     return Math.min(one.gap, next.gap) > jumpMax && Math.abs(next.from - one.from) <= jumpMax
   }

@@ -1,3 +1,5 @@
+/** Opens "Where did this come from?", from its command or from the toolbar of a selection. The dialog is loaded separately. */
+
 import type { Extension } from '@codemirror/state'
 import { History } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'

@@ -1,4 +1,5 @@
-/** Messages and quotations about the origin of a text. */
+/** The sentences and quotations of "Where did this come from?", which says who wrote each part of a selection, and when. */
+
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion, TextOrigin } from '../../../src-shared/ipc/history.ts'
 import { applyEdits, disjointEdits } from '../../../src-shared/markdown/edits.ts'
@@ -39,11 +40,11 @@ export interface Surroundings {
   readonly after: string
 }
 
-/** Quotes parts of the selection without Markdown's marks. A part that has only marks is quoted as source. */
+/** Returns a function that quotes parts of the selection without Markdown's marks. A part that has only marks is quoted as source. */
 export function plainQuotations(text: string, { before, after }: Surroundings) {
   const lines = before + text + after
   const markup = disjointEdits(markupOf(lines))
-  const inLines = (offset: number): number => {
+  const toPlainOffset = (offset: number): number => {
     const at = before.length + offset
     let shift = 0
     for (const { from, to, insert } of markup) {
@@ -53,12 +54,12 @@ export function plainQuotations(text: string, { before, after }: Surroundings) {
     }
     return at + shift
   }
-  const start = inLines(0)
-  const plain = applyEdits(lines, markup).slice(start, inLines(text.length))
+  const start = toPlainOffset(0)
+  const plain = applyEdits(lines, markup).slice(start, toPlainOffset(text.length))
   return (spans: readonly Span[]): ReturnType<typeof quotation> => {
     const moved = spans.map(({ from, to }) => ({
-      from: inLines(from) - start,
-      to: inLines(to) - start,
+      from: toPlainOffset(from) - start,
+      to: toPlainOffset(to) - start,
     }))
     const quoted = quotation(plain, moved)
     return quoted.spans.length > 0 ? quoted : quotation(text, spans)
@@ -70,7 +71,7 @@ export function quotation(
   text: string,
   spans: readonly Span[],
 ): { text: string; spans: readonly Span[] } {
-  const whole = (at: number): number => (isInsidePair(text, at) ? at - 1 : at)
+  const toCharacterStart = (at: number): number => (isInsidePair(text, at) ? at - 1 : at)
   const marked = spans.flatMap(({ from, to }) => {
     const part = text.slice(from, to)
     const span = { from: to - part.trimStart().length, to: from + part.trimEnd().length }
@@ -80,9 +81,9 @@ export function quotation(
   const last = marked.at(-1)?.to ?? 0
   const start = text.lastIndexOf('\n', first) + 1
   const end = text.includes('\n', last) ? text.indexOf('\n', last) : text.length
-  let from = whole(Math.max(start, first - contextLengthMax))
+  let from = toCharacterStart(Math.max(start, first - contextLengthMax))
   if (from > start) from += text.slice(from, first).indexOf(' ') + 1
-  let to = whole(Math.min(end, last + contextLengthMax, from + quotedLengthMax))
+  let to = toCharacterStart(Math.min(end, last + contextLengthMax, from + quotedLengthMax))
   const wordEnd = text.lastIndexOf(' ', to)
   if (to < end && wordEnd >= last) to = wordEnd
   const lead = from > start ? '…' : ''

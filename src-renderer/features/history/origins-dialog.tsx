@@ -33,7 +33,7 @@ const originsPerPage = 50
 export function OriginsDialog({ id, session, from, text, around, onShow, onClose }: OriginsProps) {
   const quote = useMemo(() => plainQuotations(text, around), [text, around])
   const isSent = useSelected(session.status, ({ unsent }) => unsent === 0)
-  // A pending part gets its version when the revision rises.
+  // A part that is still pending has no version. It gets one when it is committed, so a new revision repeats the request.
   const rev = useSelected(useNoteStore(), ({ byId }) => byId.get(id)?.rev)
   const [pendingAt, setPendingAt] = useState(rev)
   const { data, error } = useCall(

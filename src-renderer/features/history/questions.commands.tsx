@@ -1,3 +1,5 @@
+/** The commands that search the history: "Where did this come from?" and "Find deleted text". */
+
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { deferred } from '../../ui/deferred.tsx'

@@ -1,3 +1,4 @@
+import { EditorState } from '@codemirror/state'
 import { Suspense, useLayoutEffect, useRef } from 'react'
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
@@ -5,20 +6,21 @@ import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
+import { propertiesField } from '../../editor/properties/properties-state.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
+import { setOwnTitle, titleDisplay, titleDisplayOf } from '../../editor/title/title-display.ts'
 import { element } from '../../markdown/element.ts'
 import type { Embed } from '../../markdown/rendering.ts'
 import { Contained } from '../../ui/contained.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { usePaintDrawing } from '../../workspace/drawing-mode.ts'
 import { Slot } from '../../workspace/feature.tsx'
-import { withTitleHeading } from './title-heading.ts'
 import { VersionText } from './version-text.tsx'
 
 /** A text is rendered in one step, so a longer one is shown as source. UTF-16 units. */
 export const renderedLengthMax = 100_000
 
-/** What a version needs of its note. */
+/** What rendering a version needs to know about its note. */
 export interface VersionContext {
   readonly note: NoteId
   readonly kind: DataKind | undefined
@@ -77,7 +79,7 @@ function Page({ context, text }: RenderedVersionProps) {
       address: (anchor, address) => {
         anchor.title = escapeBidi(address)
       },
-      embed: (embed) => picture(context, embed),
+      embed: (embed) => renderPicture(context, embed),
     })
     page.prepend(...propertyList(text))
     container.current?.replaceChildren(page)
@@ -95,9 +97,23 @@ function Page({ context, text }: RenderedVersionProps) {
 }
 
 /** Other embeds stay links: an embedded note would show today's text inside an old version. */
-async function picture(context: VersionContext, embed: Embed): Promise<Node | null> {
+async function renderPicture(context: VersionContext, embed: Embed): Promise<Node | null> {
   const { link, destination, alt, width } = embed
   const src = await context.pictureUrl(link === null ? destination : fileLinkOf(link))
   if (src === null) return null
   return Object.assign(element('img'), { src, alt: alt || destination }, width && { width })
+}
+
+const heading = /^ {0,3}#{1,6}[ \t]|^.*\n {0,3}(?:=+|-+)[ \t]*(?:\n|$)/
+
+/** The text to render: a plain first line that the editor would draw as the title becomes a heading. */
+export function withTitleHeading(text: string, ownTitle: string | null): string {
+  const { state } = EditorState.create({
+    doc: text,
+    extensions: [propertiesField, titleDisplay],
+  }).update({ effects: setOwnTitle.of(ownTitle) })
+  const display = titleDisplayOf(state)
+  if (display.kind === 'field' || display.line.from === display.line.to) return text
+  const rest = state.sliceDoc(display.line.from)
+  return heading.test(rest) ? text : `${state.sliceDoc(0, display.line.from)}# ${rest}`
 }

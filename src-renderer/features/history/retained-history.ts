@@ -1,4 +1,4 @@
-/** Messages about which versions of a note are kept, and which would be lost. */
+/** The sentences about which versions of a note are kept, and which "Delete older versions" (`forget` in the API) would delete. */
 
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -27,8 +27,8 @@ export function waitingSentence(
     : null
 }
 
-/** Why the versions before the chosen ones cannot be forgotten now; null: they can. */
-export function forgettingBlocked(
+/** Why the versions before the chosen group cannot be deleted now, or null if they can. */
+export function forgetDisabledReason(
   versionGroup: VersionGroup | undefined,
   retained: RetainedHistory | null,
   readOnlyReason: string | null,

@@ -17,7 +17,7 @@ import { useWorkspace } from '../../workspace/workspace.ts'
 import { ChangeList } from './change-list.tsx'
 import { periodPhrase } from './merge-times.ts'
 import type { OldChange } from './old-changes.ts'
-import { takeBack } from './take-back.ts'
+import { undoTextAction } from './undo-text-action.ts'
 import { namesOf } from './version-group-list.tsx'
 import { markedLengths, VersionText } from './version-text.tsx'
 
@@ -45,11 +45,11 @@ export function RevertDialog(props: RevertDialogProps) {
   const version = [note.rev, useStore(session.edits)]
   const { data, error } = useCall('notes/revert-preview', request, { version, gcTime: 0 })
   const latest = error === null && data?.ok ? data.value : null
-  // The response for the change that was selected before stays until the next one comes.
+  // After another change is selected, `useCall` keeps the previous response until the new one arrives. It must not be shown.
   const preview = latest?.from === change.from && latest.to === change.to ? latest : null
   const problem = error ?? (data === null || data.ok ? null : errorText(data.error))
-  const isIdle = preview !== null && preview.text === preview.current
-  const hint = isIdle
+  const hasNoEffect = preview !== null && preview.text === preview.current
+  const hint = hasNoEffect
     ? t('There is nothing to undo: later edits have already removed or replaced this change.')
     : preview === null
       ? (problem ?? t('Preparing the preview…'))
@@ -63,7 +63,7 @@ export function RevertDialog(props: RevertDialogProps) {
     if (failure !== null) return notices.notify(failure, null, [note.id])
     notices.notify(
       t('Undid the change made {time}. Later edits were kept.', { time }),
-      takeBack(sessions, session, textOf(preview.current), textOf(preview.text)),
+      undoTextAction(sessions, session, textOf(preview.current), textOf(preview.text)),
       [note.id],
     )
   }
@@ -77,7 +77,7 @@ export function RevertDialog(props: RevertDialogProps) {
           })}{' '}
           <strong role="status">{effect}</strong>
         </p>
-        {preview?.isOverlapping && !isIdle ? (
+        {preview?.isOverlapping && !hasNoEffect ? (
           <p className="revert-overlap" role="alert">
             {t(
               'Later edits changed the same text. They are kept, so part of the change may remain, or the older text may appear beside them. Check the result.',
@@ -101,7 +101,7 @@ export function RevertDialog(props: RevertDialogProps) {
               {hint}
             </p>
           )}
-          {preview === null || isIdle ? null : (
+          {preview === null || hasNoEffect ? null : (
             <VersionText before={preview.current} after={preview.text} />
           )}
         </div>

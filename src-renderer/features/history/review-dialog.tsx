@@ -9,9 +9,9 @@ import { Button, classes } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, useNow } from '../../ui/time.ts'
-import { chosenText } from './resolved-text.ts'
+import { textOfChoice } from './resolved-text.ts'
 import { labelsOf, type ReviewLabels } from './review-labels.ts'
-import { highlightedSides, Side } from './review-side.tsx'
+import { highlightSides, Side } from './review-side.tsx'
 import { sideInUse } from './reviews.ts'
 import './review.css'
 
@@ -37,16 +37,16 @@ export function ReviewDialog(props: ReviewDialogProps) {
   const now = useNow()
   const labels = labelsOf(review, useNameOf(), now, props.mayBeLive)
   const conflicts = review.kind === 'title' ? null : review.places
-  const isVisible = review.kind === 'title' || conflicts !== null
+  const canCompare = review.kind === 'title' || conflicts !== null
   const [choices, setChoices] = useState<readonly ConflictChoice[]>(() =>
     (conflicts ?? []).map(() => 'both'),
   )
-  const isMixed = choices.some((choice) => choice !== 'both')
+  const hasChoices = choices.some((choice) => choice !== 'both')
   const { inUse } = labels
-  // The main button stands for the side that is in use.
-  const mainSide = isMixed ? null : inUse
+  // If the note already has one side at every conflict, the main button keeps that side, which then needs no second button.
+  const mainSide = hasChoices ? null : inUse
   const keepCurrent = ((inUse && labels[inUse]) ?? labels.current).action
-  // Only a button resolves the conflict. If the dialog ends in any other way than Escape, the typed texts are offered.
+  // Only a button resolves the conflict. Typed text is kept as a draft, which is offered again unless Escape closed the dialog.
   const draft = useFieldDraft({
     target: () => ({ note, field: { kind: 'other', label: t('Review conflict') } }),
   })
@@ -85,7 +85,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
         <Button variant="quiet" blocked={blocked} onClick={onEdit}>
           {t('Edit in the note')}
         </Button>
-        {isVisible ? (
+        {canCompare ? (
           <>
             {labels.mine === null || mainSide === 'mine' ? null : (
               <Button blocked={blocked} onClick={() => onChoose('mine')}>
@@ -104,9 +104,9 @@ export function ReviewDialog(props: ReviewDialogProps) {
             {...(place === null && first)}
             variant="main"
             blocked={blocked}
-            onClick={() => (isMixed ? onChoose('done', choices) : onChoose(inUse ?? 'both'))}
+            onClick={() => (hasChoices ? onChoose('done', choices) : onChoose(inUse ?? 'both'))}
           >
-            {isMixed ? t('Apply my choices') : keepCurrent}
+            {hasChoices ? t('Apply my choices') : keepCurrent}
           </Button>
         )}
       </DialogActions>
@@ -126,7 +126,7 @@ function Sides({ review, place, labels, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
     const mine = escapeBidi(review.title ?? '')
     const theirs = escapeBidi(review.lost)
-    const sides = highlightedSides({ mine, theirs, now: mine })
+    const sides = highlightSides({ mine, theirs, now: mine })
     return (
       <div className="review-conflict is-title is-pair">
         <p className="review-original">{t('The title before both changes isn’t available.')}</p>
@@ -189,9 +189,9 @@ function ConflictChooser(props: ConflictChooserProps) {
   const name = useId()
   const isEdited = typeof choice === 'object'
   const sides = useMemo(() => {
-    const mine = chosenText(conflict, 'mine')
-    const theirs = chosenText(conflict, 'theirs')
-    return highlightedSides({ ...conflict, mine, theirs })
+    const mine = textOfChoice(conflict, 'mine')
+    const theirs = textOfChoice(conflict, 'theirs')
+    return highlightSides({ ...conflict, mine, theirs })
   }, [conflict])
   const { before, after } = conflict
   const inUse = labels.mine === null ? null : sideInUse(conflict)

@@ -1,4 +1,8 @@
-/** The labels of a conflict and its sides in the review dialog. */
+/**
+ * The labels of the review dialog. "Theirs" is the edit that was committed first, and "mine" is the one that was merged into it,
+ * whichever device is looking. So the labels name the devices.
+ */
+
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Review } from '../../../src-shared/ipc/history.ts'
 import type { NameOf } from '../../bridge/status.ts'
@@ -15,7 +19,7 @@ interface SideLabels {
 
 export interface ReviewLabels {
   readonly summary: string
-  /** Null: this side is the current text. */
+  /** Null if the review is about another app's save, where this side is the current text. */
   readonly mine: SideLabels | null
   readonly theirs: SideLabels
   readonly current: SideLabels
@@ -65,7 +69,10 @@ export function labelsOf(
   }
 }
 
-/** When the merged edit was written, and what is known about the time of the merge. In a data note, live edits conflict too. */
+/**
+ * Says when the merged edit was written, and what is known about the time of the merge. With `mayBeLive` it does not claim that the
+ * device was offline, because in a canvas or a base the edits of connected devices can conflict too.
+ */
 export function timingSentence(
   review: Review,
   nameOf: NameOf,

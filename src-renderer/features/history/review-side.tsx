@@ -1,12 +1,14 @@
+/** Shows one side of a conflict in the review dialog, with the words that differ highlighted. */
+
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
-import { differingWords, mergedWords, type TextPart } from './differing-words.ts'
+import { differingWords, newWordsOfMerge, type TextPart } from './differing-words.ts'
 
 /** In UTF-16 units. A side can be megabytes on one line, which would hold up the window. */
 const visibleLengthMax = 8_192
 
-function shortened(label: string): string {
+function truncate(label: string): string {
   if (label.length <= visibleLengthMax) return label
   return `${label.slice(0, visibleLengthMax - Number(isInsidePair(label, visibleLengthMax)))}…`
 }
@@ -19,17 +21,17 @@ export interface HighlightedSides {
 }
 
 /** Each version is compared with the original, or with the other version if there is none. */
-export function highlightedSides(
+export function highlightSides(
   conflict: Pick<ReviewConflict, 'original' | 'mine' | 'theirs' | 'now'>,
 ): HighlightedSides {
-  const mine = shortened(conflict.mine)
-  const theirs = shortened(conflict.theirs)
-  const original = conflict.original === undefined ? null : shortened(conflict.original)
+  const mine = truncate(conflict.mine)
+  const theirs = truncate(conflict.theirs)
+  const original = conflict.original === undefined ? null : truncate(conflict.original)
   return {
     original: original === null ? null : differingWords(original, [mine, theirs]),
     mine: differingWords(mine, [original ?? theirs]),
     theirs: differingWords(theirs, [original ?? mine]),
-    both: mergedWords(shortened(conflict.now), original ?? theirs, [mine, theirs]),
+    both: newWordsOfMerge(truncate(conflict.now), original ?? theirs, [mine, theirs]),
   }
 }
 

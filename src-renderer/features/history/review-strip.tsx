@@ -1,10 +1,16 @@
+/**
+ * The strip below a note that has conflicts. It marks them in the editor, opens the review dialog, and sends the user's choice to the
+ * device. Conflicts among carried edits, which no majority has committed yet, are marked but cannot be reviewed.
+ */
+
 import { useCallback, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import type { ConflictChoice } from '../../../src-shared/ipc/history.ts'
+import type { ConflictChoice, ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import { type ErrorMessage, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
+import type { NoteSession } from '../../session/session.ts'
 import { type NoticeAction, useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { deferred } from '../../ui/deferred.tsx'
@@ -13,19 +19,27 @@ import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'
-import { carriedReview, type MarkedConflict, markAtCursor, markedIn } from './conflict-marks.ts'
-import { resolvedText } from './resolved-text.ts'
+import {
+  carriedReview,
+  type MarkedConflict,
+  markAtCursor,
+  markStateOf,
+  marksFor,
+  noMarks,
+  setMarks,
+} from './conflict-marks.ts'
+import { applyChoices } from './resolved-text.ts'
 import type { ResolvedAs, ReviewDialogProps } from './review-dialog.tsx'
 import { timingSentence } from './review-labels.ts'
 import { carriedSentence, reviewSentence, useCarriedConflicts, useReviews } from './reviews.ts'
-import { takeBack } from './take-back.ts'
-import { useConflictMarks } from './use-conflict-marks.ts'
+import { undoTextAction } from './undo-text-action.ts'
 
 const ReviewDialog = deferred<ReviewDialogProps>(
   async () => (await import('./review-dialog.tsx')).ReviewDialog,
 )
 
-const notYet = (): string => t('You can review this conflict once your other devices are back.')
+const notReviewableYet = (): string =>
+  t('You can review this conflict once your other devices are back.')
 
 /** Tells the user that several devices edited the same place, and offers an optional review. */
 export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
@@ -43,32 +57,32 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   const { sessions } = useWorkspace()
   const paneSession = useStore(pane.session)
   const session = paneSession?.id === note.id ? paneSession : null
-  /** What the dialog is open at; `first`: at no conflict in particular. */
+  /** The conflict at which the dialog is open, `first` for none in particular, or null while it is closed. */
   const [opened, open] = useState<MarkedConflict | 'first' | null>(null)
   /** The id of the review that the user is resolving by hand. */
   const [edited, setEdited] = useState<string | null>(null)
   const reviews = useReviews(note, opened !== null)
   const carried = useCarriedConflicts(note)
   const isOnlyCarried = note.hasCarriedConflicts === true && reviews?.length === 0
-  const isUndecided = note.hasCarriedConflicts === true && reviews === null
+  const isLoading = note.hasCarriedConflicts === true && reviews === null
   const show = useCallback(
     (place: MarkedConflict | 'first'): void => {
       if (place === 'first' || place.review !== carriedReview) open(place)
-      else notices.notify(notYet())
+      else notices.notify(notReviewableYet())
     },
     [notices],
   )
   useConflictMarks(note.dataKind === undefined ? session : null, reviews, carried, show)
   const isRequested = useStore(pane.request) === 'note.review'
   useEffect(() => {
-    if (!isRequested || isUndecided) return
+    if (!isRequested || isLoading) return
     pane.request.set(null)
-    if (isOnlyCarried) notices.notify(notYet())
+    if (isOnlyCarried) notices.notify(notReviewableYet())
     else show((session && markAtCursor(session.state)) ?? 'first')
-  }, [isRequested, isUndecided, isOnlyCarried, pane.request, session, show, notices])
+  }, [isRequested, isLoading, isOnlyCarried, pane.request, session, show, notices])
   useKeysWait(isRequested || (opened !== null && reviews === null) ? 'waiting' : 'over')
-  const wanted = opened === 'first' ? null : opened
-  const review = reviews?.find(({ id }) => id === (wanted?.review ?? edited)) ?? reviews?.[0]
+  const requested = opened === 'first' ? null : opened
+  const review = reviews?.find(({ id }) => id === (requested?.review ?? edited)) ?? reviews?.[0]
   const close = () => open(null)
   if (isOnlyCarried) {
     return (
@@ -78,7 +92,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     )
   }
   if (review === undefined || reviews === null) return null
-  const place = wanted?.review === review.id ? wanted.place : null
+  const place = requested?.review === review.id ? requested.place : null
   const isByHand = edited === review.id
   const isMerge = review.kind === 'text' && !review.isRemoval && !review.isReturn
   const editByHand = (): void => {
@@ -86,14 +100,14 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     flushSync(close)
     setEdited(review.id)
     session?.change((state) => {
-      const mark = markedIn(state).marks.find(
+      const mark = markStateOf(state).marks.find(
         (each) => each.review === review.id && each.place === (place ?? 0),
       )
       return state.update(mark ? { selection: { anchor: mark.from }, scrollIntoView: true } : {})
     })
     router.focusText()
   }
-  /** Takes back what the choice is about to change. The conflict stays resolved. */
+  /** Creates the Undo button for a choice that is about to be sent. Undo reverts the edit, but the conflict stays resolved. */
   const undoOf = (as: ResolvedAs, choices?: readonly ConflictChoice[]): NoticeAction | null => {
     if (session === null) return null
     if (review.kind === 'title') {
@@ -103,8 +117,8 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     if (note.dataKind !== undefined) return null
     const before = session.state.doc
     const all = as === 'done' ? 'both' : as
-    const after = resolvedText(before, review.places ?? [], (at) => choices?.[at] ?? all)
-    return after && takeBack(sessions, session, before, after)
+    const after = applyChoices(before, review.places ?? [], (at) => choices?.[at] ?? all)
+    return after && undoTextAction(sessions, session, before, after)
   }
   /** Without `choices`, which has a choice for each conflict, `as` applies to all. */
   const resolve = async (
@@ -119,9 +133,9 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
       router.focusText()
     }
     const failure = await errorMessageOf(bridge.call('notes/resolve', request))
-    // Only the device knows what a choice makes of a data note. Its step arrives before the response.
+    // The window cannot predict the result for a canvas or a base. The device's edit arrives before the response, so it is known now.
     if (note.dataKind !== undefined && session && before && !session.state.doc.eq(before))
-      undo = takeBack(sessions, session, before, session.state.doc)
+      undo = undoTextAction(sessions, session, before, session.state.doc)
     const count = review.kind === 'text' ? Math.max(1, review.places?.length ?? 1) : 1
     notices.notify(
       failure ?? t('{count, plural, one {Conflict} other {# conflicts}} resolved.', { count }),
@@ -167,5 +181,26 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
         />
       ) : null}
     </>
+  )
+}
+
+/** Keeps the marks of the reviews in the pane's text while the component is shown. `open` must keep its identity. */
+function useConflictMarks(
+  session: NoteSession | null,
+  reviews: readonly Review[] | null,
+  carried: readonly ConflictExcerpt[],
+  open: (place: MarkedConflict) => void,
+): void {
+  // The editor appears when the text has arrived.
+  const editor = useStore(usePane().editor)
+  useEffect(() => {
+    if (session === null || editor === null || reviews === null) return
+    const marks = marksFor(session.state, reviews, carried)
+    if (JSON.stringify(marks) === JSON.stringify(markStateOf(session.state).marks)) return
+    session.change((state) => state.update({ effects: setMarks.of({ marks, open }) }))
+  }, [session, editor, reviews, carried, open])
+  useEffect(
+    () => () => session?.change((state) => state.update({ effects: setMarks.of(noMarks) })),
+    [session],
   )
 }

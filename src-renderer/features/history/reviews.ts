@@ -1,9 +1,14 @@
+/**
+ * Fetches a note's conflicts, and words the strip that announces them. A committed conflict has a review. A conflict among carried
+ * edits, which devices exchanged without a majority, can only be marked until those edits are committed.
+ */
+
 import { useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ConflictExcerpt, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { useCall } from '../../bridge/use-call.ts'
-import { chosenText } from './resolved-text.ts'
+import { textOfChoice } from './resolved-text.ts'
 
 /** The note's pending reviews, fetched again whenever the note changes or a review opens; null until the first reply. */
 export function useReviews(
@@ -43,7 +48,7 @@ export function carriedSentence(count: number, isBesideOthers = false): string {
 /** The side whose version equals the current text of a conflict, as happens with a property. Null if neither does. */
 export function sideInUse(conflict: ReviewConflict): 'mine' | 'theirs' | null {
   const sides = ['mine', 'theirs'] as const
-  return sides.find((side) => chosenText(conflict, side) === conflict.now) ?? null
+  return sides.find((side) => textOfChoice(conflict, side) === conflict.now) ?? null
 }
 
 /** "2 conflicts between two devices. Both edits were kept." */

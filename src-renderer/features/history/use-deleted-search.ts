@@ -10,7 +10,7 @@ interface Search {
   readonly problem: string | null
 }
 
-/** Searches on the device until the component goes. Each new `request` starts again. */
+// Starts a search for deleted text on the device, and polls it until the component unmounts. A new `request` object restarts it.
 export function useDeletedSearch(request: { readonly query: string }): Search & { cancel(): void } {
   const bridge = useBridge()
   const [search, setSearch] = useState<Search>({ progress: null, problem: null })
@@ -18,21 +18,23 @@ export function useDeletedSearch(request: { readonly query: string }): Search & 
     const { query } = request
     setSearch({ progress: null, problem: null })
     if (query === '') return
-    let isLeft = false
-    const follow = async (): Promise<void> => {
+    let isStopped = false
+    const poll = async (): Promise<void> => {
       await bridge.call('history/search', { query, dataNotes: true })
-      while (!isLeft) {
+      while (!isStopped) {
         const progress = await bridge.call('history/search-progress', null)
-        if (isLeft) return
+        if (isStopped) return
         // A device that was restarted knows nothing of the search.
         if (progress === null) await bridge.call('history/search', { query, dataNotes: true })
         else setSearch({ progress, problem: null })
         await new Promise((resume) => setTimeout(resume, pollMs[progress?.state ?? 'running']))
       }
     }
-    follow().catch((error) => isLeft || setSearch({ progress: null, problem: errorMessage(error) }))
+    poll().catch(
+      (error) => isStopped || setSearch({ progress: null, problem: errorMessage(error) }),
+    )
     return () => {
-      isLeft = true
+      isStopped = true
       bridge.call('history/search-end', null).catch(unlessLost)
     }
   }, [bridge, request])

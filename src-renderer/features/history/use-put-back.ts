@@ -8,9 +8,9 @@ import { useNotices } from '../../ui/announce.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
-import { takeBack } from './take-back.ts'
+import { undoTextAction } from './undo-text-action.ts'
 
-/** Opens the note, and puts the deleted passage that has the words back into it. */
+/** Returns the action of "Put back": it opens the note, has the device reinsert the deleted passage that matches, and offers Undo. */
 export function usePutBack(): (note: NoteSummary, query: string) => Promise<void> {
   const bridge = useBridge()
   const store = useNoteStore()
@@ -29,23 +29,23 @@ export function usePutBack(): (note: NoteSummary, query: string) => Promise<void
     const put = await attempt(bridge.call('history/put-back', { id, query }))
     if (!put.ok) return notices.notify(put.error, null, [id])
     const { from, to } = put.value
-    // A selection would be replaced by the next key.
+    // The cursor goes behind the passage. If the passage were selected, the next key would replace it.
     if (router.current()?.id === id) router.openAt(id, { at: { offset: to } })
     const after = session?.state.doc
-    // If others wrote at the same moment, the difference is more than the passage.
+    // Undo is offered only if the passage is the whole difference. Otherwise it would also revert what others wrote meanwhile.
     const rest = after?.replace(from, to, Text.empty)
     const isExact = session && before && rest && withoutNumbers(rest) === withoutNumbers(before)
     notices.notify(
       trashed
         ? t('The text is back, and its note was restored from Trash.')
         : t('The text is back in the note.'),
-      isExact && after ? takeBack(workspace.sessions, session, before, after) : null,
+      isExact && after ? undoTextAction(workspace.sessions, session, before, after) : null,
       [id],
     )
   }
 }
 
-/** Putting an item back renumbers its list. */
+/** List numbers are ignored in the comparison, because putting an item back renumbers its list. */
 function withoutNumbers(text: Text): string {
   return text.toString().replace(/^([ \t]*)\d+(?=[.)])/gm, '$1')
 }

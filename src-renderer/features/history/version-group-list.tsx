@@ -7,7 +7,7 @@ import { rowForKey } from '../../ui/keys.ts'
 import { escapeBidi, listed } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
-import { clockRange, mergedAfter, shortTime, timePhrase } from './merge-times.ts'
+import { clockRange, earliestMergeTimes, shortTime, timePhrase } from './merge-times.ts'
 import type { VersionGroup } from './version-groups.ts'
 
 interface VersionGroupListProps {
@@ -25,8 +25,8 @@ export function VersionGroupList(props: VersionGroupListProps) {
   const { versionGroups, chosen, newest, now, nameOf, onChoose } = props
   const id = useId()
   const chosenRow = useScrollIntoView<HTMLDivElement>(chosen)
-  const lateTimes = useMemo(() => mergedAfter(versionGroups), [versionGroups])
-  const keys = (event: KeyboardEvent): void => {
+  const lateTimes = useMemo(() => earliestMergeTimes(versionGroups), [versionGroups])
+  const onKeyDown = (event: KeyboardEvent): void => {
     const next = rowForKey(event.key, chosen, versionGroups.length)
     if (next === undefined) return
     event.preventDefault()
@@ -39,7 +39,7 @@ export function VersionGroupList(props: VersionGroupListProps) {
       aria-activedescendant={versionGroups.length === 0 ? undefined : `${id}-${chosen}`}
       tabIndex={0}
       className="versions"
-      onKeyDown={keys}
+      onKeyDown={onKeyDown}
       {...first}
     >
       {versionGroups.map((versionGroup, at) => {

@@ -1,3 +1,5 @@
+/** Groups a note's versions, of which typing makes one for every few keys, into the rows of the version history. */
+
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 
@@ -63,22 +65,22 @@ function isBoundary(
 ): boolean {
   const version = versions[at] as NoteVersion
   if (version.isImported) return true
-  if (version.rev !== later.rev - 1 || gap(version, later) > pauseMs) return true
+  if (version.rev !== later.rev - 1 || gapMs(version, later) > pauseMs) return true
   if (deleted >= largeDeletionMin && version.shrank === 0) return true
-  return version.deviceId !== later.deviceId && !isTurn(versions, at, later)
+  return version.deviceId !== later.deviceId && !areAlternating(versions, at, later)
 }
 
 /** Whether the devices alternate: the author of `later` also edited shortly before. */
-function isTurn(versions: readonly NoteVersion[], at: number, later: NoteVersion): boolean {
+function areAlternating(versions: readonly NoteVersion[], at: number, later: NoteVersion): boolean {
   for (let before = at + 1; before < versions.length; before++) {
     const version = versions[before] as NoteVersion
-    if (gap(version, later) > togetherMs) break
+    if (gapMs(version, later) > togetherMs) break
     if (version.deviceId === later.deviceId) return true
   }
   return false
 }
 
-function gap(one: NoteVersion, other: NoteVersion): number {
+function gapMs(one: NoteVersion, other: NoteVersion): number {
   return Math.abs(Date.parse(other.at) - Date.parse(one.at))
 }
 

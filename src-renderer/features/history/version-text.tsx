@@ -9,7 +9,6 @@ import { shortenedLines } from '../../editor/shortened-lines.ts'
 import { difference, textOf } from '../../session/difference.ts'
 import { classes } from '../../ui/button.tsx'
 import { nonceOfPage } from '../../ui/nonce.ts'
-import { withoutSpacedParagraphs, withSpacedParagraphs } from './spaced-paragraphs.ts'
 import './comparison.css'
 
 interface VersionTextProps {
@@ -50,13 +49,13 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
   const restore = useRef(onPart)
   restore.current = onPart
   const hasParts = onPart !== null
-  const shown = (text: string): Text => textOf(hasParts ? withSpacedParagraphs(text) : text)
+  const toDisplayText = (text: string): Text => textOf(hasParts ? withSpacedParagraphs(text) : text)
   const isCompared = useMemo(() => before === null || isComparable(before, after), [before, after])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the comparison is not rebuilt each time the current text changes.
   useEffect(() => {
     if (container.current === null) return
     const state = EditorState.create({
-      doc: shown(after),
+      doc: toDisplayText(after),
       extensions: [
         EditorState.lineSeparator.of('\n'),
         EditorState.readOnly.of(true),
@@ -69,7 +68,7 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
         before === null || !isCompared
           ? []
           : unifiedMergeView({
-              original: shown(before),
+              original: toDisplayText(before),
               mergeControls: hasParts
                 ? (type) =>
                     partButton(type, (at) => applyPart(visible.current, at, restore.current))
@@ -95,7 +94,7 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the effect above follows `hasParts`.
   useEffect(() => {
     const view = visible.current
-    const target = shown(after)
+    const target = toDisplayText(after)
     if (view === null || view.state.doc.eq(target)) return
     view.dispatch({ changes: difference(view.state.doc, target) })
   }, [after])
@@ -148,4 +147,16 @@ function partOf({ changes, fromA, fromB }: Chunk, original: Text): ChangeSpec {
     to: fromB + change.toB,
     insert: original.slice(fromA + change.fromA, fromA + change.toA),
   }))
+}
+
+/**
+ * Adds a space to each blank line. The diff view joins two changes that have only an empty line between them. The space keeps them
+ * apart, so that each paragraph can be restored by itself.
+ */
+export function withSpacedParagraphs(text: string): string {
+  return text.replace(/(?<=^|\n)(?= *(?:\n|$))/g, ' ')
+}
+
+export function withoutSpacedParagraphs(text: string): string {
+  return text.replace(/(?<=^|\n) (?= *(?:\n|$))/g, '')
 }

@@ -2,10 +2,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { unreadableData } from '../../../src-main/core/notes/writes/data-checks.ts'
-import { excerptOf, lastHeld } from '../../../src-main/features/history/deleted/last-held.ts'
-import { cardReinsertion } from '../../../src-main/features/history/deleted/returning-cards.ts'
+import { reinsertInCanvas } from '../../../src-main/features/history/deleted/canvas-reinsertion.ts'
+import { excerptOf, findLastMatch } from '../../../src-main/features/history/deleted/last-match.ts'
 import { withMerges } from '../../../src-main/features/history/recorded-merges.ts'
-import { reverted } from '../../../src-main/features/history/reverted.ts'
+import { revertChange } from '../../../src-main/features/history/revert-change.ts'
 import { reviewsOf, withChoice } from '../../../src-main/features/history/reviews.ts'
 import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
 import { historyOf } from '../../../src-main/storage/history-files/note-history.ts'
@@ -164,14 +164,14 @@ test('undoing the first card of a canvas keeps the later ones', () => {
   const [empty, one, two] = [[], [card('a')], [card('a'), card('b')]].map((nodes) =>
     canvasText(nodes),
   )
-  const { changes } = reverted(empty, [diff(empty, one)], [diff(one, two)], false, 'canvas')
+  const { changes } = revertChange(empty, [diff(empty, one)], [diff(one, two)], false, 'canvas')
   expect(splice(two, changes)).toBe(canvasText([card('b')]))
 })
 
 function findDeleted(dataKind: string, texts: string[], words: string) {
   const { history, document } = historyOfTexts(texts)
   history.note.fields = { dataKind }
-  return lastHeld(history, document, readDeletedQuery(words), {
+  return findLastMatch(history, document, readDeletedQuery(words), {
     slice: () => null,
     isCanceled: () => false,
   })
@@ -193,6 +193,6 @@ test.each([
 ])('[H9] deleted words of a canvas are found and put back (%#)', async (old, today, cards) => {
   const held = await findDeleted('canvas', [old, today], 'tent')
   expect(excerptOf(held)).toBe('the "red" tent')
-  const { changes } = cardReinsertion(held.source, held.match, today)
+  const { changes } = reinsertInCanvas(held.source, held.match, today)
   expect(nodeValues(splice(today, changes), 'text')).toEqual(cards)
 })

@@ -1,7 +1,7 @@
 /** Every way in which two edits of one drawing meet on a device. */
 import { describe, expect, test } from 'vitest'
-import { reinsertion } from '../../../src-main/features/history/deleted/reinsertion.ts'
-import { reverted } from '../../../src-main/features/history/reverted.ts'
+import { reinsertPassage } from '../../../src-main/features/history/deleted/reinsertion.ts'
+import { revertChange } from '../../../src-main/features/history/revert-change.ts'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
 import { rebased } from '../../../src-main/logic/edits/rebase.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -73,14 +73,14 @@ describe.each([
   test('loses only the stroke whose version is undone', () => {
     const first = adding(base, stroke('first'))
     const now = adding(retyping(first, 'day', 'Sunday'), stroke('second'))
-    const text = splice(now, reverted(base, [diff(base, first)], [diff(first, now)]).changes)
+    const text = splice(now, revertChange(base, [diff(base, first)], [diff(first, now)]).changes)
     expect([namesIn(text), textsIn(text)]).toEqual([['box', 'day', 'second'], ['Sunday']])
   })
 
   test('gets a deleted text back as an element', () => {
     const from = base.indexOf('Monday')
     const putBack = (now: string) =>
-      splice(now, reinsertion(base, { from, to: from + 6 }, [diff(base, now)], []).changes)
+      splice(now, reinsertPassage(base, { from, to: from + 6 }, [diff(base, now)], []).changes)
     expect(textsIn(putBack(removing(base, 'day')))).toEqual(['Monday'])
     expect(textsIn(putBack(retyping(base, 'day', 'Sunday')))).toEqual(['Sunday', 'Monday'])
   })

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withRewrites } from '../../../src-main/core/notes/writes/rewrites.ts'
-import { remerged } from '../../../src-main/features/history/remerge.ts'
+import { remerge } from '../../../src-main/features/history/remerge.ts'
 import { linkEdits, planHeading } from '../../../src-main/features/links/renaming/heading-plan.ts'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
 import {
@@ -277,7 +277,7 @@ test('a review shows only the conflict between people, with the new name on both
   const { text, note: result } = merged(base, [yard, replace('5', '6')], edits)
   const theirs = base.replaceAll('Garden', 'Yard').replace('5', '6')
   const [{ changes }] = result.conflicts
-  expect(remerged(base, theirs, changes, text, rewritesIn(result.fields))).toMatchObject({
+  expect(remerge(base, theirs, changes, text, rewritesIn(result.fields))).toMatchObject({
     conflicts: [
       {
         theirs: 'Meet in the [[Yard]] at 6.',

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
-import { remerged } from '../../../src-main/features/history/remerge.ts'
+import { remerge } from '../../../src-main/features/history/remerge.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import {
   fenceLengthMax,
@@ -397,7 +397,7 @@ describe('generated edits', () => {
       const { text } = merge(...texts)
       expect(text.match(/```/g)).toHaveLength(2)
       read(text)
-      for (const { swaps } of remerged(texts[0], texts[1], diff(texts[0], texts[2]), text, [])
+      for (const { swaps } of remerge(texts[0], texts[1], diff(texts[0], texts[2]), text, [])
         .conflicts)
         for (const choice of [swaps.mine, swaps.theirs])
           read(

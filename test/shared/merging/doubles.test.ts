@@ -1,6 +1,6 @@
 /** A line is never duplicated without a listed conflict. */
 import { expect, test } from 'vitest'
-import { remerged } from '../../../src-main/features/history/remerge.ts'
+import { remerge } from '../../../src-main/features/history/remerge.ts'
 import { doubledWordsMax } from '../../../src-shared/merging/check/doubles.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
@@ -43,7 +43,7 @@ test('choosing one version of a moved line removes the other', () => {
   const theirs = `${rest}- take 15 mg\n`
   const mine = `- take 50 mg\n${rest}`
   const { text } = merge(base, theirs, mine)
-  expect(remerged(base, theirs, diff(base, mine), text, []).conflicts).toMatchObject([
+  expect(remerge(base, theirs, diff(base, mine), text, []).conflicts).toMatchObject([
     {
       swaps: {
         mine: [{ rejected: { text: '- take 15 mg' }, chosen: { text: '- take 50 mg' } }],

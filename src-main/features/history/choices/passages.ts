@@ -1,4 +1,8 @@
-/** The sentences and lines of a conflict, and which of them are versions of each other. */
+/**
+ * Splits the texts of a merge into passages (sentences or lines), and works out which passage of a side is its new version of which
+ * original passage. `swaps.ts` needs this to replace only what both sides edited.
+ */
+
 import { countsOf, firstWhere } from '../../../../src-shared/base/collections.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { cellsMax } from '../../../../src-shared/merging/matching.ts'
@@ -15,6 +19,7 @@ export interface Passage extends Segment {
 export interface SplitText {
   readonly text: string
   readonly passages: readonly Passage[]
+  /** How many passages have each key. */
   readonly counts: ReadonlyMap<string, number>
 }
 
@@ -27,18 +32,21 @@ export function splitText(text: string): SplitText {
   return { text, passages, counts: countsOf(passages.map(({ key }) => key)) }
 }
 
-const views = new WeakMap<SplitText, readonly Span[]>()
+const viewRangeCache = new WeakMap<SplitText, readonly Span[]>()
 
-/** Whether the range lies in a `base` fence that was merged by key. */
+/** Whether the range lies in an embedded view: a `base` code fence, whose YAML is merged by key. */
 export function isInView(whole: SplitText, range: Span): boolean {
-  if (!views.has(whole))
-    views.set(
+  if (!viewRangeCache.has(whole))
+    viewRangeCache.set(
       whole,
       /base\s/i.test(whole.text) ? outlineOf(whole.text).bases.filter(mergesByKey) : [],
     )
-  return views.get(whole)?.some(({ from, to }) => from <= range.from && range.to <= to) === true
+  return (
+    viewRangeCache.get(whole)?.some(({ from, to }) => from <= range.from && range.to <= to) === true
+  )
 }
 
+/** The passages that overlap `range`, cut to it. */
 export function passagesIn({ text, passages }: SplitText, range: Span): readonly Passage[] {
   return passages
     .slice(
@@ -57,8 +65,8 @@ function wordsOf({ key, text }: Passage): readonly string[] {
   return content.toLowerCase().match(/\p{Script=Han}|[\p{L}\p{N}]+/gu) ?? []
 }
 
-/** Pairs the passages that share the most words first. Beyond `cellsMax` comparisons it pairs none. */
-export function pairedByWords(
+/** Pairs passages one to one, starting with those that share the most words. Beyond `cellsMax` comparisons it pairs none. */
+export function pairByWords(
   some: readonly Passage[],
   others: readonly Passage[],
 ): Map<Passage, Passage> {
@@ -81,34 +89,35 @@ export function pairedByWords(
   return pairs
 }
 
-const rewordings = new WeakMap<SplitText, ReadonlyMap<number, Passage>>()
+const rewordingCache = new WeakMap<SplitText, ReadonlyMap<number, Passage>>()
 
-/** The passages of the side that keep most words of one of the base, by the position of that. */
+/** Maps the offset of a passage of `base` to its rewording anywhere in `side`, which keeps more than half of its words. */
 function rewordingsOf(base: SplitText, side: SplitText): ReadonlyMap<number, Passage> {
-  const known = rewordings.get(side)
+  const known = rewordingCache.get(side)
   if (known !== undefined) return known
   const onlyIn = (one: SplitText, other: SplitText) =>
     one.passages.filter(({ key }) => !other.counts.has(key))
   const found = new Map<number, Passage>()
-  for (const [original, version] of pairedByWords(onlyIn(base, side), onlyIn(side, base))) {
+  for (const [original, version] of pairByWords(onlyIn(base, side), onlyIn(side, base))) {
     const old = wordsOf(original)
     const words = new Set(wordsOf(version))
     if (old.filter((word) => words.has(word)).length * 2 > old.length)
       found.set(original.from, version)
   }
-  rewordings.set(side, found)
+  rewordingCache.set(side, found)
   return found
 }
 
 /** What one side did within a conflict. */
 export interface SideEdits {
-  /** The new form of each original passage that it changed. */
+  /** Maps each original passage that the side changed to its new version. */
   readonly versions: ReadonlyMap<Passage, Passage>
   readonly added: readonly Passage[]
-  /** It neither deleted, joined nor split a passage. */
+  /** True if the side neither deleted, joined nor split a passage. */
   readonly isOneToOne: boolean
 }
 
+/** `originals` are the conflict's passages in `base`, and `range` is the conflict's range in `side`. */
 export function editsOf(
   base: SplitText,
   originals: readonly Passage[],
@@ -127,7 +136,7 @@ export function editsOf(
       moved.set(original, version)
   }
   const stayed = changed.filter((each) => !moved.has(each))
-  const versions = new Map([...moved, ...pairedByWords(stayed, written)])
+  const versions = new Map([...moved, ...pairByWords(stayed, written)])
   const paired = new Set(versions.values())
   const rest = written.filter((each) => !paired.has(each))
   // A passage that was rewritten entirely shares no word with its original.
@@ -135,6 +144,7 @@ export function editsOf(
     const version = versions.has(original) ? undefined : rest.shift()
     if (version !== undefined) versions.set(original, version)
   }
+  // A passage that consists mostly of words which the originals have lost was split off, and does not count as added.
   const remaining = new Set([...versions.values()].flatMap(wordsOf))
   const missing = new Set(changed.flatMap(wordsOf).filter((word) => !remaining.has(word)))
   const added = rest.filter((each) => {

@@ -1,4 +1,9 @@
-/** What choosing one side of a conflict changes in the merged text [H10]. */
+/**
+ * Works out what choosing one side of a conflict replaces in the merged text [H10]. Taking that side's text whole would lose what only
+ * the other side wrote. So where both reworded the same passages (sentences or lines), only those are swapped. Where they disagree
+ * about structure, the whole range is replaced with the chosen side, plus the other side's undisputed passages.
+ */
+
 import { countsOf } from '../../../../src-shared/base/collections.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
@@ -6,7 +11,7 @@ import {
   editsOf,
   isInView,
   type Passage,
-  pairedByWords,
+  pairByWords,
   passagesIn,
   type SideEdits,
   type SplitText,
@@ -19,9 +24,9 @@ export interface Excerpt extends Span {
 /** Replaces a disputed passage of the merged text by the chosen version. */
 export interface Swap {
   readonly rejected: Excerpt
-  /** A string, if the merged text does not have that version. */
+  /** The chosen version with its range in the merged text, or only its text if the merge did not keep it. */
   readonly chosen: Excerpt | string
-  /** The chosen row with the cells that only the other side changed. */
+  // For a table row: the chosen row, plus the cells that only the other side changed.
   readonly completed?: string
 }
 
@@ -33,6 +38,7 @@ interface Part {
 
 type Parts = Readonly<Record<'base' | 'chosen' | 'rejected' | 'merged', Part>>
 
+/** A conflict with the edits of the chosen side (`own`) and of the rejected side (`other`). */
 interface Dispute extends Parts {
   readonly own: SideEdits
   readonly other: SideEdits
@@ -42,8 +48,8 @@ const passagesOf = ({ whole, range }: Part) => passagesIn(whole, range)
 const excerptOf = ({ from, to, text }: Excerpt): Excerpt => ({ from, to, text })
 const textOf = ({ whole, range }: Part): string => whole.text.slice(range.from, range.to)
 
-/** A version that its side moved is looked for in `room`, a range of the merged text around the conflict. */
-export function swapsFor(parts: Parts, room: Span): readonly Swap[] {
+/** `searchRange` is the part of the merged text around the conflict in which a passage that a side has moved is looked for. */
+export function swapsFor(parts: Parts, searchRange: Span): readonly Swap[] {
   const { base, chosen, rejected, merged } = parts
   const originals = passagesOf(base)
   const edits = ({ whole, range }: Part) => editsOf(base.whole, originals, whole, range)
@@ -56,69 +62,72 @@ export function swapsFor(parts: Parts, room: Span): readonly Swap[] {
   ) {
     return [{ rejected: all, chosen: textOf(chosen) }]
   }
-  return byPassage(dispute, room) ?? [{ rejected: all, chosen: completedSide(dispute) }]
+  return swapPassages(dispute, searchRange) ?? [{ rejected: all, chosen: completeSide(dispute) }]
 }
 
 /** A code fence, or the row under a table's header. */
-const frame = /^[\s>]*(?:```|~~~|[\s:-]*\|[\s:|]*-[\s:|-]*$)/
+const delimiterLine = /^[\s>]*(?:```|~~~|[\s:-]*\|[\s:|]*-[\s:|-]*$)/
 
-/** Null: the sides disagree about more than the wording of single passages. */
-function byPassage(
+/** Returns a swap for each passage that both sides reworded, or null if they disagree about more than wording. */
+function swapPassages(
   { own, other, chosen, rejected, merged }: Dispute,
-  room: Span,
+  searchRange: Span,
 ): readonly Swap[] | null {
-  const standing = passagesOf(merged)
+  const mergedPassages = passagesOf(merged)
   const countIn = ({ whole }: Part, key: string): number => whole.counts.get(key) ?? 0
-  const most = (key: string): number => Math.max(countIn(chosen, key), countIn(rejected, key))
-  const isDoubled = ({ key }: Passage) => most(key) > 0 && countIn(merged, key) > most(key)
+  const sideCountMax = (key: string): number =>
+    Math.max(countIn(chosen, key), countIn(rejected, key))
+  const isDoubled = ({ key }: Passage) =>
+    sideCountMax(key) > 0 && countIn(merged, key) > sideCountMax(key)
   if (!own.isOneToOne || !other.isOneToOne) return null
-  const frames = standing.filter(({ text }) => frame.test(text))
-  if (frames.length > 1 || standing.some(isDoubled)) return null
+  const delimiters = mergedPassages.filter(({ text }) => delimiterLine.test(text))
+  if (delimiters.length > 1 || mergedPassages.some(isDoubled)) return null
   const pairs = [...own.versions].flatMap(([original, version]) => {
     const rival = other.versions.get(original)
     return rival === undefined || rival.key === version.key ? [] : [[version, rival] as const]
   })
   const originalOf = new Map([...own.versions].map(([original, version]) => [version, original]))
+  // Where each side's version stands in the merged text.
   const places = new Map<Passage, Passage>()
-  const free = new Set(standing)
+  const free = new Set(mergedPassages)
   for (const version of pairs.flat()) {
-    const isIt = ({ key }: Passage): boolean => key === version.key
+    const isSame = ({ key }: Passage): boolean => key === version.key
     const isUnique = countIn(merged, version.key) === 1
     const place =
-      standing.find((each) => isIt(each) && free.has(each)) ??
-      (isUnique ? passagesIn(merged.whole, room).find(isIt) : undefined)
+      mergedPassages.find((each) => isSame(each) && free.has(each)) ??
+      (isUnique ? passagesIn(merged.whole, searchRange).find(isSame) : undefined)
     if (place === undefined) continue
     free.delete(place)
     places.set(version, place)
   }
   // The merge may have combined a version with words or cells of the other side.
-  const combined = standing.filter(({ key }) => most(key) === 0)
+  const combined = mergedPassages.filter(({ key }) => sideCountMax(key) === 0)
   const unplaced = pairs.flat().filter((version) => !places.has(version))
-  for (const [version, place] of pairedByWords(unplaced, combined)) places.set(version, place)
+  for (const [version, place] of pairByWords(unplaced, combined)) places.set(version, place)
   const swaps: Swap[] = []
   for (const [version, rival] of pairs) {
     const kept = places.get(version)
     const dropped = places.get(rival)
     const only = kept ?? dropped
-    if (frame.test(version.text)) continue
+    if (delimiterLine.test(version.text)) continue
     if (only === undefined) return null
     // One side changed the row's columns and the other its cells, which is no dispute.
     if (!(kept && dropped) && only.form === 'row' && widthOf(version) !== widthOf(rival)) continue
-    const isBeyond = !kept && countIn(merged, version.key) >= countIn(chosen, version.key)
+    const isChosenElsewhere = !kept && countIn(merged, version.key) >= countIn(chosen, version.key)
     swaps.push(
       kept && dropped
         ? {
             rejected: excerptOf(dropped),
             chosen: excerptOf(kept),
-            ...completedRow(originalOf.get(version) ?? kept, kept, dropped),
+            ...completeRow(originalOf.get(version) ?? kept, kept, dropped),
           }
-        : { rejected: excerptOf(only), chosen: isBeyond ? '' : inPlaceOf(only, version) },
+        : { rejected: excerptOf(only), chosen: isChosenElsewhere ? '' : inPlaceOf(only, version) },
     )
   }
   return swaps.length === 0 ? null : swaps
 }
 
-function completedRow(original: Passage, kept: Passage, dropped: Passage): Pick<Swap, 'completed'> {
+function completeRow(original: Passage, kept: Passage, dropped: Passage): Pick<Swap, 'completed'> {
   const rows = [original, kept, dropped]
   if (rows.some((row) => row.form !== 'row' || widthOf(row) !== widthOf(kept))) return {}
   const [old = [], own = [], other = []] = rows.map(({ text }) => rowOf(text).cells)
@@ -140,37 +149,43 @@ function inPlaceOf(place: Passage, version: Passage): string {
 }
 
 /** The chosen side's text, with what the other side added, moved here or edited without dispute. */
-function completedSide({ base, own, other, chosen, rejected, merged }: Dispute): string {
+function completeSide({ base, own, other, chosen, rejected, merged }: Dispute): string {
   const passages = passagesOf(chosen)
-  const standing = passagesOf(merged)
-  const [here, inRange] = [passages, standing].map((all) => countsOf(all.map(({ key }) => key)))
+  const mergedPassages = passagesOf(merged)
+  const [inChosen, inRange] = [passages, mergedPassages].map((all) =>
+    countsOf(all.map(({ key }) => key)),
+  )
   const isElsewhere = ({ key }: Passage): boolean =>
     !inRange?.has(key) && (merged.whole.counts.get(key) ?? 0) >= (chosen.whole.counts.get(key) ?? 0)
   const widths = new Set(passages.filter(({ form }) => form === 'row').map(widthOf))
   const fits = (each: Passage): boolean =>
-    !frame.test(each.text) && (each.form !== 'row' || widths.has(widthOf(each)))
+    !delimiterLine.test(each.text) && (each.form !== 'row' || widths.has(widthOf(each)))
   const edited = new Map<string, Passage>()
   for (const [original, version] of other.versions) {
     if (!own.versions.has(original) && fits(version)) edited.set(original.key, version)
   }
   const originals = new Set(passagesOf(base).map(({ key }) => key))
   const added = new Set(other.added.map(({ key }) => key))
-  const isBrought = ({ key }: Passage): boolean =>
+  const isFromOtherSide = ({ key }: Passage): boolean =>
     added.has(key) ||
     (!originals.has(key) &&
       rejected.whole.counts.has(key) &&
       merged.whole.counts.get(key) === chosen.whole.counts.get(key))
-  // By the key of the passage that they follow; '' for the start.
-  const brought = new Map<string, string>()
-  const firstOwn = standing.findIndex(({ key }) => here?.has(key))
+  // The other side's passages, by the key of the chosen passage that they follow. The key is '' if they follow none.
+  const additions = new Map<string, string>()
+  const firstOwn = mergedPassages.findIndex(({ key }) => inChosen?.has(key))
   let anchor = ''
-  for (const [at, each] of standing.entries()) {
-    if (here?.has(each.key)) anchor = each.key
-    else if (isBrought(each) && fits(each)) {
-      // What begins the range goes to the end, with the gap that has parted it from the chosen text.
+  for (const [at, each] of mergedPassages.entries()) {
+    if (inChosen?.has(each.key)) anchor = each.key
+    else if (isFromOtherSide(each) && fits(each)) {
+      // A sentence at the start of the range moves to the end, with the white space that separated it from the chosen text.
       const after = at === 0 && each.form === 'sentence' ? Math.max(0, firstOwn) : at
-      const gap = gapBetween(merged.whole.text, standing[after - 1], standing[after] ?? each)
-      brought.set(anchor, (brought.get(anchor) ?? '') + gap + each.text)
+      const gap = gapBetween(
+        merged.whole.text,
+        mergedPassages[after - 1],
+        mergedPassages[after] ?? each,
+      )
+      additions.set(anchor, (additions.get(anchor) ?? '') + gap + each.text)
     }
   }
   let text = ''
@@ -178,10 +193,10 @@ function completedSide({ base, own, other, chosen, rejected, merged }: Dispute):
     const version = edited.get(each.key)
     const gap = text === '' ? '' : gapBetween(chosen.whole.text, passages[at - 1], each)
     if (!isElsewhere(each)) text += gap + (version ? inPlaceOf(each, version) : each.text)
-    text += brought.get(each.key) ?? ''
-    brought.delete(each.key)
+    text += additions.get(each.key) ?? ''
+    additions.delete(each.key)
   }
-  return (text + (brought.get('') ?? '')).replace(/^(?:\r?\n)+/, '')
+  return (text + (additions.get('') ?? '')).replace(/^(?:\r?\n)+/, '')
 }
 
 function gapBetween(text: string, last: Passage | undefined, next: Passage): string {

@@ -1,4 +1,8 @@
-/** Reviews of a base [H17]. A side is chosen in the merge's result, and that edit is merged by key into today's text. */
+/**
+ * Shows and resolves the conflicts of a base, a note whose text is the YAML of a view [H17]. The chosen side is put into the text that
+ * the merge produced. That edit is then merged by key into the current text, which keeps later edits and valid YAML.
+ */
+
 import type { ConflictChoice, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { isReadableData } from '../../../../src-shared/merging/data-notes/readable.ts'
@@ -7,7 +11,7 @@ import { merge } from '../../../../src-shared/merging/merge.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
 import type { RemovedPassage } from '../../../logic/edits/removal.ts'
 
-/** Whole lines of the merge's result. */
+/** Its range covers whole lines of the merge's result. */
 export interface BaseConflict extends RemovedPassage {
   readonly original?: string
 }
@@ -17,6 +21,7 @@ interface MergedBase {
   readonly conflicts: readonly BaseConflict[]
 }
 
+/** Locates the conflicts in the current `text`, with what each would become if either side were chosen. */
 export function basePlaces(
   { result, conflicts }: MergedBase,
   text: string,
@@ -25,7 +30,7 @@ export function basePlaces(
   return conflicts.map((conflict) => {
     const range = mapRange(conflict, since)
     const now = text.slice(range.from, range.to)
-    const keeping = (side: 'mine' | 'theirs'): string => {
+    const textIfChosen = (side: 'mine' | 'theirs'): string => {
       if (now === result.slice(conflict.from, conflict.to)) return conflict[side]
       const chosen = withBaseChoices({ result, conflicts: [conflict] }, text, [side]) ?? text
       const { from, to } = mapRange(range, diff(text, chosen))
@@ -37,13 +42,13 @@ export function basePlaces(
       now,
       before: '',
       after: '',
-      keepingMine: keeping('mine'),
-      keepingTheirs: keeping('theirs'),
+      keepingMine: textIfChosen('mine'),
+      keepingTheirs: textIfChosen('theirs'),
     }
   })
 }
 
-/** Null: the choices give no readable base. */
+/** Returns `text` with one choice applied for each conflict, or null if the base would be unreadable. */
 export function withBaseChoices(
   { result, conflicts }: MergedBase,
   text: string,

@@ -1,4 +1,8 @@
-/** Reviews of a canvas [H17]. A conflict is known by its node or edge, and shows that item's words. */
+/**
+ * Shows and resolves the conflicts of a canvas [H17]. A conflict is identified by its item, which is a node (a card) or an edge, and
+ * not by a range of the JSON. The review shows that item's text, label, path or address.
+ */
+
 import {
   endsOf,
   type Item,
@@ -26,27 +30,28 @@ import {
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { mapThree, type Three } from '../../../../src-shared/merging/three.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
-import { chosenText } from '../choices/chosen-text.ts'
-import { type Conflict, remerged } from '../remerge.ts'
+import { applySwaps } from '../choices/chosen-text.ts'
+import { type Conflict, remerge } from '../remerge.ts'
 
 type Side = 'mine' | 'theirs'
 type Items = ReadonlyMap<string, LocatedItem>
 
-/** An item is undefined in a version that lacks it. */
+/** Holds the item before both edits, on each side, and after the merge. It is undefined in a version that lacks it. */
 export interface CardConflict
   extends Readonly<Record<'original' | Side | 'merged', Item | undefined>> {
   readonly key: string
   readonly list: ItemList
-  /** The key of the disputed value. */
+  /** The item's property on which the sides disagree, such as `text` or `label`. */
   readonly field: string
   /** Shown for an edge that has no label. */
   readonly name: string
   /** The edges that come back with a removed node. */
   readonly edges: readonly Item[]
-  /** The conflicts within the merged text of the card. Without any, a choice concerns all of it. */
+  /** The conflicts within the card's merged text. If there are none, a choice replaces the whole text. */
   readonly passages: readonly Conflict[]
 }
 
+/** Describes the conflict of each item in `keys`. `texts` are the original, theirs and mine, and `result` is their merge. */
 export function cardConflicts(
   keys: readonly string[],
   texts: Three<string>,
@@ -61,7 +66,7 @@ export function cardConflicts(
   return keys.flatMap((key) => {
     const { list, item } = inSides.get(key) as LocatedItem
     const ends = list === 'edges' ? endsOf(item).map((id) => itemKeyOf('nodes', { id })) : []
-    // Such an edge follows the choice for its node.
+    // An edge whose node only one side has is no conflict of its own: it follows the choice for that node.
     if (ends.some((end) => versions[1].has(end) !== versions[2].has(end))) return []
     const items = mapThree(versions, (each) => each.get(key)?.item)
     const [original, theirs, mine] = items
@@ -74,7 +79,7 @@ export function cardConflicts(
     const [base, first, second] = mapThree(items, (each) => textOf(each ?? {}, field))
     const passages =
       isProse(field) && base !== ''
-        ? remerged(base, first, diff(base, second), textOf(merged ?? {}, field), []).conflicts
+        ? remerge(base, first, diff(base, second), textOf(merged ?? {}, field), []).conflicts
         : []
     return { key, list, field, name, edges, passages, original, theirs, mine, merged }
   })
@@ -84,7 +89,7 @@ function firstLineOf(node: Item | undefined): string {
   return node === undefined ? '' : wordsOf(node).trim().replace(/\n.*/s, '')
 }
 
-/** The ranges are those of the items in `text`. */
+/** The conflicts as a review shows them. Each range is that of the item's JSON in the current `text`. */
 export function cardPlaces(
   conflicts: readonly CardConflict[],
   text: string,
@@ -92,19 +97,19 @@ export function cardPlaces(
   const items = locateItems(text)
   return conflicts.map((conflict) => {
     const { item, from = 0, to = 0 } = items.get(conflict.key) ?? {}
-    const shown = (each: Item | undefined): string =>
+    const displayText = (each: Item | undefined): string =>
       each === undefined ? '' : textOf(each, conflict.field) || conflict.name
     return {
       from,
       to,
       before: '',
       after: '',
-      now: shown(item),
-      mine: shown(conflict.mine),
-      theirs: shown(conflict.theirs),
-      keepingMine: shown(chosenItem(conflict, item, 'mine')),
-      keepingTheirs: shown(chosenItem(conflict, item, 'theirs')),
-      ...(conflict.original && { original: shown(conflict.original) }),
+      now: displayText(item),
+      mine: displayText(conflict.mine),
+      theirs: displayText(conflict.theirs),
+      keepingMine: displayText(itemAfterChoice(conflict, item, 'mine')),
+      keepingTheirs: displayText(itemAfterChoice(conflict, item, 'theirs')),
+      ...(conflict.original && { original: displayText(conflict.original) }),
     }
   })
 }
@@ -118,7 +123,7 @@ export function cardExcerpts(spans: readonly Span[], text: string): readonly Con
     .map(({ from, to, item }) => ({ from, to, now: wordsOf(item), before: '', after: '' }))
 }
 
-/** Null: `text` is unreadable. */
+/** Returns `text` with one choice applied for each conflict, or null if `text` is no readable canvas. */
 export function withCardChoices(
   conflicts: readonly CardConflict[],
   text: string,
@@ -131,7 +136,7 @@ export function withCardChoices(
   const returningEdges = new Map<string, Item>()
   for (const [at, conflict] of conflicts.entries()) {
     const now = items.get(conflict.key)?.item
-    const chosen = chosenItem(conflict, now, choices[at] ?? 'both')
+    const chosen = itemAfterChoice(conflict, now, choices[at] ?? 'both')
     if (chosen === now) continue
     const isNode = conflict.list === 'nodes'
     if (now !== undefined) {
@@ -150,8 +155,8 @@ export function withCardChoices(
   return writeCanvas({ ...canvas, edges: [...canvas.edges, ...edges] })
 }
 
-/** What a choice makes of the item; `now` itself if it changes nothing. */
-function chosenItem(
+/** Returns `now` itself if the choice changes nothing, and undefined if it leaves no item. */
+function itemAfterChoice(
   conflict: CardConflict,
   now: Item | undefined,
   choice: ConflictChoice,
@@ -168,26 +173,26 @@ function chosenItem(
   const wordsIn = (item: Item | undefined): string | undefined =>
     item && wordsOf(item) + textOf(item, 'subpath')
   if (wordsIn(side) === wordsIn(merged)) return now
-  // A card that was written in since is not removed.
+  // The chosen side deleted the card. It stays all the same if somebody has edited it since the merge.
   if (side === undefined) return wordsIn(now) === wordsIn(merged) ? undefined : now
   if (now === undefined) return side
   if (merged === undefined) return now
   if (!isProse(field)) return { ...now, [field]: side[field], subpath: side.subpath }
-  return { ...now, [field]: chosenWords(conflict, textOf(now, field), choice) }
+  return { ...now, [field]: textAfterChoice(conflict, textOf(now, field), choice) }
 }
 
-function chosenWords(conflict: CardConflict, now: string, side: Side): string {
+function textAfterChoice(conflict: CardConflict, now: string, side: Side): string {
   const { field, passages } = conflict
   const merged = textOf(conflict.merged ?? {}, field)
   const since = diff(merged, now)
   if (passages.length === 0) {
     const chosen = textOf(conflict[side] ?? {}, field)
     const rejected = { from: 0, to: merged.length, text: merged }
-    return chosenText(now, { from: 0, to: now.length }, [{ rejected, chosen }], [since])
+    return applySwaps(now, { from: 0, to: now.length }, [{ rejected, chosen }], [since])
   }
   const edits = passages.map((passage) => {
     const range = mapRange(passage, since)
-    return { ...range, insert: chosenText(now, range, passage.swaps[side], [since]) }
+    return { ...range, insert: applySwaps(now, range, passage.swaps[side], [since]) }
   })
   return applyEdits(now, edits)
 }

@@ -1,4 +1,7 @@
-/** Finds the conflicts of a data note's conflict record: nodes and edges of a canvas, or lines of a base. Any thread may run it. */
+/**
+ * Finds the conflicts of a past merge of a canvas or a base, by merging its inputs again. They are nodes and edges in a canvas, and
+ * lines in a base. The code is pure, so that a worker thread can run it.
+ */
 
 import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
 import {
@@ -20,17 +23,21 @@ export type DataConflicts =
   | { readonly kind: 'canvas'; readonly conflicts: readonly CardConflict[] }
   | { readonly kind: 'base'; readonly conflicts: readonly BaseConflict[]; readonly result: string }
 
-/** `removal` and `return` are the records of `removalFrom`. Their own side is the result. */
+/**
+ * What a conflict record is about: a merge, or a save by another app that removed text (`removal`) or brought deleted text back
+ * (`return`). For such a save, "mine" is the saved text. See `removalFrom`.
+ */
 export type RecordKind = 'merge' | 'removal' | 'return'
 
-export function remergedData(
+/** `inputs` are the original text, theirs and mine. `result` is the text that was committed. */
+export function remergeData(
   kind: DataKind,
   record: RecordKind,
-  given: Three<string>,
+  inputs: Three<string>,
   result: string,
   rewrites: readonly Rewrite[],
 ): DataConflicts {
-  const [, theirs, mine] = given
+  const [, theirs, mine] = inputs
   if (record === 'removal') {
     if (kind === 'base') return { kind, result, conflicts: removedPassages(theirs, result) }
     return {
@@ -38,11 +45,12 @@ export function remergedData(
       conflicts: cardConflicts(removedItems(theirs, result), ['', theirs, result], result),
     }
   }
-  if (record === 'return') return differences(kind, result, merge(...given, kind).text, 'theirs')
-  // What the result has saved of an unreadable side stands for that side.
-  if (!isReadableData(kind, mine)) return differences(kind, result, theirs, 'theirs')
-  if (!isReadableData(kind, theirs)) return differences(kind, result, mine, 'mine')
-  return mergeConflicts(kind, followingRewrites(given, rewrites, kind), result)
+  if (record === 'return')
+    return differencesAsConflicts(kind, result, merge(...inputs, kind).text, 'theirs')
+  // An unreadable side cannot be compared. The result holds what the merge could salvage of it, and is used in its place.
+  if (!isReadableData(kind, mine)) return differencesAsConflicts(kind, result, theirs, 'theirs')
+  if (!isReadableData(kind, theirs)) return differencesAsConflicts(kind, result, mine, 'mine')
+  return mergeConflicts(kind, followingRewrites(inputs, rewrites, kind), result)
 }
 
 function mergeConflicts(kind: DataKind, texts: Three<string>, result: string): DataConflicts {
@@ -64,8 +72,8 @@ function mergeConflicts(kind: DataKind, texts: Three<string>, result: string): D
   return { kind, result, conflicts: passages }
 }
 
-/** `text` is the version of `side`, and the result is that of the other. */
-function differences(
+/** Makes a conflict of each difference between `text`, which is shown as `side`, and `result`, which is shown as the other side. */
+function differencesAsConflicts(
   kind: DataKind,
   result: string,
   text: string,

@@ -1,4 +1,7 @@
-/** Puts a passage that a search for deleted text has found back into its note. */
+/**
+ * "Put back": reinserts a passage that the search for deleted text has found, or previews it. The request has only the searched words,
+ * so the note's history is searched again. `reinsertion.ts` computes the edit.
+ */
 
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
@@ -26,9 +29,9 @@ import { historyWith, type NoteHistory } from '../../../storage/history-files/no
 import { changesSince } from '../current-text.ts'
 import type { HistoryView } from '../history-view.ts'
 import { oldestShownRev, walkSliceMs } from '../past-texts.ts'
-import { type Held, lastHeld, searchedText } from './last-held.ts'
-import { type Reinsertion, reinsertion } from './reinsertion.ts'
-import { cardReinsertion } from './returning-cards.ts'
+import { reinsertInCanvas } from './canvas-reinsertion.ts'
+import { findLastMatch, searchableText, type VersionMatch } from './last-match.ts'
+import { type Reinsertion, reinsertPassage } from './reinsertion.ts'
 
 /** Deletions with at most this pause between them are one, as when Backspace is held down. */
 export const deletionPauseMsMax = 3_000
@@ -49,32 +52,32 @@ export async function putBack(
   id: NoteId,
   words: string,
 ): Promise<Outcome<Span, ApiError>> {
-  const found = await find({ historyView, clock }, id, words)
+  const found = await findDeleted({ historyView, clock }, id, words)
   if (!found.ok) return found
-  const { history, query, held } = found.value
+  const { history, query, lastMatch } = found.value
   let range: Span = { from: 0, to: 0 }
   const finish = (now: Document, found: Reinsertion, time: string) => {
     range = found.range
     return pushRestoration(now, { changes: found.changes }, time)
   }
-  const { source, match } = held
+  const { source, match } = lastMatch
   const oldestOf = (now: Document): number => oldestShownRev(now.note ?? history.note, now)
   const inText = offloaded(offload, (now) => {
-    const args = deletionAround(held, history, now, oldestOf(now))
+    const args = deletionAround(lastMatch, history, now, oldestOf(now))
     return ok({
-      work: reinsertion,
+      work: reinsertPassage,
       args,
       length: Math.max(args[0].length, now.text.length),
       finish,
     })
   })
   const inCard = offloaded(offload, (now) => {
-    const args: Parameters<typeof cardReinsertion> = [source ?? '', match, now.text]
-    return ok({ work: cardReinsertion, args, length: now.text.length, finish })
+    const args: Parameters<typeof reinsertInCanvas> = [source ?? '', match, now.text]
+    return ok({ work: reinsertInCanvas, args, length: now.text.length, finish })
   })
   const edit: Edit = (now, at) => {
-    const isBack = findPhrase(query, searchedText(dataKindOfDocument(now), now.text)) !== null
-    if (held.rev < oldestOf(now) || isBack) return fail(nothingToPutBack)
+    const isBack = findPhrase(query, searchableText(dataKindOfDocument(now), now.text)) !== null
+    if (lastMatch.rev < oldestOf(now) || isBack) return fail(nothingToPutBack)
     return source === undefined ? inText(now, at) : inCard(now, at)
   }
   const written = await writes.changeAmended(id, edit, { ms: 0 })
@@ -87,34 +90,39 @@ export async function previewPutBack(
   id: NoteId,
   words: string,
 ): Promise<Outcome<{ readonly excerpt: string; readonly length: number }, ApiError>> {
-  const found = await find(ports, id, words)
+  const found = await findDeleted(ports, id, words)
   if (!found.ok) return found
-  const { history, document, held } = found.value
-  const { insert } = await planReinsertion(ports.offload, held, history, document)
+  const { history, document, lastMatch } = found.value
+  const { insert } = await planReinsertion(ports.offload, lastMatch, history, document)
   const passage = insert.trim()
-  const whole = (at: number): number => (isInsidePair(passage, at) ? at - 1 : at)
+  const toCharacterStart = (at: number): number => (isInsidePair(passage, at) ? at - 1 : at)
   const half = passageExcerptLengthMax / 2
   const excerpt =
     passage.length <= passageExcerptLengthMax
       ? passage
-      : `${passage.slice(0, whole(half))} … ${passage.slice(whole(passage.length - half))}`
+      : `${passage.slice(0, toCharacterStart(half))} … ${passage.slice(toCharacterStart(passage.length - half))}`
   return ok({ excerpt: excerpt.replace(/\s*\n\s*/g, '\n'), length: passage.length })
 }
 
 function planReinsertion(
   offload: Offload,
-  held: Held,
+  lastMatch: VersionMatch,
   history: NoteHistory,
   document: Document,
 ): Promise<Reinsertion> {
   const { text } = document
-  if (held.source !== undefined)
-    return offloadFor(offload, text.length).run(cardReinsertion, held.source, held.match, text)
-  const args = deletionAround(held, history, document, oldestShownRev(history.note, document))
-  return offloadFor(offload, Math.max(args[0].length, text.length)).run(reinsertion, ...args)
+  if (lastMatch.source !== undefined)
+    return offloadFor(offload, text.length).run(
+      reinsertInCanvas,
+      lastMatch.source,
+      lastMatch.match,
+      text,
+    )
+  const args = deletionAround(lastMatch, history, document, oldestShownRev(history.note, document))
+  return offloadFor(offload, Math.max(args[0].length, text.length)).run(reinsertPassage, ...args)
 }
 
-async function find(
+async function findDeleted(
   { historyView, clock }: Omit<PutBackPorts, 'offload'>,
   id: NoteId,
   words: string,
@@ -128,32 +136,35 @@ async function find(
     slice: timeSlices(clock, walkSliceMs, () => sleep(clock)),
     isCanceled: () => false,
   }
-  const held = query && (await lastHeld(history, document, query, pace))
-  if (query === null || held === null) return fail(nothingToPutBack)
-  return ok({ history, document, query, held })
+  const lastMatch = query && (await findLastMatch(history, document, query, pace))
+  if (query === null || lastMatch === null) return fail(nothingToPutBack)
+  return ok({ history, document, query, lastMatch })
 }
 
-/** The change after `held`, with the deletions that came right before and after it. */
+// Collects the arguments for `reinsertPassage`. The deletion is the change that follows the matching version, together with the
+// deletions right before and after it, so that text which was erased key by key comes back whole.
 function deletionAround(
-  held: Held,
+  lastMatch: VersionMatch,
   history: NoteHistory,
   document: Document,
   oldest: number,
-): Parameters<typeof reinsertion> {
+): Parameters<typeof reinsertPassage> {
   const { known } = history
   const isDeletion = (rev: number): boolean =>
     known
       .get(rev)
       ?.changes?.every((section) => typeof section === 'number' || section.length === 1) === true
   const timeOf = (rev: number): number => Date.parse(known.get(rev)?.version.at ?? '')
-  const goesOn = (rev: number): boolean =>
+  const continuesDeletion = (rev: number): boolean =>
     isDeletion(rev) &&
     isDeletion(rev + 1) &&
     Math.abs(timeOf(rev + 1) - timeOf(rev)) <= deletionPauseMsMax
-  const since = changesSince(history, document, held.rev) ?? [diff(held.text, document.text)]
-  let { text, match, rev } = held
+  const since = changesSince(history, document, lastMatch.rev) ?? [
+    diff(lastMatch.text, document.text),
+  ]
+  let { text, match, rev } = lastMatch
   const earlier: Changes[] = []
-  for (; rev > oldest && goesOn(rev); rev--) {
+  for (; rev > oldest && continuesDeletion(rev); rev--) {
     const { changes, removed } = known.get(rev) as { changes: Changes; removed: string }
     const undoing = invert(changes, removed)
     text = splice(text, undoing)
@@ -161,7 +172,7 @@ function deletionAround(
     earlier.push(changes)
   }
   let count = 1
-  while (goesOn(held.rev + count)) count++
+  while (continuesDeletion(lastMatch.rev + count)) count++
   return [text, match, [...earlier.reverse(), ...since.slice(0, count)], since.slice(count)]
 }
 

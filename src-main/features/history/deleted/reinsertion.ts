@@ -1,14 +1,19 @@
-/** Computes the edit that reinserts a deleted passage into the current text [H9]. */
+/**
+ * Computes the edit that puts a deleted passage back into the current text [H9]. A plain deletion whose surroundings are unchanged is
+ * reversed exactly. Otherwise the whole lines or sentences are inserted where they used to be. Table rows and the texts of drawings
+ * have rules of their own.
+ */
 
-import { layoutOf } from '../../../../src-shared/drawings/layout.ts'
+import { copyBelow, isLive, typedTextOf } from '../../../../src-shared/drawings/element.ts'
+import { isDrawing, layoutOf } from '../../../../src-shared/drawings/layout.ts'
+import { parseDrawing, printDrawing } from '../../../../src-shared/drawings/stored.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
-import { firstItemAt, firstNumberAt, numberingFrom } from '../list-numbers.ts'
-import { changesOf, composed, type Replacement, replacementsOf } from '../replacements.ts'
-import { returningRows } from './returning-rows.ts'
-import { returningText } from './returning-texts.ts'
+import { firstItemAt, firstNumberAt, renumberLists } from '../list-numbers.ts'
+import { changesOf, composeChanges, type Replacement, replacementsOf } from '../replacements.ts'
+import { reinsertRows } from './row-reinsertion.ts'
 
 interface Insertion {
   readonly at: number
@@ -17,61 +22,65 @@ interface Insertion {
 
 export interface Reinsertion {
   readonly insert: string
-  /** Inserts it into today's text, and renumbers its list. */
+  /** Inserts the passage into the current text, and renumbers its list. */
   readonly changes: Changes
-  /** Where it stands afterwards. */
+  /** The passage's range after `changes`. */
   readonly range: Span
 }
 
-/** Of a longer line that was edited, only the sentences of the match come back. In UTF-16 units. */
+/** If the edited line is longer, only the sentences of the match come back, and not the whole line. In UTF-16 units. */
 export const wholeLineLengthMax = 200
 
 /** `old` has the words at `match`. `deletion` applies to `old`, and `later` leads from that result to the current text. */
-export function reinsertion(
+export function reinsertPassage(
   old: string,
   match: Span,
   deletion: readonly Changes[],
   later: readonly Changes[],
 ): Reinsertion {
-  const made = composed(old, deletion)
+  const made = composeChanges(old, deletion)
   const after = splice(old, made)
-  const since = composed(after, later)
+  const since = composeChanges(after, later)
   const today = splice(after, since)
-  const drawing = returningText(old, match, today)
+  const drawing = reinsertInDrawing(old, match, today)
   if (drawing !== null) {
     const { text, insert } = drawing
     const from = Math.max(0, text.indexOf(insert, layoutOf(text).sections.from))
     return { insert, changes: diff(today, text), range: { from, to: from + insert.length } }
   }
-  const first = replacementsOf(old, made)
-  const second = replacementsOf(after, since)
-  const place = (at: number): number => mapped(mapped(at, first), second)
-  const hits = first.filter(({ from, to }) => from < match.to && match.from < to)
-  const gone = {
+  const deletionEdits = replacementsOf(old, made)
+  const laterEdits = replacementsOf(after, since)
+  const positionToday = (at: number): number =>
+    mapPosition(mapPosition(at, deletionEdits), laterEdits)
+  const hits = deletionEdits.filter(({ from, to }) => from < match.to && match.from < to)
+  const deleted = {
     from: Math.min(match.from, hits[0]?.from ?? match.from),
     to: Math.max(match.to, hits.at(-1)?.to ?? match.to),
   }
   const [hit] = hits
-  const fitted = (insertion: Insertion) => renumbered(old, match, today, insertion)
+  const finish = (insertion: Insertion) => insertAndRenumber(old, match, today, insertion)
   const lines = hit?.insert === '' && hits.length === 1 ? wholeLines(old, hit) : null
-  const passage = trimmed(old, lines ?? gone)
-  const rows = returningRows(old, passage, today, place(passage.from))
-  if (rows !== null) return fitted(rows)
+  const passage = trimSpan(old, lines ?? deleted)
+  const rows = reinsertRows(old, passage, today, positionToday(passage.from))
+  if (rows !== null) return finish(rows)
   if (hit?.insert === '' && hits.length === 1) {
-    // A plain deletion is taken back exactly, if what stood on both sides of it still does.
-    const at = place(hit.from)
-    const left = Math.max(1, hit.from - gone.from)
-    const right = Math.max(1, gone.to - hit.to)
+    // A plain deletion is reversed exactly if the text on both sides of it is unchanged.
+    const at = positionToday(hit.from)
+    const left = Math.max(1, hit.from - deleted.from)
+    const right = Math.max(1, deleted.to - hit.to)
     const around = (text: string, from: number, to: number): string =>
       `${text.slice(Math.max(0, from - left), from)}\0${text.slice(to, to + right)}`
     if (around(old, hit.from, hit.to) === around(today, at, at)) {
-      return fitted({ at, insert: old.slice(hit.from, hit.to) })
+      return finish({ at, insert: old.slice(hit.from, hit.to) })
     }
   }
-  return fitted(asPassage(old, trimmed(old, gone), today, place))
+  return finish(insertWholePassage(old, trimSpan(old, deleted), today, positionToday))
 }
 
-/** The same deletion from the start of a line, if it can be told that way: rows begin alike. */
+/**
+ * Table rows begin alike, so the diff of a deleted row may start in the middle of a line. Returns the equivalent deletion of whole
+ * lines, or null if there is none.
+ */
 function wholeLines(text: string, { from, to }: Span): Span | null {
   const start = lineStart(text, from)
   const end = to - (from - start)
@@ -79,7 +88,12 @@ function wholeLines(text: string, { from, to }: Span): Span | null {
   return isSame ? { from: start, to: end } : null
 }
 
-function renumbered(old: string, match: Span, today: string, insertion: Insertion): Reinsertion {
+function insertAndRenumber(
+  old: string,
+  match: Span,
+  today: string,
+  insertion: Insertion,
+): Reinsertion {
   const { at, insert } = insertion
   const range = { from: at, to: at + insert.length }
   const inserting = changesOf([{ from: at, to: at, insert }], today.length)
@@ -89,23 +103,23 @@ function renumbered(old: string, match: Span, today: string, insertion: Insertio
   const item = at + Math.max(insert.indexOf(old.slice(match.from, match.to)), insert.search(/\S/))
   const top = firstItemAt(text, item)
   const first = top !== undefined && top.from < at ? top.value : oldFirst
-  const numbering = numberingFrom(text, [{ at: item, first }])
-  const changes = composed(today, [inserting, numbering])
+  const numbering = renumberLists(text, [{ at: item, first }])
+  const changes = composeChanges(today, [inserting, numbering])
   return { insert, changes, range: mapRange(range, numbering) }
 }
 
-/** Whole lines or sentences, before those that stand at their place today. */
-function asPassage(
+/** Inserts the lines or sentences around the deleted range, with a separator, beside the text that is in their place now. */
+function insertWholePassage(
   old: string,
-  gone: Span,
+  deleted: Span,
   today: string,
-  place: (at: number) => number,
+  positionToday: (at: number) => number,
 ): Insertion {
-  const lines = { from: lineStart(old, gone.from), to: lineEnd(old, gone.to) }
+  const lines = { from: lineStart(old, deleted.from), to: lineEnd(old, deleted.to) }
   const isLong = lines.to - lines.from > wholeLineLengthMax
-  const { from, to } = isLong ? sentencesAround(old, gone, lines) : lines
+  const { from, to } = isLong ? sentencesAround(old, deleted, lines) : lines
   const passage = old.slice(from, to)
-  const at = place(from)
+  const at = positionToday(from)
   const isInLine = at > lineStart(today, at) || at < lineEnd(today, at)
   if ((from > lines.from || to < lines.to) && isInLine) {
     const isAfterWord = /\S/.test(today.charAt(at - 1))
@@ -131,8 +145,8 @@ function sentencesAround(text: string, inner: Span, lines: Span): Span {
   }
 }
 
-/** A position inside a replacement goes to its start. */
-function mapped(at: number, replacements: readonly Replacement[]): number {
+/** Maps a position through the replacements. A position inside one of them goes to its start. */
+function mapPosition(at: number, replacements: readonly Replacement[]): number {
   let shift = 0
   for (const { from, to, insert } of replacements) {
     if (at <= from || at < to) return Math.min(at, from) + shift
@@ -141,7 +155,7 @@ function mapped(at: number, replacements: readonly Replacement[]): number {
   return at + shift
 }
 
-function trimmed(text: string, { from, to }: Span): Span {
+function trimSpan(text: string, { from, to }: Span): Span {
   const part = text.slice(from, to)
   return { from: to - part.trimStart().length, to: from + part.trimEnd().length }
 }
@@ -154,4 +168,33 @@ function lineEnd(text: string, at: number): number {
   const end = text.indexOf('\n', at)
   if (end < 0) return text.length
   return end > at && text[end - 1] === '\r' ? end - 1 : end
+}
+
+/**
+ * Puts a drawing's deleted text back as an element of its scene, because a line in its Markdown sections alone would not show. Returns
+ * null unless `match` lies in those sections. If no text element had the words, the current text is returned unchanged.
+ */
+function reinsertInDrawing(
+  old: string,
+  match: Span,
+  today: string,
+): { readonly text: string; readonly insert: string } | null {
+  if (!isDrawing(old) || !isDrawing(today)) return null
+  const { sections } = layoutOf(old)
+  if (match.to <= sections.from || match.from >= sections.to) return null
+  const unchanged = { text: today, insert: '' }
+  const before = parseDrawing(old)
+  const now = parseDrawing(today)
+  if (!before.ok || !now.ok) return unchanged
+  const words = old.slice(match.from, match.to).replace(/\r\n?/g, '\n')
+  const element = before.value.elements.find(
+    (each) => isLive(each) && typedTextOf(each).includes(words),
+  )
+  if (element === undefined) return unchanged
+  const live = new Map(now.value.elements.filter(isLive).map((each) => [each.id, each]))
+  const successor = live.get(element.id)
+  const restored =
+    successor === undefined ? { ...element, containerId: null } : copyBelow(successor, element)
+  const elements = [...now.value.elements.filter((each) => each.id !== restored.id), restored]
+  return { text: printDrawing({ ...now.value, elements }), insert: typedTextOf(element) }
 }

@@ -1,4 +1,7 @@
-/** One search for deleted text in all notes [H8]. It runs in time slices. */
+/**
+ * One search for deleted text in all notes. It reads their histories one by one, in time slices, and finds at most one match in each.
+ * A match is hidden as soon as its note or version is deleted permanently, even after it was found [H8].
+ */
 
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import {
@@ -19,11 +22,11 @@ import type { History } from '../../../storage/history-files/history.ts'
 import { historyWith, type NoteHistory } from '../../../storage/history-files/note-history.ts'
 import type { HistoryFetcher } from '../history-fetcher.ts'
 import { oldestShownRev, walkSliceMs } from '../past-texts.ts'
-import { excerptOf, lastHeld, type Pace } from './last-held.ts'
+import { excerptOf, findLastMatch, type Pace } from './last-match.ts'
 
 export const deletedMatchesDefault = 100
 export const deletedMatchesMax = 1_000
-/** After so many histories could not be fetched, a search asks the other devices no more: each try may take seconds. */
+/** After this many failed fetches a search uses only local history, because each attempt may take seconds. */
 export const failedFetchesMax = 3
 
 export interface SearchPorts {
@@ -46,6 +49,7 @@ export class DeletedSearch {
   #state: DeletedSearchProgress['state'] = 'running'
   #searched = 0
   #failedFetches = 0
+  // False once a note's history could not be read or fetched completely.
   #isComplete = true
 
   constructor(ports: SearchPorts, query: string, limit: number, option?: DataNotesOption) {
@@ -87,7 +91,7 @@ export class DeletedSearch {
 
   progress(): DeletedSearchProgress {
     const timeOf = ({ deleted, at }: DeletedMatch): number => Date.parse(deleted?.at ?? at)
-    const matches = this.#matches.filter((match) => this.#isKept(match))
+    const matches = this.#matches.filter((match) => this.#isRetained(match))
     return {
       query: this.#query,
       state: this.#state,
@@ -99,7 +103,7 @@ export class DeletedSearch {
     }
   }
 
-  #isKept({ noteId, rev }: DeletedMatch): boolean {
+  #isRetained({ noteId, rev }: DeletedMatch): boolean {
     const note = this.#ports.notes().get(noteId)
     const document = this.#ports.documents.get(noteId)
     if (note === undefined || (document !== undefined && isPurging(document))) return false
@@ -116,8 +120,8 @@ export class DeletedSearch {
     // The note may have changed while its file was read.
     const newest = open?.note ?? (isLoaded(note) ? note : read.note)
     const history = newest === read.note ? read : historyWith(read, newest)
-    const held = await lastHeld(history, open?.note ? open : undefined, query, this.#pace)
-    const version = held && history.known.get(held.rev)?.version
+    const match = await findLastMatch(history, open?.note ? open : undefined, query, this.#pace)
+    const version = match && history.known.get(match.rev)?.version
     if (!version) return
     const { rev, at, deviceId, deviceName } = version
     const deleted = history.known.get(rev + 1)?.version ?? null
@@ -128,21 +132,21 @@ export class DeletedSearch {
       rev,
       at,
       ...author,
-      excerpt: excerptOf(held),
+      excerpt: excerptOf(match),
       deleted,
     })
   }
 
-  /** Leaves an evicted text evicted. */
+  /** Reads a note's history, and fetches what is missing. Reading an evicted text does not keep it in memory. */
   async #read(id: NoteId): Promise<NoteHistory | null> {
     const { notes, texts, history, fetcher } = this.#ports
     const held = notes().get(id)
     const note = held === undefined || isLoaded(held) ? held : await texts.wholeIfReadable(held)
     if (!note) return null
-    const here = await history.read(note)
-    if (here.isComplete || this.#failedFetches >= failedFetchesMax) return here
+    const local = await history.read(note)
+    if (local.isComplete || this.#failedFetches >= failedFetchesMax) return local
     if (await fetcher.fetch(id)) return history.read(note)
     this.#failedFetches++
-    return here
+    return local
   }
 }

@@ -6,7 +6,7 @@ import { DeletedSearch, deletedMatchesDefault, type SearchPorts } from './search
 
 type Ports = SearchPorts & { readonly log: Log }
 
-/** The searches for deleted text: one for each window, which asks for its progress, and those of HTTP requests. */
+/** Runs the searches for deleted text. A window has at most one, and polls its progress. An HTTP request waits for its own. */
 export class DeletedSearches {
   readonly #ports: Ports
   readonly #byWindow = new Map<WindowId, DeletedSearch>()
@@ -15,6 +15,7 @@ export class DeletedSearches {
     this.#ports = ports
   }
 
+  /** Runs a search to its end, or until `signal` aborts it. */
   async search(
     query: string,
     limit: number,
@@ -42,7 +43,7 @@ export class DeletedSearches {
     return this.#byWindow.get(window)?.progress() ?? null
   }
 
-  /** Its matches so far stay. */
+  /** Stops the window's search. Its matches so far can still be read, until `end` is called. */
   cancel(window: WindowId): void {
     this.#byWindow.get(window)?.cancel()
   }

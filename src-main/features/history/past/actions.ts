@@ -1,4 +1,5 @@
-/** What commands mean to a person, for the list of recent changes. Pure. */
+/** Classifies commands as the actions that "Go back in time" names in its list of recent changes, such as "edited" or "moved". */
+
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { type ActionKind, actionKinds, type BurstAction } from '../../../../src-shared/ipc/past.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
@@ -25,8 +26,11 @@ export function actionOf(command: NoteCommand): ActionKind {
   }
 }
 
-/** Which of two actions on one note is told. Trash and its reverse cancel each other. */
-export function weightier(earlier: ActionKind | undefined, later: ActionKind): ActionKind {
+/**
+ * Picks which of two actions on one note is listed: the one that comes first in `actionKinds`. Trashing and then restoring a note
+ * counts as a plain change.
+ */
+export function dominantAction(earlier: ActionKind | undefined, later: ActionKind): ActionKind {
   if (earlier === undefined) return later
   if (earlier === 'trashed' && later === 'restored') return 'changed'
   return actionKinds.indexOf(later) < actionKinds.indexOf(earlier) ? later : earlier

@@ -1,4 +1,4 @@
-/** What has changed since a moment, and what restoring would make of each note. */
+/** Compares a note at a past moment with the note today, and plans what restoring it would set. Nothing is written here. */
 
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { isUnknown, type PastChange, type RestoreScope } from '../../../../src-shared/ipc/past.ts'
@@ -23,36 +23,36 @@ export interface ChangePorts {
   readonly derived: { readonly texts: Pick<NoteTexts, 'read'> }
 }
 
-export interface Plan {
+export interface RestorePlan {
   readonly change: PastChange
-  /** The values to set; the others stay as they are by then. Null: the note is left alone. */
+  /** The values to set. Values that it lacks are not touched. Null if the note's past is unknown, so that it cannot be restored. */
   readonly target: Partial<Content> | null
-  /** The other notes of the notebook that it returns to stay as they are today. */
+  /** True if the note is restored without the rest of its old notebook, where another note may have taken its path. */
   readonly isAlone?: boolean
 }
 
-export function hasWaitingText(document: Document | null): boolean {
+export function hasPendingText(document: Document | null): boolean {
   return document?.pending.commands.some(raisesRev) ?? false
 }
 
 /** The notes with a command after the moment, applied or pending. */
-export function touchedSince(past: PastNotes, { moment }: Collection): ReadonlySet<NoteId> {
+export function notesChangedSince(past: PastNotes, { moment }: Collection): ReadonlySet<NoteId> {
   const { machine, documents } = past.ports
   const ids = new Set(Array.from(documents.withPending(), ({ noteId }) => noteId))
   for (const { id, index } of machine.state.notes.values()) if (index > moment.index) ids.add(id)
   return ids
 }
 
-/** Null: the note is as it was, or outside the scope. What is in Trash now as then is not compared. */
-export async function planOf(
+/** Resolves to null if there is nothing to restore: the note is unchanged, outside the scope, or in Trash both then and now. */
+export async function planRestore(
   past: PastNotes,
   { view, derived }: ChangePorts,
   { byId }: Collection,
   scope: RestoreScope,
   id: NoteId,
-): Promise<Plan | null> {
+): Promise<RestorePlan | null> {
   const known = byId.get(id)
-  const then = known === undefined ? null : past.shown(known)
+  const then = known === undefined ? null : past.visibleState(known)
   const today = view.metadata(id)
   if (today === null || (scope.kind === 'note' && scope.id !== id)) return null
   const isWithin = (note: NoteMetadata | null): boolean =>
@@ -60,8 +60,8 @@ export async function planOf(
     (note?.trashed === false &&
       isInNotebook(fieldsWithDefaults(note.fields).notebook, scope.notebook))
   if (!isWithin(then) && !isWithin(today)) return null
-  const isWaiting = hasWaitingText(past.ports.documents.pending(id))
-  const plan = (kind: PastChange['kind'], target: Plan['target']): Plan => {
+  const isWaiting = hasPendingText(past.ports.documents.pending(id))
+  const plan = (kind: PastChange['kind'], target: RestorePlan['target']): RestorePlan => {
     const title = view.summary(id)?.title ?? ''
     const late = then?.arrivedLater && { arrivedLater: then.arrivedLater }
     return { change: { id, title, kind, aspects: [], isWaiting, ...late }, target }
@@ -76,7 +76,7 @@ export async function planOf(
   if (text === null) return plan('missing', null)
   const now = contentOf(today, current.text)
   const whole = pastContent(then, text, today)
-  // A note that has come into the notebook only leaves it again.
+  // When a notebook is restored, a note that was moved into it later only moves back, and keeps its other values.
   const target = isWithin(then) ? whole : { notebook: whole.notebook }
   const aspects = aspectsBetween(now, { ...now, ...target })
   if (aspects.length === 0 && !today.trashed) return null

@@ -1,16 +1,22 @@
-/** [H16] Finds the notes that a device had at a moment, but that reached the log only later, or in part. */
+/**
+ * Finds the notes that a device had at a past moment, but whose commands reached this group's log only later, because the device was
+ * offline or not paired yet [H16]. By the log alone they would look newer than the moment, and restoring would trash them or set them
+ * back too far. A command is "brought" if it was made in another group and copied into this one when its device joined.
+ */
+
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import type { HeldNote } from '../../../../src-shared/notes/evicted-text.ts'
 import { broughtField } from '../../../storage/history-files/authors.ts'
 import type { StepFrame } from '../../../storage/history-files/frames.ts'
 import type { Stamps } from './moments.ts'
 
-/** Commands of connected devices enter the log out of order by less than this, in ms. */
+/** A connected device's command reaches the log within this time. A longer delay means that the device was offline. */
 export const syncDelayMsMax = 60_000
 
 export interface Arrivals extends Stamps {
+  /** The author of each command. */
   readonly clients: readonly DeviceId[]
-  /** The creator's commands up to this time were made in another group; in ms. NaN: none was. */
+  /** The commands of the note's creator up to this time, in ms, were made in another group. NaN if none was. */
   readonly broughtUntil: number
 }
 
@@ -23,7 +29,10 @@ export function broughtUntil({ fields }: HeldNote, steps: readonly StepFrame[]):
   return Date.parse(later.find(({ kind, at }) => kind === 'note.dates' && at === last)?.at ?? '')
 }
 
-/** `joinedAt` gives the position at which a device was added. Dates after `now` come from a wrong clock. */
+/**
+ * `position` is the moment's log index, and `joinedAt` gives the index at which a device was added. Dates after `now` come from a
+ * wrong clock.
+ */
 export function lateNotes(
   notes: readonly Arrivals[],
   position: number,
@@ -31,7 +40,7 @@ export function lateNotes(
   now: number,
 ): ReadonlySet<NoteId> {
   const brought = broughtTimes(notes, now)
-  const following = notes.flatMap(({ id, indexes, times, clients }) => {
+  const nextCommands = notes.flatMap(({ id, indexes, times, clients }) => {
     const next = indexes.findIndex((index) => index > position)
     if (next < 0) return []
     const time = times[next] as number
@@ -45,20 +54,26 @@ export function lateNotes(
       isBrought: time <= (brought.get(client) ?? 0),
     }
   })
-  // The moment lasts until the group's next change.
-  const [end] = following
+  // The moment lasts until the group's next change. A command that is logged after the moment but dated before that may be late.
+  const [end] = nextCommands
     .filter(({ isBrought, time }) => !isBrought && time <= now)
     .sort((a, b) => a.index - b.index)
-  const late = following.filter(({ time, client, isBrought, isCreation }) => {
+  const late = nextCommands.filter(({ time, client, isBrought, isCreation }) => {
     if (end === undefined) return isBrought
     const isOlder = time < end.time
-    const isNewcomer = isOlder && joinedAt(client) > position && joinedAt(end.client) <= position
-    return (isOlder && isBrought) || isNewcomer || (isCreation && time < end.time - syncDelayMsMax)
+    const hasJoinedLater =
+      isOlder && joinedAt(client) > position && joinedAt(end.client) <= position
+    return (
+      (isOlder && isBrought) || hasJoinedLater || (isCreation && time < end.time - syncDelayMsMax)
+    )
   })
   return new Set(late.map(({ id }) => id))
 }
 
-/** By device, because one that returns to a recovered group also brings versions of notes that it did not create there. */
+/**
+ * The latest `broughtUntil` of each device. It holds for all of the device's commands, because a device that returns to a recovered
+ * group also brings versions of notes that it did not create there.
+ */
 function broughtTimes(notes: readonly Arrivals[], now: number): ReadonlyMap<DeviceId, number> {
   const times = new Map<DeviceId, number>()
   for (const { clients, broughtUntil } of notes) {

@@ -1,4 +1,7 @@
-/** Pages and searches of a past moment. */
+/**
+ * Lists and searches the notes as they were at a past moment. There is no index of old texts: today's search index answers for the
+ * notes that have not changed since, and the old texts of the others are read and matched one by one.
+ */
 
 import { firstWhere } from '../../../../src-shared/base/collections.ts'
 import {
@@ -48,15 +51,15 @@ export interface ListPast extends Omit<ListNotes, 'trashed'> {
   readonly trashed: ListNotes['trashed'] | 'too'
 }
 
-/** What the old texts have said to the last search of a moment, so that its next page need not read them again. */
-const lastSearches = new WeakMap<Collection, { key: string; verdicts: Map<NoteId, boolean> }>()
+/** Whether each old text matched the last search of a moment, so that the search's next page need not read it again. */
+const lastSearches = new WeakMap<Collection, { key: string; matchCache: Map<NoteId, boolean> }>()
 
-function verdictsOf(collection: Collection, { query, regex }: ListPast): Map<NoteId, boolean> {
+function matchCacheOf(collection: Collection, { query, regex }: ListPast): Map<NoteId, boolean> {
   const key = `${regex ? 'regex' : 'words'} ${query}`
   const last = lastSearches.get(collection)
-  const search = last?.key === key ? last : { key, verdicts: new Map() }
+  const search = last?.key === key ? last : { key, matchCache: new Map() }
   lastSearches.set(collection, search)
-  return search.verdicts
+  return search.matchCache
 }
 
 export async function listPast(past: PastNotes, when: When, request: ListPast): Result<PastPage> {
@@ -74,7 +77,7 @@ export async function listPast(past: PastNotes, when: When, request: ListPast): 
   const from = after === null ? 0 : firstWhere(all, (state) => byAge(after, state) < 0)
   const { regex = null } = request
   const isSearch = conditions.length > 0 || regex !== null
-  // Today's index decides the notes that have not changed since, and has them in the same order. The others' texts are read.
+  // The index sorts unchanged notes as this list does, so the same cursor works for both.
   const indexed = new Set<NoteId>()
   if (isSearch) {
     await past.ports.prepareSearch(request.query ?? '')
@@ -82,40 +85,45 @@ export async function listPast(past: PastNotes, when: When, request: ListPast): 
       const state = byId.get(id)
       return state !== undefined && past.isCurrent(state) && isListed(state)
     }
-    const wanted = tag === null ? limit + 1 : Number.POSITIVE_INFINITY
+    const indexLimit = tag === null ? limit + 1 : Number.POSITIVE_INFINITY
     const { searchIndex } = past.ports.view
-    const ages = await searchIndex.page(conditions, { after, limit: wanted, regex, accepts })
-    for (const { id } of ages) indexed.add(id)
+    const indexHits = await searchIndex.page(conditions, {
+      after,
+      limit: indexLimit,
+      regex,
+      accepts,
+    })
+    for (const { id } of indexHits) indexed.add(id)
   }
-  const verdicts = isSearch ? verdictsOf(found.value, request) : null
-  function* listed(): Iterable<NoteState> {
+  const matchCache = isSearch ? matchCacheOf(found.value, request) : null
+  function* candidates(): Iterable<NoteState> {
     for (let at = from; at < all.length; at++) {
       const state = all[at] as NoteState
-      if (verdicts?.get(state.id) === false) continue
+      if (matchCache?.get(state.id) === false) continue
       const isRuledOut = isSearch && !indexed.has(state.id) && past.isCurrent(state)
       if (!isRuledOut && isListed(state)) yield state
     }
   }
   const slice = past.timelines.slices()
   const isMatch = async (row: PastRow): Promise<boolean> => {
-    if (verdicts?.get(row.id)) return !isUnknown(row.history)
+    if (matchCache?.get(row.id)) return !isUnknown(row.history)
     await slice()
-    const note = await searchable(past, byId.get(row.id), row)
+    const note = await loadSearchable(past, byId.get(row.id), row)
     if (note === null) return false
-    const verdict = regex === null ? isFound(note, conditions) : await hasMatch(note, regex, slice)
-    verdicts?.set(row.id, verdict)
-    return verdict
+    const matches = regex === null ? isFound(note, conditions) : await hasMatch(note, regex, slice)
+    matchCache?.set(row.id, matches)
+    return matches
   }
   const notes: PastRow[] = []
   const page = (cursor: string | null): PastPage => {
     const isComplete = !all.some(({ history }) => history !== undefined)
     return { moment, notes, cursor, isComplete }
   }
-  for await (const rows of past.rows(listed(), limit + 1)) {
+  for await (const rows of past.rows(candidates(), limit + 1)) {
     for (const row of rows) {
       if (tag !== null && !hasTag(row, tag)) continue
       if (isSearch && !indexed.has(row.id) && !(await isMatch(row))) continue
-      // By the state, because a marked row has today's date.
+      // The cursor is made from the state, because the row of a note whose past is unknown has today's date.
       const last = notes.length === limit ? byId.get((notes.at(-1) as PastRow).id) : undefined
       if (last !== undefined) return ok(page(cursorAfter([last])))
       notes.push(row)
@@ -124,7 +132,7 @@ export async function listPast(past: PastNotes, when: When, request: ListPast): 
   return ok(page(null))
 }
 
-/** The top of the window's list. It needs only the texts of these notes. */
+/** The first rows of the window's list. They are ready sooner than the whole list, because only their texts are read. */
 export async function firstOfPast(
   past: PastNotes,
   when: When,
@@ -132,20 +140,20 @@ export async function firstOfPast(
 ): Result<readonly PastRow[]> {
   const found = await past.at(when)
   if (!found.ok) return found
-  const places = found.value.notes.flatMap((state) => {
-    const shown = past.shown(state)
-    if (shown === null || !isIncluded(dataKindOf(state.fields), option)) return []
-    // A marked row has today's values.
-    const today = isUnknown(shown.history) ? past.ports.view.summary(state.id) : null
+  const sortKeys = found.value.notes.flatMap((state) => {
+    const visible = past.visibleState(state)
+    if (visible === null || !isIncluded(dataKindOf(state.fields), option)) return []
+    // A note whose past is unknown is shown, and therefore sorted, with today's values.
+    const today = isUnknown(visible.history) ? past.ports.view.summary(state.id) : null
     const { id, updatedAt, trashed } = today ?? state
     const { pinned, archived } = today ?? fieldsWithDefaults(state.fields)
     return { id, updatedAt, trashed, pinned, archived, state }
   })
-  const states = topOf(places).map(({ state }) => state)
+  const states = topOf(sortKeys).map(({ state }) => state)
   return ok(await past.rowsOf(states))
 }
 
-/** All hits, also in Trash, newest first. A note whose text is unknown is never one. */
+/** Returns all hits, newest first, including those in Trash. A note whose old text is unknown never matches. */
 export async function searchPast(
   past: PastNotes,
   when: When,
@@ -161,7 +169,7 @@ export async function searchPast(
   const hits: SearchHit[] = []
   for (const row of page.value.notes) {
     const hasExcerpt = patterns.length > 0 && hits.length < excerptsMax
-    const note = hasExcerpt ? await searchable(past, byId.get(row.id), row) : null
+    const note = hasExcerpt ? await loadSearchable(past, byId.get(row.id), row) : null
     hits.push({ id: row.id, excerpt: note === null ? '' : excerptOf(note, patterns) })
     await slice()
   }
@@ -177,7 +185,7 @@ async function hasMatch(note: Searchable, regex: SearchRegex, slice: Slice): Pro
   return false
 }
 
-async function searchable(
+async function loadSearchable(
   past: PastNotes,
   state: NoteState | undefined,
   row: PastRow,

@@ -1,6 +1,6 @@
 import type { Past, Ports } from './past.ts'
 
-/** The code is loaded at its first use, so that a start does not pay for it. A phone's worker is built without it. */
+/** Loads the code of "Go back in time" at its first use, so that a start does not pay for it. A phone's worker is built without it. */
 export class LazyPast {
   readonly #ports: () => Ports
   #past: Promise<Past> | null = null
@@ -17,7 +17,7 @@ export class LazyPast {
   close(): void {
     void this.#past?.then(
       (past) => past.close(),
-      () => undefined, // its caller got the error
+      () => undefined, // the caller of `load` has received the error
     )
   }
 }

@@ -1,10 +1,14 @@
-/** Chooses positions in the log by the clocks of the commands' authors [H12]. */
+/**
+ * Translates between times and positions in the log [H12]. A moment is a log index, but a user picks a time, or a burst: a run of
+ * changes without a long pause. Commands are dated by their authors' clocks, so the dates need not rise along the log.
+ */
+
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { ActionKind, Burst, Moment } from '../../../../src-shared/ipc/past.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
-import { countActions, weightier } from './actions.ts'
+import { countActions, dominantAction } from './actions.ts'
 
-/** The known commands of one note, in the order of the log. */
+/** The known commands of one note, in the order of the log. The arrays are parallel, with one element for each command. */
 export interface Stamps {
   readonly id: NoteId
   readonly indexes: readonly number[]
@@ -13,12 +17,12 @@ export interface Stamps {
   readonly actions: readonly ActionKind[]
 }
 
-/** A rename in format 1 has no entry in the log, so only its time tells which changes it made. */
+/** The rename of a notebook or a tag, with its log index. In format 1 it has no entry in the log, and is placed by its time. */
 export type PlacedRename = NameChange & ({ readonly index: number } | { readonly at: string })
 
 /**
- * The longest beginning of the log in which no change is dated after `time`. A date after `now` comes from a wrong clock, and
- * does not end it if a change that belongs to it follows.
+ * Returns the last index of the longest prefix of the log in which no change is dated after `time`. A date after `now` comes from a
+ * wrong clock, and does not end the prefix if an earlier-dated change follows.
  */
 export function positionAt(notes: readonly Stamps[], time: number, now: number): number {
   let end = Number.POSITIVE_INFINITY
@@ -34,6 +38,7 @@ export function positionAt(notes: readonly Stamps[], time: number, now: number):
   return position
 }
 
+/** Dates a position by the last command at or before it. */
 export function momentOf(notes: readonly Stamps[], position: number): Moment {
   let lastIndex = 0
   let at: number | null = null
@@ -56,7 +61,8 @@ export const burstsMax = 200
 export const sweepPauseMs = 2_000
 export const sweepNotesMin = 3
 
-interface Span {
+/** Commands that follow each other closely. `first` and `last` are log indexes, and `from` and `to` are times in ms. */
+interface Run {
   readonly first: number
   last: number
   from: number
@@ -64,39 +70,39 @@ interface Span {
   readonly notes: Map<NoteId, ActionKind>
 }
 
-/** The latest ones, newest first. */
+/** Returns the latest `burstsMax` bursts, newest first. */
 export function burstsOf(
   notes: readonly Stamps[],
   renames: readonly PlacedRename[] = [],
 ): readonly Burst[] {
   // Joining the commands of each note first leaves far fewer to sort.
-  const spans = notes.flatMap((note) => joined(spansOf(note), sweepPauseMs))
-  spans.sort((a, b) => a.first - b.first)
-  const runs = joined(spans, sweepPauseMs)
+  const noteRuns = notes.flatMap((note) => joinRuns(runsOf(note), sweepPauseMs))
+  noteRuns.sort((a, b) => a.first - b.first)
+  const runs = joinRuns(noteRuns, sweepPauseMs)
   const sweeps = new Set(runs.filter((run) => run.notes.size >= sweepNotesMin))
-  return joined(runs, burstPauseMs, sweeps)
+  return joinRuns(runs, burstPauseMs, sweeps)
     .slice(-burstsMax)
     .reverse()
-    .map((span) => ({
-      before: span.first - 1,
-      from: new Date(span.from).toISOString(),
-      to: new Date(span.to).toISOString(),
-      notes: span.notes.size,
-      firstNote: span.notes.keys().next().value as NoteId,
-      actions: countActions(span.notes),
+    .map((run) => ({
+      before: run.first - 1,
+      from: new Date(run.from).toISOString(),
+      to: new Date(run.to).toISOString(),
+      notes: run.notes.size,
+      firstNote: run.notes.keys().next().value as NoteId,
+      actions: countActions(run.notes),
       renames: renames
-        .filter((each) => isPartOf(each, span))
+        .filter((each) => isPartOf(each, run))
         .map(({ what, from, to }) => ({ what, from, to })),
     }))
 }
 
-function isPartOf(rename: PlacedRename, { first, last, from, to }: Span): boolean {
+function isPartOf(rename: PlacedRename, { first, last, from, to }: Run): boolean {
   if ('index' in rename) return first <= rename.index && rename.index <= last
   const time = Date.parse(rename.at)
   return from - sweepPauseMs < time && time <= to
 }
 
-function* spansOf({ id, indexes, times, actions }: Stamps): Iterable<Span> {
+function* runsOf({ id, indexes, times, actions }: Stamps): Iterable<Run> {
   for (const [at, index] of indexes.entries()) {
     const time = times[at] as number
     const notes = new Map([[id, actions[at] as ActionKind]])
@@ -104,28 +110,31 @@ function* spansOf({ id, indexes, times, actions }: Stamps): Iterable<Span> {
   }
 }
 
-/** Those in `apart` are joined with no other. */
-function joined(spans: Iterable<Span>, pauseMs: number, apart?: ReadonlySet<Span>): Span[] {
-  const all: Span[] = []
-  for (const span of spans) {
-    const open = all.at(-1)
+/** Joins neighbors that are less than `pauseMs` apart, except those in `keptSeparate`. It modifies the runs that it extends. */
+function joinRuns(runs: Iterable<Run>, pauseMs: number, keptSeparate?: ReadonlySet<Run>): Run[] {
+  const all: Run[] = []
+  for (const run of runs) {
+    const previous = all.at(-1)
     if (
-      open === undefined ||
-      apart?.has(open) ||
-      apart?.has(span) ||
-      isAfterPause(open, span, pauseMs)
+      previous === undefined ||
+      keptSeparate?.has(previous) ||
+      keptSeparate?.has(run) ||
+      isAfterPause(previous, run, pauseMs)
     ) {
-      all.push(span)
+      all.push(run)
       continue
     }
-    open.last = Math.max(open.last, span.last)
-    open.from = Math.min(open.from, span.from)
-    open.to = Math.max(open.to, span.to)
-    for (const [id, action] of span.notes) open.notes.set(id, weightier(open.notes.get(id), action))
+    previous.last = Math.max(previous.last, run.last)
+    previous.from = Math.min(previous.from, run.from)
+    previous.to = Math.max(previous.to, run.to)
+    for (const [id, action] of run.notes)
+      previous.notes.set(id, dominantAction(previous.notes.get(id), action))
   }
   return all
 }
 
-function isAfterPause(open: Span, span: Span, pauseMs: number): boolean {
-  return span.first > open.last && Math.max(span.from - open.to, open.from - span.to) >= pauseMs
+function isAfterPause(previous: Run, run: Run, pauseMs: number): boolean {
+  return (
+    run.first > previous.last && Math.max(run.from - previous.to, previous.from - run.to) >= pauseMs
+  )
 }

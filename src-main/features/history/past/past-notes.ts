@@ -1,4 +1,8 @@
-/** The notes of a past moment, as rows and texts. What was deleted permanently is checked at each use [H13]. */
+/**
+ * Turns the states of notes at a past moment into list rows and texts. The states are cached, and a note or a version may be deleted
+ * permanently at any time. So each result is checked for that just before it is returned [H13].
+ */
+
 import { dataKindIn } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
@@ -16,7 +20,7 @@ import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import { isPurging } from '../../../logic/edits/document.ts'
 import type { HistoryFetcher } from '../history-fetcher.ts'
-import { forgotten, notHere } from '../history-view.ts'
+import { versionDeleted, versionUnavailable } from '../history-view.ts'
 import { oldestShownRev } from '../past-texts.ts'
 import { type Collection, type TimelinePorts, Timelines, type When } from './timelines.ts'
 import { type FactsPorts, VersionFacts } from './version-facts.ts'
@@ -33,13 +37,14 @@ export interface PastPorts extends TimelinePorts, FactsPorts {
 }
 
 export interface PastRow extends PastSummary {
-  /** The links of its text that may mean attachments. Absent: those of today's text. */
+  /** The links in the old text that may point to attachments. Absent if the note is unchanged, so that today's links apply. */
   readonly fileLinks?: readonly string[]
 }
 
 export interface PastNote {
   readonly moment: Moment
   readonly row: PastRow
+  /** The text in that state, or null if it is unknown or deleted. Reading an evicted text does not keep it in memory. */
   readonly text: string
 }
 
@@ -72,8 +77,11 @@ export class PastNotes {
     )
   }
 
-  /** The state, as far as it may still be shown. Null: the note is deleted permanently, or about to be. */
-  shown(state: NoteState): NoteState | null {
+  /**
+   * Returns `state` itself if it may still be shown, and today's state marked `deleted` if its version was deleted. Returns null if
+   * the note is purged, or its purge is pending.
+   */
+  visibleState(state: NoteState): NoteState | null {
     const note = this.ports.machine.state.notes.get(state.id)
     const document = this.ports.documents.get(state.id)
     if (note === undefined || (document !== undefined && isPurging(document))) return null
@@ -96,10 +104,10 @@ export class PastNotes {
     const whole = isLoaded(note) ? note : isLatest && (await this.ports.texts.wholeIfReadable(note))
     const text =
       isLatest && whole ? whole.body : textIn(await this.timelines.frames(state.id), state.rev)
-    return this.shown(state) === state ? text : null
+    return this.visibleState(state) === state ? text : null
   }
 
-  /** The rows of those notes that may be shown, in the same order. */
+  /** Yields the rows in batches, so that a caller whose page is full can stop early. Purged notes are left out. */
   async *rows(states: Iterable<NoteState>, batchSize: number): AsyncIterable<readonly PastRow[]> {
     let batch: NoteState[] = []
     for (const state of states) {
@@ -110,10 +118,10 @@ export class PastNotes {
     yield await this.rowsOf(batch)
   }
 
-  /** Asks the other devices if this one lacks the note's history. */
+  /** Reads one note at a moment. Fetches its history from the other members if this device lacks it. */
   async read(when: When, id: NoteId): Result<PastNote> {
     let found = await this.#stateOf(when, id)
-    if (found.ok && this.shown(found.value.state)?.arrivedLater) return fail(arrivedLater)
+    if (found.ok && this.visibleState(found.value.state)?.arrivedLater) return fail(arrivedLater)
     const isMissing = found.ok && found.value.state.history === 'missing'
     if (isMissing && (await this.ports.fetcher.fetch(id))) found = await this.#stateOf(when, id)
     if (!found.ok) return found
@@ -121,8 +129,8 @@ export class PastNotes {
     const text = await this.text(state)
     const [row] = await this.rowsOf([state])
     if (row === undefined) return fail(noSuchNote)
-    if (row.history === 'deleted') return fail(forgotten)
-    return text === null ? fail(notHere) : ok({ moment, row, text })
+    if (row.history === 'deleted') return fail(versionDeleted)
+    return text === null ? fail(versionUnavailable) : ok({ moment, row, text })
   }
 
   async #stateOf(
@@ -151,13 +159,13 @@ export class PastNotes {
       if (waiting !== null) await waiting
     }
     return rows.flatMap(({ state, row }) => {
-      const shown = this.shown(state)
-      if (shown === null) return []
-      return (shown === state && row) || (this.#markedRow(shown) ?? [])
+      const visible = this.visibleState(state)
+      if (visible === null) return []
+      return (visible === state && row) || (this.#placeholderRow(visible) ?? [])
     })
   }
 
-  /** Null: its text is not known. */
+  /** Builds the row of a note that has changed since. Resolves to null if its old text is unknown. */
   async #pastRow(state: NoteState): Promise<PastRow | null> {
     if (isUnknown(state.history)) return null
     const facts = this.#facts.known(state) ?? (await this.#facts.of(state, await this.text(state)))
@@ -186,8 +194,8 @@ export class PastNotes {
     }
   }
 
-  /** Names the note as it is today, and shows nothing of its text. */
-  #markedRow({ id, history, arrivedLater }: NoteState): PastRow | null {
+  /** The row of a note whose past is unknown or deleted. It has today's title, a mark that says why, and nothing of the text. */
+  #placeholderRow({ id, history, arrivedLater }: NoteState): PastRow | null {
     const today = this.ports.view.summary(id)
     if (today === null) return null
     const mark = history === 'deleted' ? history : 'missing'

@@ -1,4 +1,8 @@
-/** Going back in time on one membership. What it has read stays in memory only while it is in use. */
+/**
+ * The entry point of "Go back in time", which lists, searches, reads and restores all notes as they were at a past moment. The history
+ * that it reads is cached, and dropped when it has not been used for a while.
+ */
+
 import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Burst } from '../../../../src-shared/ipc/past.ts'
@@ -8,7 +12,7 @@ import { PastNotes, type PastPorts } from './past-notes.ts'
 import { Restorer, type RestorerPorts } from './restorer.ts'
 import type { When } from './timelines.ts'
 
-/** In ms. */
+/** The cache is dropped after this time without a request. */
 export const pastIdleMs = 30 * 60_000
 
 export type Ports = PastPorts & Omit<RestorerPorts, 'past'>
@@ -17,7 +21,7 @@ export class Past {
   readonly restorer: Restorer
   readonly #ports: Ports
   #notes: PastNotes | null = null
-  #cancel: () => void = () => undefined
+  #cancelIdleTimer: () => void = () => undefined
 
   constructor(ports: Ports) {
     this.#ports = ports
@@ -28,6 +32,7 @@ export class Past {
     return this.#use().at(when)
   }
 
+  /** The recent runs of changes. `unlogged` are the renames that have no entry in the log. */
   bursts(unlogged: readonly PlacedRename[]): Promise<readonly Burst[]> {
     return this.#use().timelines.bursts(unlogged)
   }
@@ -48,15 +53,17 @@ export class Past {
     return this.#use().read(when, id)
   }
 
+  /** Drops the cache. The next request builds it again, and restorations can still be undone. */
   close(): void {
-    this.#cancel()
+    this.#cancelIdleTimer()
     this.#notes = null
   }
 
+  /** Returns the cache, and restarts its idle timer. */
   #use(): PastNotes {
     const { clock, isClosed } = this.#ports
-    this.#cancel()
-    if (!isClosed()) this.#cancel = clock.after(pastIdleMs, () => this.close())
+    this.#cancelIdleTimer()
+    if (!isClosed()) this.#cancelIdleTimer = clock.after(pastIdleMs, () => this.close())
     this.#notes ??= new PastNotes(this.#ports)
     return this.#notes
   }

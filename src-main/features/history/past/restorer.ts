@@ -1,4 +1,7 @@
-/** Restores notes to a moment by ordinary edits, and takes that back [H14]. */
+/**
+ * Restores notes to a past moment, and undoes such a restoration [H14]. Both write ordinary new edits, so they replicate like any
+ * others and the history loses nothing.
+ */
 
 import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
 import { type NoteId, newNoteId } from '../../../../src-shared/base/ids.ts'
@@ -13,16 +16,27 @@ import { type Edit, offloaded } from '../../../core/notes/writes/planned-edit.ts
 import { pushRestoration, restoringText } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/requests/errors.ts'
-import { type Content, contentIn, undone, withContent } from '../../../core/undoing/contents.ts'
-import { revertedByMerge } from '../../../core/undoing/reverted-texts.ts'
+import {
+  type Content,
+  contentIn,
+  revertContent,
+  withContent,
+} from '../../../core/undoing/contents.ts'
+import { revertByMerge } from '../../../core/undoing/reverted-texts.ts'
 import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { isEditedByOthers } from '../current-text.ts'
-import { forgotten, notHere } from '../history-view.ts'
+import { versionDeleted, versionUnavailable } from '../history-view.ts'
 import { oldestShownRev } from '../past-texts.ts'
-import { type ChangePorts, hasWaitingText, type Plan, planOf, touchedSince } from './changes.ts'
+import {
+  type ChangePorts,
+  hasPendingText,
+  notesChangedSince,
+  planRestore,
+  type RestorePlan,
+} from './changes.ts'
 import { arrivedLater, type PastNotes } from './past-notes.ts'
 
 /** Older restorations can no longer be undone, because each keeps the texts that it replaced. */
@@ -35,7 +49,7 @@ export interface RestorerPorts extends ChangePorts {
   readonly random: Random
   past(): PastNotes
   writes(): Writes
-  /** Gives the edits that are on their way a moment to be committed. */
+  /** Waits briefly for the edits in flight to be committed. */
   settle(): Promise<unknown>
 }
 
@@ -44,11 +58,12 @@ export interface RestoreRequest {
   readonly scope: RestoreScope
   /** The notes of the preview that the user has accepted. No other note is touched. */
   readonly ids: readonly NoteId[]
-  /** Also replace text that has no version yet. */
+  /** Whether to replace pending text too. It has no version yet, so only an undo could bring it back. */
   readonly replacesWaiting: boolean
 }
 
-interface Step {
+/** What a restoration changed in one note, kept for the undo. */
+interface NoteRestoration {
   readonly id: NoteId
   readonly before: Content
   readonly after: Content
@@ -56,18 +71,18 @@ interface Step {
   readonly rev: number
 }
 
-/** Null: nothing was to do. */
-type Stepped = Outcome<Step | null, ApiError>
+/** The value is null if the note needed no change. */
+type NoteOutcome = Outcome<NoteRestoration | null, ApiError>
 
 export class Restorer {
   readonly #ports: RestorerPorts
-  readonly #undoable = new UndoTable<readonly Step[]>(undoableMax)
+  readonly #undoable = new UndoTable<readonly NoteRestoration[]>(undoableMax)
 
   constructor(ports: RestorerPorts) {
     this.#ports = ports
   }
 
-  /** The preview, with the latest edits first. */
+  /** Lists what restoring would change, with the most recently edited notes first. */
   async changes(index: number, scope: RestoreScope): Result<readonly PastChange[]> {
     await this.#ports.settle()
     const past = this.#ports.past()
@@ -75,8 +90,8 @@ export class Restorer {
     if (!collection.ok) return collection
     const slice = past.timelines.slices()
     const changes: PastChange[] = []
-    for (const id of touchedSince(past, collection.value)) {
-      const plan = await planOf(past, this.#ports, collection.value, scope, id)
+    for (const id of notesChangedSince(past, collection.value)) {
+      const plan = await planRestore(past, this.#ports, collection.value, scope, id)
       if (plan !== null) changes.push(plan.change)
       await slice()
     }
@@ -84,14 +99,14 @@ export class Restorer {
     return ok(changes.sort((a, b) => compareCodeUnits(dateOf(b), dateOf(a))))
   }
 
-  /** Tries every note. Resolves when all are saved here. */
+  /** Goes on after a note has failed, and fails only if none was restored. Resolves when the edits are saved on this device. */
   async restore({ index, scope, ids, replacesWaiting }: RestoreRequest): Result<Restored> {
     await this.#ports.settle()
     const past = this.#ports.past()
     const collection = await past.at({ index })
     if (!collection.ok) return collection
-    const { steps, errors } = await this.#each([...new Set(ids)], async (id) => {
-      const plan = await planOf(past, this.#ports, collection.value, scope, id)
+    const { steps, errors } = await this.#writeInBatches([...new Set(ids)], async (id) => {
+      const plan = await planRestore(past, this.#ports, collection.value, scope, id)
       return plan === null ? ok(null) : this.#restoreNote(plan, replacesWaiting)
     })
     const [error = null] = errors
@@ -113,12 +128,12 @@ export class Restorer {
         ),
       )
     }
-    const [error] = (await this.#each(steps, (step) => this.#undoNote(step))).errors
+    const [error] = (await this.#writeInBatches(steps, (step) => this.#undoNote(step))).errors
     return error === undefined ? ok(null) : fail(error)
   }
 
-  async #each<Item>(items: readonly Item[], write: (item: Item) => Promise<Stepped>) {
-    const steps: Step[] = []
+  async #writeInBatches<Item>(items: readonly Item[], write: (item: Item) => Promise<NoteOutcome>) {
+    const steps: NoteRestoration[] = []
     const errors: ApiError[] = []
     for (let from = 0; from < items.length; from += batchSize) {
       for (const result of await Promise.all(items.slice(from, from + batchSize).map(write))) {
@@ -132,29 +147,32 @@ export class Restorer {
   }
 
   async #restoreNote(
-    { change, target, isAlone }: Plan,
+    { change, target, isAlone }: RestorePlan,
     replacesWaiting: boolean,
-  ): Promise<Stepped> {
+  ): Promise<NoteOutcome> {
     if (change.arrivedLater) return fail(arrivedLater)
-    if (target === null) return fail(change.kind === 'deleted' ? forgotten : notHere)
+    if (target === null)
+      return fail(change.kind === 'deleted' ? versionDeleted : versionUnavailable)
     const { text } = target
     const replace = restoringText(this.#ports.offload, text ?? '')
     const editText: Edit = (document, at) => {
       if (text === undefined || text === document.text) return ok(document)
-      return hasWaitingText(document) && !replacesWaiting ? fail(waiting) : replace(document, at)
+      return hasPendingText(document) && !replacesWaiting
+        ? fail(unsyncedEditsError)
+        : replace(document, at)
     }
     return this.#write(change.id, editText, (now) => ({ ...now, ...target }), isAlone)
   }
 
-  #undoNote({ id, before, after, rev }: Step): Promise<Stepped> {
+  #undoNote({ id, before, after, rev }: NoteRestoration): Promise<NoteOutcome> {
     const change = { before: before.text, after: after.text }
     const merge = offloaded(this.#ports.offload, (document) => ok(planUndo(document, change, rev)))
     const editText: Edit = (document, at) => {
       if (before.text === after.text) return ok(document)
       const isDeleted = document.note !== null && rev < oldestShownRev(document.note, document)
-      return isDeleted ? fail(forgotten) : merge(document, at)
+      return isDeleted ? fail(versionDeleted) : merge(document, at)
     }
-    return this.#write(id, editText, (now) => undone(now, before, after))
+    return this.#write(id, editText, (now) => revertContent(now, before, after))
   }
 
   async #write(
@@ -162,17 +180,19 @@ export class Restorer {
     editText: Edit,
     targetOf: (now: Content) => Content,
     isAlone = false,
-  ): Promise<Stepped> {
+  ): Promise<NoteOutcome> {
     const writes = this.#ports.writes()
-    const made: { step?: Step } = {}
+    const made: { step?: NoteRestoration } = {}
     const edit: Edit = (document, at) => {
       const now = contentIn(document)
       if (now === null) return fail(noSuchNote)
       const target = targetOf(now)
-      // It leaves Trash first, or other devices would report an edit there.
-      const leaving = target.trashed ? [] : withTrashRecord(document, { kind: 'restore' }, true)
-      const outside = withMetadataEdits(document, leaving, at)
-      const edited = outside.ok ? editText(outside.value, at) : outside
+      // The note leaves Trash before it is edited, or other devices would report an edit of a trashed note.
+      const untrashEdits = target.trashed
+        ? []
+        : withTrashRecord(document, { kind: 'restore' }, true)
+      const untrashed = withMetadataEdits(document, untrashEdits, at)
+      const edited = untrashed.ok ? editText(untrashed.value, at) : untrashed
       if (edited instanceof Promise || !edited.ok) return edited
       made.step = { id, before: now, after: target, rev: revAfter(document.pending) }
       return withContent(document, edited.value, now, target, at, isAlone)
@@ -186,30 +206,30 @@ export class Restorer {
   }
 }
 
-/** `rev` has the text before the change. */
+/** Plans the merge that undoes `change`, as work that a thread can run. `rev` is the revision before the change. */
 function planUndo(document: Document, change: TextChange, rev: number) {
   const { text, client } = document
   const isShared = isEditedByOthers(document, client, rev)
-  const args: Parameters<typeof revertedByMerge> = [
+  const args: Parameters<typeof revertByMerge> = [
     change,
     text,
     rewritesOf(document),
     isShared,
     dataKindOfDocument(document),
   ]
-  const finish = (now: Document, result: ReturnType<typeof revertedByMerge>, at: string) => {
+  const finish = (now: Document, result: ReturnType<typeof revertByMerge>, at: string) => {
     const merged = result.hasConflict ? withoutSides(revAfter(now.pending)) : undefined
     return pushRestoration(now, { changes: result.changes, merged }, at)
   }
   return {
-    work: revertedByMerge,
+    work: revertByMerge,
     args,
     length: Math.max(text.length, change.before.length),
     finish,
   }
 }
 
-const waiting: ApiError = userError(
+const unsyncedEditsError: ApiError = userError(
   'not-now',
   message('past.waiting', 'A note has edits that haven’t synced yet, so it was left as it is.'),
 )

@@ -1,4 +1,7 @@
-/** Keeps what the history files say about all notes in memory, and reads again only those of the notes that have changed. */
+/**
+ * Computes the states of all notes at a past moment. It caches a timeline for each note: the log indexes, dates and authors of its
+ * commands, and the frames (records) of its history file. Before each query, only the files of changed notes are read again.
+ */
 
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
@@ -30,9 +33,9 @@ import { burstsOf, momentOf, type PlacedRename, positionAt } from './moments.ts'
 
 /** History beyond this size, in UTF-16 units, is read from its files again for each new moment. */
 export const keptLengthMax = 48 * 1024 * 1024
-/** What a frame takes besides its text. */
+/** The estimated memory of a frame without its text, in the same units. */
 export const frameLength = 256
-/** Files that are read at a time. */
+/** How many history files are read at a time. */
 const readersMax = 16
 
 export interface TimelinePorts {
@@ -45,6 +48,7 @@ export interface TimelinePorts {
 /** A time, or a position in the log. */
 export type When = { readonly at: string } | { readonly index: number }
 
+/** All notes at one moment. */
 export interface Collection {
   readonly moment: Moment
   /** The notes that existed, or may have, newest first. */
@@ -53,10 +57,11 @@ export interface Collection {
 }
 
 interface Timeline extends Arrivals {
+  /** The hash over the note's commands when the file was read. The timeline is stale once the note has another. */
   readonly chain: string
   readonly latest: NoteState
   readonly isComplete: boolean
-  /** Null: they are not kept. Empty and complete: the note was only created. */
+  /** Null if they did not fit into the cache. Empty in a complete timeline if the note is unchanged since its creation. */
   readonly frames: readonly HistoryFrame[] | null
   readonly keptLength: number
 }
@@ -67,7 +72,7 @@ export class Timelines {
   #keptLength = 0
   /** The applied index, and the count of fetched histories, that the timelines cover. */
   #covered = { index: -1, adoptions: 0 }
-  /** The last answer, which holds until a note changes. Paging and searching ask for it again and again. */
+  /** The last result, which is valid until a note changes. Paging and searching request the same moment many times. */
   #last: { readonly when: When; readonly collection: Collection } | null = null
   readonly #lock = new Lock()
 
@@ -76,7 +81,7 @@ export class Timelines {
   }
 
   at(when: When): Promise<Collection> {
-    return this.#whenCurrent(async () => {
+    return this.#afterUpdate(async () => {
       const last = this.#last
       if (last !== null && JSON.stringify(last.when) === JSON.stringify(when))
         return last.collection
@@ -94,7 +99,7 @@ export class Timelines {
   }
 
   bursts(unlogged: readonly PlacedRename[]): Promise<readonly Burst[]> {
-    return this.#whenCurrent(async () =>
+    return this.#afterUpdate(async () =>
       burstsOf([...this.#byId.values()], [...unlogged, ...this.#ports.machine.state.renames]),
     )
   }
@@ -109,7 +114,7 @@ export class Timelines {
     return timeSlices(clock, walkSliceMs, () => sleep(clock))
   }
 
-  #whenCurrent<T>(work: () => Promise<T>): Promise<T> {
+  #afterUpdate<T>(work: () => Promise<T>): Promise<T> {
     return this.#lock.run(() => this.#update().then(work))
   }
 
@@ -127,14 +132,14 @@ export class Timelines {
     const slice = this.slices()
     for (let from = 0; from < changed.length; from += readersMax) {
       const notes = changed.slice(from, from + readersMax)
-      // Without its file a note counts as unknown, which is all that a closing device owes.
+      // A device that is closing reads no more files. The past of the remaining notes then counts as unknown.
       const ids = notes.filter((note) => !isOnlyCreated(note) && !isClosed()).map(({ id }) => id)
       const files = ids.length === 0 ? [] : await history.framesOfEach(ids)
       for (const note of notes) {
         this.#drop(note.id)
         this.#byId.set(note.id, this.#timelineOf(note, files[ids.indexOf(note.id)] ?? []))
       }
-      // Reading has given other work its turn.
+      // A batch that has read files has already yielded to the event loop.
       if (ids.length === 0) await slice()
     }
     this.#covered = covered
@@ -156,7 +161,7 @@ export class Timelines {
     }))
     const creation = note.origin === null ? 'created' : 'imported'
     const action: ActionKind = isOnlyCreated(note) ? creation : 'changed'
-    // The record dates each device's last command.
+    // Where the file does not list the commands, the note itself still has the index and date of each device's last one.
     if (frames.length === 0 || !isComplete)
       stamps.push(
         ...Object.entries(note.seqs).map(([client, last]) => ({ ...last, client, action })),

@@ -1,4 +1,7 @@
-/** What a list shows of an old version's text. A parse takes far longer than a row, so the results are kept. */
+/**
+ * Derives what a list row shows of an old version: its title, preview, tags and links to attachments. Parsing the text takes far
+ * longer than building the row, so the results are cached.
+ */
 
 import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { asMarkdown } from '../../../../src-shared/canvas/projection.ts'
@@ -14,7 +17,7 @@ import { parseWeight } from '../../../core/derived/derived-cache.ts'
 import type { NoteState } from '../../../core/notes/reading/note-state.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 
-/** The oldest are dropped. */
+/** The size of the cache. Beyond it, the oldest entries are dropped. */
 const versionFactsMax = 100_000
 
 export interface FactsPorts {
@@ -35,33 +38,33 @@ export interface Facts extends TextFacts {
 
 export class VersionFacts {
   readonly #ports: FactsPorts
-  readonly #known = new Map<string, Facts>()
+  readonly #cache = new Map<string, Facts>()
 
   constructor(ports: FactsPorts) {
     this.#ports = ports
   }
 
   known(state: NoteState): Facts | null {
-    return this.#known.get(keyOf(state)) ?? null
+    return this.#cache.get(keyOf(state)) ?? null
   }
 
-  /** Null without a text. */
+  /** Parses the version's text and caches the result. Resolves to null if the text is unknown. */
   async of(state: NoteState, text: string | null): Promise<Facts | null> {
     if (text === null) return null
     const head = headOf({ ...state, body: text })
     const facts = detached({
       head,
-      ...(await this.#parsed(asMarkdown(dataKindOf(state.fields), text))),
+      ...(await this.#parse(asMarkdown(dataKindOf(state.fields), text))),
     })
-    this.#known.set(keyOf(state), facts)
-    for (const oldest of this.#known.keys()) {
-      if (this.#known.size <= versionFactsMax) break
-      this.#known.delete(oldest)
+    this.#cache.set(keyOf(state), facts)
+    for (const oldest of this.#cache.keys()) {
+      if (this.#cache.size <= versionFactsMax) break
+      this.#cache.delete(oldest)
     }
     return facts
   }
 
-  async #parsed(text: string): Promise<TextFacts> {
+  async #parse(text: string): Promise<TextFacts> {
     const { offload, mayLinkFiles } = this.#ports
     if (text.length * parseWeight >= offload.lengthMin) {
       const { facts, fileLinks } = await offload.run(deriveText, text)
@@ -76,6 +79,7 @@ export class VersionFacts {
   }
 }
 
+/** The title, or without one the path of the imported file, affects the row and can change without a new revision. */
 function keyOf({ id, rev, title, origin }: NoteState): string {
   return `${id} ${rev} ${title === null ? `/${origin?.path}` : `:${title}`}`
 }

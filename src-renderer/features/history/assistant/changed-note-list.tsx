@@ -18,11 +18,12 @@ interface ChangedNoteListProps {
   readonly onChoose: (id: NoteId) => void
 }
 
+/** Lists the notes that an assistant has changed, each with the result of its undo, if any. */
 export function ChangedNoteList({ notes, chosen, onChoose }: ChangedNoteListProps) {
   const id = useId()
   const { byId } = useStore(useNoteStore())
   const chosenRow = useScrollIntoView<HTMLDivElement>(chosen)
-  const keys = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const next = notes[rowForKey(event.key, chosen, notes.length) ?? -1]
     if (next === undefined) return
     event.preventDefault()
@@ -35,7 +36,7 @@ export function ChangedNoteList({ notes, chosen, onChoose }: ChangedNoteListProp
       aria-activedescendant={`${id}-${chosen}`}
       tabIndex={0}
       className="versions"
-      onKeyDown={keys}
+      onKeyDown={onKeyDown}
       {...first}
     >
       {notes.map((note, at) => (

@@ -26,7 +26,7 @@ interface ChangesDialogProps extends DialogProps {
 /** Shows what one connection of an assistant has changed, and takes back one note or all. */
 export function ChangesDialog({ connection, onClose }: ChangesDialogProps) {
   const { data, error } = useCall('assistants/list', null, { follows: followsChanges })
-  // The dialog opens with its list, which takes the focus.
+  // The dialog opens only once its list has loaded, because the list takes the focus.
   const isLoading = data === null && error === null
   useKeysWait(isLoading ? 'waiting' : 'over')
   if (isLoading) return null
@@ -64,8 +64,8 @@ function Review({ changes, onClose }: DialogProps & { readonly changes: Connecti
   const [failure, setFailure] = useState<string | null>(null)
   const chosen = notes.find(({ id }) => id === chosenId) ?? notes[0]
   if (chosen === undefined) return null
-  const standing = notes.filter((note) => note.undo === null)
-  /** Without a note, all of them. */
+  const notUndone = notes.filter((note) => note.undo === null)
+  /** Undoes the changes to one note, or to all if none is given. */
   const undo = async (only?: NoteId): Promise<void> => {
     setUndoing(true)
     const request = only === undefined ? { connection } : { connection, notes: [only] }
@@ -108,7 +108,7 @@ function Review({ changes, onClose }: DialogProps & { readonly changes: Connecti
           {t('Undo for this note')}
         </Button>
         {notes.length === 1 ? null : (
-          <Button blocked={blockedUnless(standing.length > 0)} onClick={() => setConfirming(true)}>
+          <Button blocked={blockedUnless(notUndone.length > 0)} onClick={() => setConfirming(true)}>
             {t('Undo all…')}
           </Button>
         )}
@@ -116,13 +116,13 @@ function Review({ changes, onClose }: DialogProps & { readonly changes: Connecti
       {isConfirming ? (
         <Confirm
           title={t('Undo the changes to {count, plural, one {# note} other {# notes}}?', {
-            count: standing.length,
+            count: notUndone.length,
           })}
           confirmLabel={t('Undo all')}
           onConfirm={() => void undo()}
           onClose={() => setConfirming(false)}
         >
-          <p>{undoSummary(standing)}</p>
+          <p>{undoSummary(notUndone)}</p>
         </Confirm>
       ) : null}
     </>

@@ -9,7 +9,7 @@ import { Segments } from '../../../ui/segments.tsx'
 import { VersionText } from '../version-text.tsx'
 import { fieldChanges, undoExplanation } from './wording.ts'
 
-/** The assistant may still be at work, and each of its calls is an event. */
+/** The assistant may still be writing. Each of its calls emits an `activity` event, after which the changes are requested again. */
 export const followsChanges: Following = { event: 'activity', gapMs: 300 }
 
 interface NoteChangesProps {
@@ -76,7 +76,7 @@ interface KeptTextProps {
   readonly difference: NoteDifference
 }
 
-/** Today's text. What differs from the text without the assistant is marked; in a note that it made, what differs from its own. */
+/** The current text, compared with the text before the assistant's changes, or with the assistant's text if it created the note. */
 function KeptText({ note: { id }, difference: { before, after } }: KeptTextProps) {
   const follows: Following = { event: 'links', only: id, gapMs: linksGapMs }
   const { data, error } = useCall('links/text', { id }, { follows })

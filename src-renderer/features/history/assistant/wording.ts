@@ -1,3 +1,5 @@
+/** The labels and sentences of the dialog that reviews and undoes an assistant's changes. */
+
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type {
   ChangedNote,

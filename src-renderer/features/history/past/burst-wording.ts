@@ -1,11 +1,12 @@
-/** What tells one of the recent changes from another. */
+/** Describes a burst, a run of changes without a long pause, in the list of recent changes of "Go back in time". */
+
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ActionKind, Burst } from '../../../../src-shared/ipc/past.ts'
 import { escapeBidi } from '../../../ui/number-format.ts'
 import { calendarDate, clockTimeWithSeconds } from '../../../ui/time.ts'
 
-/** Only its start, since that is where choosing it leads. */
+/** Gives only the burst's start, because choosing it leads to the moment just before that. */
 export function burstTime({ from }: Pick<Burst, 'from'>): string {
   return `${calendarDate(from)}, ${clockTimeWithSeconds(from)}`
 }
@@ -33,6 +34,7 @@ export function burstSummary(
     const mark = what === 'tag' ? '#' : ''
     return escapeBidi(t('Renamed “{from}” to “{to}”', { from: mark + from, to: mark + to }))
   })
+  // Renaming a tag or a notebook also retags or moves its notes, which is not listed again.
   const implied = new Set<ActionKind>(
     renames.map(({ what }) => (what === 'tag' ? 'tagged' : 'moved')),
   )

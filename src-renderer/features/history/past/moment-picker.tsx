@@ -1,3 +1,5 @@
+/** The first dialog of "Go back in time". The user enters a time, or picks a burst (a run of changes) to go to just before it. */
+
 import { type ChangeEvent, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Burst } from '../../../../src-shared/ipc/past.ts'
@@ -33,7 +35,7 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
       setProblem(null)
     },
   })
-  const go = async (): Promise<void> => {
+  const submit = async (): Promise<void> => {
     const chosen = new Date(`${typed.date}T${typed.time.trim().replace(/^\d:/, '0$&')}`)
     if (!(chosen.getTime() <= Date.now()))
       return setProblem(t('Enter a date and time in the past.'))
@@ -49,12 +51,12 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
         noValidate
         onSubmit={(event) => {
           event.preventDefault()
-          void go()
+          void submit()
         }}
       >
         <p>{t('See all your notes as they were. Nothing changes unless you restore them.')}</p>
         <input {...first} {...field('date')} type="date" max="9999-12-31" aria-label={t('Date')} />
-        {/* The browser's own field may count 12 hours, and all of Quire counts 24. */}
+        {/* A text field, because the browser's time field may use a 12-hour clock and Quire uses 24 hours. */}
         <input {...field('time')} size={8} placeholder="14:30" aria-label={t('Time')} />
         <Button variant="main" type="submit">
           {t('Show notes')}

@@ -1,3 +1,5 @@
+/** The right pane of "Go back in time". `index` is the log index of the moment that is shown. */
+
 import { useMemo, useState } from 'react'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
@@ -19,9 +21,9 @@ import { usePastNote, useTodaysText } from './use-past.ts'
 interface PastNoteProps {
   readonly index: number
   readonly row: PastRow
-  /** Absent: it was added later. */
+  /** Undefined if the note was created after the moment. */
   readonly note: PastSummary | undefined
-  /** Null: it is the same today. Absent: that is not known yet. */
+  /** How the note differs today. Null if it does not, and undefined while that is loading. */
   readonly change: PastChange | null | undefined
   readonly blocked: string | null
   readonly onRestore: () => void
@@ -38,7 +40,7 @@ export function PastNote({ index, row, note, change, blocked, onRestore }: PastN
       <div className="history-tools past-tools">
         <div className="past-heading">
           <h3 dir="auto">{displayTitle(row.title)}</h3>
-          {note === undefined ? null : <p dir="auto">{filingOf(note)}</p>}
+          {note === undefined ? null : <p dir="auto">{notebookAndTagsOf(note)}</p>}
         </div>
         <Segments
           label={t('View of this version')}
@@ -59,7 +61,7 @@ export function PastNote({ index, row, note, change, blocked, onRestore }: PastN
   )
 }
 
-function filingOf({ notebook, tags }: PastSummary): string {
+function notebookAndTagsOf({ notebook, tags }: PastSummary): string {
   const names = [notebook ?? [], tags.map((tag) => `#${tag}`)].flat()
   return escapeBidi(names.join(' · '))
 }

@@ -9,15 +9,15 @@ import { dateGroups } from '../../../notes/date-groups.ts'
 import { classes } from '../../../ui/button.tsx'
 import { exactTime, relativeTime, useNow } from '../../../ui/time.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
-import { marked } from '../marked-text.tsx'
+import { highlightSpans } from '../marked-text.tsx'
 
 export interface PastRow {
   readonly id: NoteId
   readonly title: string
   readonly preview: string
-  /** What is special about it; null: nothing. */
+  /** A remark such as "Added since", or null. */
   readonly label: string | null
-  /** Absent: it did not exist yet, or the list names only changes. */
+  /** Absent if the note did not exist yet, and in the preview of a restoration. */
   readonly note?: PastSummary | undefined
 }
 
@@ -55,7 +55,7 @@ export function PastRows(props: PastRowsProps) {
     count: rows.length,
     getScrollElement: () => scroller.current,
     estimateSize: (index) => rowHeight + (headings.has(index) ? headingHeight : 0),
-    // New keys make it measure again.
+    // The keys change with the headings, which makes the virtualizer measure the rows again.
     getItemKey: useCallback((index: number) => `${index} ${headings.has(index)}`, [headings]),
     overscan: 4,
     paddingStart: 6,
@@ -80,7 +80,7 @@ export function PastRows(props: PastRowsProps) {
     if (row !== undefined) onChoose(row.id)
     virtual.scrollToIndex(next)
   }
-  const withMarks = (text: string) => marked(text, matchesOf(highlights, text))
+  const withMarks = (text: string) => highlightSpans(text, matchesOf(highlights, text))
   return (
     <div
       ref={scroller}

@@ -1,31 +1,40 @@
+/** The main screen of "Go back in time": a read-only sidebar, list and note, as they were at a past moment. */
+
 import { History, Search } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { isUnknown, type RestoreScope } from '../../../../src-shared/ipc/past.ts'
+import type { SearchHit } from '../../../../src-shared/ipc/contract.ts'
+import {
+  isUnknown,
+  type PastChange,
+  type PastSummary,
+  type RestoreScope,
+} from '../../../../src-shared/ipc/past.ts'
+import { inListOrder } from '../../../../src-shared/notes/list-order.ts'
 import {
   hasQuery,
   highlightPatterns,
   queryLengthMax,
   readQuery,
 } from '../../../../src-shared/notes/query.ts'
+import { isInScope, isListed } from '../../../../src-shared/notes/scope.ts'
 import { useReadOnlyReason } from '../../../bridge/status.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, type DialogProps, first } from '../../../ui/dialog.tsx'
-import { listedRows } from './listed-rows.ts'
 import { PastNote } from './past-note.tsx'
-import { PastRows } from './past-rows.tsx'
+import { type PastRow, PastRows } from './past-rows.tsx'
 import { type PastFilter, PastSidebar, titleOfPast } from './past-sidebar.tsx'
 import { RestoreDialog } from './restore-dialog.tsx'
 import { useChanges, useFirstPastNotes, usePastNotes, usePastSearch } from './use-past.ts'
-import { type ChosenMoment, momentSentence } from './wording.ts'
+import { type ChosenMoment, changeLabel, markLabel, momentSentence } from './wording.ts'
 
 interface PastScreenProps extends DialogProps {
   readonly moment: ChosenMoment
   readonly onPick: () => void
 }
 
-/** All notes of a moment. It covers the window, so that nothing in it can be taken for today's, or edited. */
+/** It covers the whole window, so that an old note cannot be mistaken for today's. */
 export function PastScreen({ moment, onPick, onClose }: PastScreenProps) {
   const [restoring, setRestoring] = useState<RestoreScope | null>(null)
   const readOnlyReason = useReadOnlyReason()
@@ -79,27 +88,27 @@ function Panes({ index, blocked, onRestore }: PanesProps) {
   const [query, setQuery] = useState('')
   const [picked, setPicked] = useState<NoteId | null>(null)
   const top = useFirstPastNotes(index)
-  // The list would hold up the first rows, and the changes would hold up the list.
+  // The first rows, the whole list and the changes are requested in turn, so that a slower request does not delay a faster one.
   const list = usePastNotes(index, top.value !== null || top.problem !== null)
   const isComplete = list.value !== null
-  const unknown = list.value?.filter(({ history }) => isUnknown(history)).length ?? 0
-  const changed = useChanges(index, { kind: 'all' }, unknown, isComplete)
+  const unknownCount = list.value?.filter(({ history }) => isUnknown(history)).length ?? 0
+  const changed = useChanges(index, { kind: 'all' }, unknownCount, isComplete)
   const found = usePastSearch(index, query)
   const isSearch = hasQuery(query)
   const known = list.value ?? (filter.kind === 'all' && !isSearch ? top.value : null)
   const notes = useMemo(() => byId(known), [known])
   const changes = useMemo(() => byId(changed.value), [changed.value])
   const rows = useMemo(
-    () => listedRows(notes, changes, filter, isSearch ? (found.value ?? []) : null),
+    () => buildRows(notes, changes, filter, isSearch ? (found.value ?? []) : null),
     [notes, changes, filter, isSearch, found.value],
   )
   const chosen = rows.find(({ id }) => id === picked) ?? rows[0]
-  const answers = [
+  const responses = [
     list,
     ...(isSearch ? [found] : []),
     ...(filter.kind === 'changed' ? [changed] : []),
   ]
-  const awaited = answers.find(({ value }) => value === null)
+  const loading = responses.find(({ value }) => value === null)
   return (
     <div className="past">
       <PastSidebar
@@ -134,18 +143,18 @@ function Panes({ index, blocked, onRestore }: PanesProps) {
               {t('Restore this notebook…')}
             </Button>
           ) : null}
-          {unknown === 0 ? null : (
+          {unknownCount === 0 ? null : (
             <p className="past-label">
               {t(
                 '{count, plural, one {# note} other {# notes}} can’t be shown or searched for this time.',
-                { count: unknown },
+                { count: unknownCount },
               )}
             </p>
           )}
         </div>
         {rows.length === 0 ? (
           <p className="past-empty" role="status">
-            {awaited ? (awaited.problem ?? t('Reading the history…')) : emptyText(filter, isSearch)}
+            {loading ? (loading.problem ?? t('Reading the history…')) : emptyText(filter, isSearch)}
           </p>
         ) : (
           <PastRows
@@ -191,4 +200,27 @@ function emptyText(filter: PastFilter, isSearch: boolean): string {
   return filter.kind === 'changed'
     ? t('Nothing has changed since.')
     : t('There were no notes here at that time.')
+}
+
+/** `hits` is null without a search. Notes that were added later are listed only among the changed ones. */
+function buildRows(
+  notes: ReadonlyMap<NoteId, PastSummary>,
+  changes: ReadonlyMap<NoteId, PastChange>,
+  filter: PastFilter,
+  hits: readonly SearchHit[] | null,
+): readonly PastRow[] {
+  const excerpts = hits && new Map(hits.map(({ id, excerpt }) => [id, excerpt]))
+  const rowOf = ({ id, title }: Pick<PastRow, 'id' | 'title'>): PastRow[] => {
+    if (excerpts?.has(id) === false) return []
+    const { history, arrivedLater, preview = '' } = notes.get(id) ?? {}
+    const change = changes.get(id)
+    const label = history ? markLabel(history, arrivedLater) : change ? changeLabel(change) : null
+    return [{ id, title, preview: excerpts?.get(id) || preview, label, note: notes.get(id) }]
+  }
+  if (filter.kind === 'changed') return [...changes.values()].flatMap(rowOf)
+  const isShown = hits === null ? isListed : isInScope
+  return [...notes.values()]
+    .filter((note) => isShown(note, filter))
+    .sort(inListOrder)
+    .flatMap(rowOf)
 }

@@ -30,7 +30,7 @@ interface PastSidebarProps {
   readonly onFilter: (filter: PastFilter) => void
 }
 
-/** The lists, notebooks and tags of the moment. */
+/** The sidebar of "Go back in time": the lists, notebooks and tags as they were at the chosen moment. */
 export function PastSidebar({ notes, changed, filter, onFilter }: PastSidebarProps) {
   const { counts, notebooks, tags } = useMemo(() => {
     const all = countsOfNotes(notes)

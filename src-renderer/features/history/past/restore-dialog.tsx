@@ -25,7 +25,10 @@ const rowHeight = 60
 const goesToTrash = ({ kind }: PastChange): boolean => kind === 'added' || kind === 'recovered'
 const isKnown = ({ kind }: PastChange): boolean => kind !== 'missing' && kind !== 'deleted'
 
-/** Lists what restoring would do, and then does exactly that. */
+/**
+ * Previews what restoring a note, a notebook or everything to a past moment would do, and then restores only the listed notes. A note
+ * with pending text (`isWaiting`) is skipped unless the user includes it.
+ */
 export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDialogProps) {
   const { index } = moment
   const bridge = useBridge()
@@ -38,8 +41,8 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
   const [isRunning, setRunning] = useState(false)
   const [failure, setFailure] = useState<string | null>(null)
   const all = changes ?? []
-  const isHeld = (change: PastChange): boolean => change.isWaiting && !replacesWaiting
-  const included = all.filter((change) => isKnown(change) && !isHeld(change))
+  const isSkipped = (change: PastChange): boolean => change.isWaiting && !replacesWaiting
+  const included = all.filter((change) => isKnown(change) && !isSkipped(change))
   const waiting = all.filter((change) => isKnown(change) && change.isWaiting).length
   const chosen = all.find(({ id }) => id === picked) ?? all[0]
   const restore = async (): Promise<void> => {
@@ -55,12 +58,12 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
     if (scope.kind === 'note' && !included.some(goesToTrash)) router.open(scope.id)
     // The notebook or tag that the list showed may be gone now.
     if (scope.kind === 'all') browse.show({ kind: 'all' })
-    const takeBack = () => errorMessageOf(bridge.call('past/undo', { undo }))
-    notices.notify(resultSentence(result.value), undoAction(takeBack))
+    const runUndo = () => errorMessageOf(bridge.call('past/undo', { undo }))
+    notices.notify(resultSentence(result.value), undoAction(runUndo))
   }
   const summary =
     changes === null ? (problem ?? t('Reading the history…')) : summaryOf(all, included)
-  const unready = included.length === 0 ? summary : null
+  const disabledReason = included.length === 0 ? summary : null
   return (
     <Dialog title={headingOf(scope)} placement="wide" onClose={() => isRunning || onClose()}>
       <div className="dialog-body revert-summary">
@@ -92,7 +95,7 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
           <PastRows
             label={t('Notes that differ')}
             rows={all.map((change) => {
-              const label = isHeld(change) ? t('Stays as it is') : effectLabel(change)
+              const label = isSkipped(change) ? t('Stays as it is') : effectLabel(change)
               return { id: change.id, title: change.title, preview: '', label }
             })}
             chosen={chosen.id}
@@ -113,7 +116,7 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
         </Button>
         <Button
           variant="main"
-          blocked={isRunning ? t('Restoring…') : unready}
+          blocked={isRunning ? t('Restoring…') : disabledReason}
           onClick={() => void restore()}
         >
           {isRunning ? t('Restoring…') : t('Restore')}

@@ -12,7 +12,7 @@ export interface TimeTravelProps extends DialogProps {
   readonly onTime: (time: string) => void
 }
 
-/** Asks for a moment, and then shows it. The picker can come back over it. */
+/** "Go back in time": asks for a moment, and then shows the notes of that moment. "Change time…" reopens the picker above them. */
 export function TimeTravel({ time, onTime, onClose }: TimeTravelProps) {
   const [moment, setMoment] = useState<ChosenMoment | null>(null)
   const [isPicking, setPicking] = useState(true)

@@ -1,4 +1,8 @@
-/** The device's answers about one moment. They follow later edits, because a deletion takes notes and versions out of the past. */
+/**
+ * Hooks that request the notes of a past moment, which is named by its log `index`. They request again when notes change, because a
+ * permanent deletion removes notes and versions from the past too.
+ */
+
 import { useQuery } from '@tanstack/react-query'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
@@ -14,12 +18,12 @@ const follows: Following = { event: 'links', gapMs: 3_000 }
 const missingPollMs = 10_000
 
 /** Both are null until the first response. */
-export interface Answer<T> {
+export interface PastResponse<T> {
   readonly value: T | null
   readonly problem: string | null
 }
 
-function answerOf<T>({ data, error }: Response<Outcome<T, CallError>>): Answer<T> {
+function toPastResponse<T>({ data, error }: Response<Outcome<T, CallError>>): PastResponse<T> {
   if (data === null) return { value: null, problem: error }
   return data.ok
     ? { value: data.value, problem: null }
@@ -27,12 +31,15 @@ function answerOf<T>({ data, error }: Response<Outcome<T, CallError>>): Answer<T
 }
 
 /** The first rows of All notes, which come much sooner than the others. */
-export function useFirstPastNotes(index: number): Answer<readonly PastSummary[]> {
-  return answerOf(useCall('past/first', { index, dataNotes: true }, { follows }))
+export function useFirstPastNotes(index: number): PastResponse<readonly PastSummary[]> {
+  return toPastResponse(useCall('past/first', { index, dataNotes: true }, { follows }))
 }
 
-/** With those in Trash, newest first. */
-export function usePastNotes(index: number, enabled: boolean): Answer<readonly PastSummary[]> {
+/** Loads all pages of the list, newest first, including the notes in Trash. */
+export function usePastNotes(
+  index: number,
+  enabled: boolean,
+): PastResponse<readonly PastSummary[]> {
   const bridge = useBridge()
   const { data = null, error } = useQuery(
     {
@@ -63,13 +70,13 @@ export function usePastNotes(index: number, enabled: boolean): Answer<readonly P
   return data ?? { value: null, problem: error && errorMessage(error) }
 }
 
-/** `version`: it is requested again when this changes. */
+/** What differs today from the moment. It is requested again when `version` changes. */
 export function useChanges(index: number, scope: RestoreScope, version?: unknown, enabled = true) {
-  return answerOf(useCall('past/changes', { index, scope }, { follows, version, enabled }))
+  return toPastResponse(useCall('past/changes', { index, scope }, { follows, version, enabled }))
 }
 
 export function usePastSearch(index: number, query: string) {
-  return answerOf(
+  return toPastResponse(
     useCall(
       'past/search',
       { index, query, dataNotes: true },
@@ -78,11 +85,11 @@ export function usePastSearch(index: number, query: string) {
   )
 }
 
-export function usePastNote(index: number, id: NoteId, isWanted = true) {
-  return answerOf(useCall('past/note', { index, id }, { follows, enabled: isWanted }))
+export function usePastNote(index: number, id: NoteId, isEnabled = true) {
+  return toPastResponse(useCall('past/note', { index, id }, { follows, enabled: isEnabled }))
 }
 
-/** Null until it is here, and if the note is gone. */
+/** Returns null while the text is loading, and if the note was purged. */
 export function useTodaysText(id: NoteId): string | null {
   return useCall('links/text', { id }, { follows }).data
 }

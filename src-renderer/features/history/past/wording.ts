@@ -1,3 +1,5 @@
+/** The labels of "Go back in time": for the chosen moment, for what has changed in a note since, and for what restoring would do. */
+
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Aspect, HistoryMark, PastChange } from '../../../../src-shared/ipc/past.ts'
 import { listed } from '../../../ui/number-format.ts'
@@ -6,7 +8,7 @@ import { exactTime } from '../../../ui/time.ts'
 export interface ChosenMoment {
   readonly index: number
   readonly time: string
-  /** It lies just before a change of that time. */
+  /** True if the user picked a change from the list. The moment then lies just before `time`. */
   readonly isBefore: boolean
 }
 

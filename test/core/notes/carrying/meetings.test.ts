@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { carriersOf } from '../../../../src-main/core/notes/carrying/carrier-rules.ts'
 import { textAt } from '../../../../src-main/core/notes/writes/based-edit.ts'
-import { remerged } from '../../../../src-main/features/history/remerge.ts'
+import { remerge } from '../../../../src-main/features/history/remerge.ts'
 import { withMoves } from '../../../../src-main/logic/edits/moves.ts'
 import { rescueIdOf } from '../../../../src-main/logic/edits/parcels/rescue.ts'
 import { aliasOf } from '../../../../src-main/logic/edits/parcels/slots.ts'
@@ -185,7 +185,7 @@ test('a run that conflicts is reported at once, and ends with one review of all 
   expect(body).toBe('# Trip\n\n- tent\n\nWe leave on Friday.\nWe leave on Sunday morning.\n')
   expect(conflicts).toMatchObject([{ client: '1', base: 1, over: [2, 2], rev: 5 }])
   const theirs = list.replace('Monday', 'Friday')
-  expect(remerged(list, theirs, conflicts[0].changes, body, []).conflicts).toMatchObject([
+  expect(remerge(list, theirs, conflicts[0].changes, body, []).conflicts).toMatchObject([
     { mine: 'We leave on Sunday morning.', theirs: 'We leave on Friday.' },
   ])
 })
@@ -360,7 +360,7 @@ test('a conflict among edits that were typed on other parcels can be reviewed', 
   const { body, conflicts } = stage.note
   const [{ base, over, changes }] = conflicts
   const [original, theirs] = [base, over[1]].map((rev) => textAt(stage.note, rev))
-  expect(remerged(original, theirs, changes, body, []).conflicts).toMatchObject([
+  expect(remerge(original, theirs, changes, body, []).conflicts).toMatchObject([
     { theirs: 'We leave on Tuesday.', mine: 'We leave on Friday.' },
   ])
 })

@@ -1,8 +1,8 @@
 /** The paths by which two edits reach each other. Each runs many cases at once, one note for each. */
 
 import { textAt } from '../../../../src-main/core/notes/writes/based-edit.ts'
-import { remergedData } from '../../../../src-main/features/history/data-notes/remerge-data.ts'
-import { remerged } from '../../../../src-main/features/history/remerge.ts'
+import { remergeData } from '../../../../src-main/features/history/data-notes/remerge-data.ts'
+import { remerge } from '../../../../src-main/features/history/remerge.ts'
 import { dataPlaces } from '../../../../src-main/features/history/reviews.ts'
 import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
 import { assert } from '../../../../src-shared/base/assert.ts'
@@ -91,8 +91,8 @@ export function reviewsOf(note) {
     const texts = [original, theirs, splice(original, changes)] as const
     const conflicts =
       kind === null
-        ? remerged(original, theirs, changes, result, []).conflicts
-        : dataPlaces(remergedData(kind, 'merge', texts, result, []), result)
+        ? remerge(original, theirs, changes, result, []).conflicts
+        : dataPlaces(remergeData(kind, 'merge', texts, result, []), result)
     if (conflicts.length === 0) return ['a record without a conflict']
     return conflicts.map(({ mine, theirs }) => ({ first: theirs, second: mine }))
   })

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import {
   excerptLengthMax,
   matchLengthMax,
-} from '../../../../src-main/features/history/deleted/last-held.ts'
+} from '../../../../src-main/features/history/deleted/last-match.ts'
 import {
   DeletedSearch,
   failedFetchesMax,

@@ -1,6 +1,6 @@
 /** A device with the real mirror, merge and outbox, on files in memory and in virtual time. Its group is itself; it has no attachments. */
 
-import { remerged } from '../../../../src-main/features/history/remerge.ts'
+import { remerge } from '../../../../src-main/features/history/remerge.ts'
 import { MirrorApi } from '../../../../src-main/features/mirror/mirror-api.ts'
 import { draftOf } from '../../../../src-main/logic/edits/draft.ts'
 import {
@@ -113,7 +113,7 @@ export class MirroredDesk {
           : returnedPassages(history[record.base], before, after)
       const places = isRemoval(record)
         ? disputed()
-        : remerged(history[record.base], before, record.changes, after, []).conflicts
+        : remerge(history[record.base], before, record.changes, after, []).conflicts
       return places.map(({ mine, theirs }) => `${mine}\n${theirs}`)
     })
   }

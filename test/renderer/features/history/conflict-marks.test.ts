@@ -3,11 +3,11 @@ import { expect, test } from 'vitest'
 import {
   conflictMarks,
   conflictMarksMax,
-  highlightedIn,
+  highlightsIn,
   markAtCursor,
   marksFor,
-  setMarked,
-  unmarked,
+  noMarks,
+  setMarks,
 } from '../../../../src-renderer/features/history/conflict-marks.ts'
 import type { Review } from '../../../../src-shared/ipc/history.ts'
 
@@ -22,7 +22,7 @@ const stateOf = (doc: string) => EditorState.create({ doc, extensions: conflictM
 
 test('a mark follows edits, and a response from before them does not move it back', () => {
   const start = stateOf('eggs\n- milk')
-  const effects = setMarked.of({ ...unmarked, marks: marksFor(start, reviews()) })
+  const effects = setMarks.of({ ...noMarks, marks: marksFor(start, reviews()) })
   const changes = [
     { from: 0, insert: 'six ' },
     { from: 9, insert: 'XX' },
@@ -44,9 +44,9 @@ test('if the text has moved before the first response, the nearest equal passage
 test('indentation is not highlighted, nor are lines out of sight', () => {
   const doc = '- a\n  - b\n  \n\t- c d'
   const marks = [{ review: '3', place: 0, from: 2, to: doc.length - 2 }]
-  const { state } = stateOf(doc).update({ effects: setMarked.of({ ...unmarked, marks }) })
+  const { state } = stateOf(doc).update({ effects: setMarks.of({ ...noMarks, marks }) })
   const shown = (end: number) =>
-    highlightedIn(state, { from: 0, to: end }).map(({ from, to }) => doc.slice(from, to))
+    highlightsIn(state, { from: 0, to: end }).map(({ from, to }) => doc.slice(from, to))
   expect(shown(doc.length)).toEqual(['a', '- b', '- c'])
   expect(shown(3)).toEqual(['a'])
 })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   differingWords,
-  mergedWords,
+  newWordsOfMerge,
   type TextPart,
 } from '../../../../src-renderer/features/history/differing-words.ts'
 
@@ -21,7 +21,7 @@ test.each([
 
 test('in a text with both versions, the repeated original words are not marked', () => {
   const sides = ['Go on Sunday.', 'Go on Friday.']
-  expect(shown(mergedWords(sides.join(' '), 'Go on Monday.', sides))).toBe(
+  expect(shown(newWordsOfMerge(sides.join(' '), 'Go on Monday.', sides))).toBe(
     'Go on [Sunday]. Go on [Friday].',
   )
 })
@@ -29,7 +29,7 @@ test('in a text with both versions, the repeated original words are not marked',
 test('the parts are always the whole text', () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'to', ' ', '\n', '\r', '.', '́', '👍', '周') })
   const property = fc.property(text, text, (one, other) => {
-    for (const parts of [differingWords(one, [other]), mergedWords(one, other, [one])]) {
+    for (const parts of [differingWords(one, [other]), newWordsOfMerge(one, other, [one])]) {
       expect(parts.map((part) => part.text).join('')).toBe(one)
     }
   })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { mergedAfter } from '../../../../src-renderer/features/history/merge-times.ts'
+import { earliestMergeTimes } from '../../../../src-renderer/features/history/merge-times.ts'
 import { changesOf, wholeChange } from '../../../../src-renderer/features/history/old-changes.ts'
 import {
   findVersion,
@@ -17,8 +17,14 @@ function groupsOf(...minutes: number[]) {
 }
 
 test('an entry that is older than one before it in the log shows the time after which it was merged', () => {
-  expect(mergedAfter(groupsOf(0, 60, 10, 30, 90))).toEqual([null, at(60), at(60), null, null])
-  expect(mergedAfter(groupsOf(0, 10, 20))).toEqual([null, null, null])
+  expect(earliestMergeTimes(groupsOf(0, 60, 10, 30, 90))).toEqual([
+    null,
+    at(60),
+    at(60),
+    null,
+    null,
+  ])
+  expect(earliestMergeTimes(groupsOf(0, 10, 20))).toEqual([null, null, null])
 })
 
 test('a revision is found inside its entry, and one that is not listed gives the nearest', () => {

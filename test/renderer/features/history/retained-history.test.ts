@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import {
-  forgettingBlocked,
+  forgetDisabledReason,
   lossSentence,
   retentionSentence,
   waitingSentence,
@@ -36,12 +36,12 @@ test('retained history is summarized in one line, with the date since which it i
 })
 
 test('only versions older than the selected one can be deleted', () => {
-  expect(forgettingBlocked(versionGroupAt(5), since, null)).toBeNull()
-  expect(forgettingBlocked(versionGroupAt(4), since, null)).toMatch(/no older versions/)
-  expect(forgettingBlocked(versionGroupAt(1), everything, null)).toMatch(/no older versions/)
-  expect(forgettingBlocked(undefined, since, null)).not.toBeNull()
-  expect(forgettingBlocked(versionGroupAt(5), null, null)).not.toBeNull()
-  expect(forgettingBlocked(versionGroupAt(5), since, 'Updating')).toBe('Updating')
+  expect(forgetDisabledReason(versionGroupAt(5), since, null)).toBeNull()
+  expect(forgetDisabledReason(versionGroupAt(4), since, null)).toMatch(/no older versions/)
+  expect(forgetDisabledReason(versionGroupAt(1), everything, null)).toMatch(/no older versions/)
+  expect(forgetDisabledReason(undefined, since, null)).not.toBeNull()
+  expect(forgetDisabledReason(versionGroupAt(5), null, null)).not.toBeNull()
+  expect(forgetDisabledReason(versionGroupAt(5), since, 'Updating')).toBe('Updating')
 })
 
 test('the confirmation names the number of versions, the note, the dates and the devices', () => {

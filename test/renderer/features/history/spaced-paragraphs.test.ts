@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import {
   withoutSpacedParagraphs,
   withSpacedParagraphs,
-} from '../../../../src-renderer/features/history/spaced-paragraphs.ts'
+} from '../../../../src-renderer/features/history/version-text.tsx'
 import { textOf } from '../../../../src-renderer/session/difference.ts'
 
 test('changes in neighboring paragraphs are separate parts', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withTitleHeading } from '../../../../src-renderer/features/history/title-heading.ts'
+import { withTitleHeading } from '../../../../src-renderer/features/history/rendered-version.tsx'
 
 test('a plain first line that is the title becomes a heading', () => {
   expect(withTitleHeading('Trip\nWe leave.', null)).toBe('# Trip\nWe leave.')

@@ -1,4 +1,5 @@
-/** Adapts deleted table rows to the current columns of their table [H9]. */
+/** Fits deleted rows of a Markdown table to the columns that the table has now, before they are put back [H9]. */
+
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { isHeadOfTable, type Segment, segmentsOf } from '../../../../src-shared/merging/segments.ts'
 import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
@@ -24,7 +25,7 @@ function tableAt(text: string, at: number): Table | null {
   return delimiter === undefined ? null : { names, delimiter, rows }
 }
 
-/** For each old column, its position today or -1. A column without a namesake takes a new one that stands in its place. */
+/** Maps each old column to its position today, or to -1. If its name is gone and a new column stands in its place, it was renamed. */
 function columnsOf(old: readonly string[], today: readonly string[]): readonly number[] {
   const taken = new Set<number>()
   const take = (at: number): number => {
@@ -41,18 +42,21 @@ function columnsOf(old: readonly string[], today: readonly string[]): readonly n
   return found
 }
 
-/** The rows that `gone` touches, for the table at `at`. Null if they are no rows, or if the columns are the same. */
-export function returningRows(
+/**
+ * Returns the insertion of the rows that `deleted` touches in `old`, into the table at `at` in `today`. Returns null if they are not
+ * table rows or the columns are unchanged, so that the caller inserts them as they were.
+ */
+export function reinsertRows(
   old: string,
-  gone: Span,
+  deleted: Span,
   today: string,
   at: number,
 ): { readonly at: number; readonly insert: string } | null {
-  if (!old.slice(gone.from, gone.to).includes('|')) return null
-  const before = tableAt(old, gone.from)
+  if (!old.slice(deleted.from, deleted.to).includes('|')) return null
+  const before = tableAt(old, deleted.from)
   const now = tableAt(today, at)
   if (before === null || now === null) return null
-  if (gone.from < before.delimiter.to || gone.to > (before.rows.at(-1)?.to ?? 0)) return null
+  if (deleted.from < before.delimiter.to || deleted.to > (before.rows.at(-1)?.to ?? 0)) return null
   const columns = columnsOf(before.names, now.names)
   if (now.names.length === columns.length && columns.every((each, index) => each === index)) {
     return null
@@ -60,7 +64,7 @@ export function returningRows(
   const lineBreak = /\r?\n/.exec(today)?.[0] ?? '\n'
   const indent = /^\s*/.exec(now.delimiter.text)?.[0] ?? ''
   const lines = before.rows
-    .filter(({ from, to }) => from < gone.to && gone.from < to)
+    .filter(({ from, to }) => from < deleted.to && deleted.from < to)
     .map(({ text }) => {
       const { cells } = rowOf(text)
       const placed = now.names.map((_, column) => cells[columns.indexOf(column)] ?? '  ')

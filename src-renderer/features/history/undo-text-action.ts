@@ -8,10 +8,10 @@ import { asUndoGroup, merged } from '../../session/undo-groups.ts'
 import type { NoticeAction } from '../../ui/announce.ts'
 
 /**
- * The Undo button of a notice. It takes back the step from `before` to `after`, and keeps what was written since. The Undo shortcut
- * is left to the editor, whose history has that step.
+ * Creates the Undo button of a notice. It reverts the change from `before` to `after`, and keeps what was written since by merging.
+ * The Undo shortcut is left to the editor, whose history has that change.
  */
-export function takeBack(
+export function undoTextAction(
   sessions: Pick<Sessions, 'change'>,
   session: NoteSession,
   before: Text,

@@ -1,4 +1,8 @@
-/** Searches the words of a canvas for deleted text, and puts it back into its card [H9]. */
+/**
+ * Deleted text in a canvas [H9]: extracts the words that the search looks at, and puts a match back into its card or edge. A card that
+ * was deleted comes back whole, with those of its edges whose other end still exists.
+ */
+
 import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
 import {
   type Canvas,
@@ -21,7 +25,7 @@ import { cardGap } from '../../../../src-shared/merging/data-notes/merge-canvas.
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { type Reinsertion, reinsertion } from './reinsertion.ts'
+import { type Reinsertion, reinsertPassage } from './reinsertion.ts'
 
 const separator = '\n\n'
 
@@ -31,53 +35,53 @@ export function wordsOfData(kind: DataKind, text: string): string {
   return [...nodes, ...edges].map(wordsOf).join(separator)
 }
 
-/** `match` is a range of the words of `old`. The result's `range` is that of the edit's first node or edge. */
-export function cardReinsertion(old: string, match: Span, today: string): Reinsertion {
+/** `old` and `today` are JSON, and `match` is a range in `wordsOfData` of `old`. The result's range is the first restored item. */
+export function reinsertInCanvas(old: string, match: Span, today: string): Reinsertion {
   const oldEdges = readCanvas(old)?.edges ?? []
   let canvas = readCanvas(today)
-  const returned: Returned[] = []
+  const reinsertions: ItemReinsertion[] = []
   let start = 0
   for (const located of locateItems(old).values()) {
     const { length } = wordsOf(located.item)
     const part = { from: Math.max(0, match.from - start), to: Math.min(length, match.to - start) }
     start += length + separator.length
-    const back: Returned | null =
-      canvas && part.from < part.to ? withWords(canvas, located, part, oldEdges) : null
-    if (back === null) continue
-    returned.push(back)
-    canvas = back.canvas
+    const reinsertion: ItemReinsertion | null =
+      canvas && part.from < part.to ? reinsertInItem(canvas, located, part, oldEdges) : null
+    if (reinsertion === null) continue
+    reinsertions.push(reinsertion)
+    canvas = reinsertion.canvas
   }
-  const text = canvas === null || returned.length === 0 ? today : writeCanvas(canvas)
+  const text = canvas === null || reinsertions.length === 0 ? today : writeCanvas(canvas)
   const { from = 0, to = 0 } =
-    [...locateItems(text).values()].find(({ item }) => item.id === returned[0]?.id) ?? {}
-  const insert = returned.map((each) => each.insert).join(separator)
+    [...locateItems(text).values()].find(({ item }) => item.id === reinsertions[0]?.id) ?? {}
+  const insert = reinsertions.map((each) => each.insert).join(separator)
   return { insert, changes: diff(today, text), range: { from, to } }
 }
 
-interface Returned {
+interface ItemReinsertion {
   readonly canvas: Canvas
   readonly id: string
   readonly insert: string
 }
 
-/** Null: the item still has that part of its words. */
-function withWords(
+/** Puts the range `part` of an old item's words back. Returns null if the item still has them. */
+function reinsertInItem(
   canvas: Canvas,
   { list, item }: LocatedItem,
   part: Span,
   oldEdges: readonly Item[],
-): Returned | null {
+): ItemReinsertion | null {
   const words = wordsOf(item)
   const now = canvas[list].find(({ id }) => id === item.id)
   if (now !== undefined && wordsOf(now).includes(words.slice(part.from, part.to))) return null
   const field = ['text', 'label'].find((key) => textOf(item, key) === words)
   if (now !== undefined && field !== undefined) {
-    const { insert, changes } = reinsertion(words, part, [diff(words, textOf(now, field))], [])
+    const { insert, changes } = reinsertPassage(words, part, [diff(words, textOf(now, field))], [])
     const edited = { ...now, [field]: splice(textOf(now, field), changes) }
     const items = canvas[list].map((each) => (each === now ? edited : each))
     return { canvas: { ...canvas, [list]: items }, id: item.id, insert }
   }
-  if (list === 'edges' && fits(canvas, item))
+  if (list === 'edges' && canAddEdge(canvas, item))
     return { canvas: { ...canvas, edges: [...canvas.edges, item] }, id: item.id, insert: words }
   // A label whose cards are gone, or a card that shows another file by now, comes back as a new card.
   const id =
@@ -86,11 +90,11 @@ function withWords(
   const place =
     kindOf(node) === 'group' ? boxOf(node) : freePlace(canvas.nodes, boxOf(node), cardGap)
   const placed = { ...canvas, nodes: [...canvas.nodes, { ...node, ...place }] }
-  const edges = oldEdges.filter((edge) => endsOf(edge).includes(id) && fits(placed, edge))
+  const edges = oldEdges.filter((edge) => endsOf(edge).includes(id) && canAddEdge(placed, edge))
   return { canvas: { ...placed, edges: [...canvas.edges, ...edges] }, id, insert: words }
 }
 
-function fits({ nodes, edges }: Canvas, edge: Item): boolean {
+function canAddEdge({ nodes, edges }: Canvas, edge: Item): boolean {
   return (
     edges.every(({ id }) => id !== edge.id) &&
     endsOf(edge).every((end) => nodes.some(({ id }) => id === end))

@@ -3,7 +3,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { MarkedText } from './marked-text.tsx'
 
-interface ReturningTextProps {
+interface PutBackPreviewProps {
   readonly id: string
   readonly query: string
   /** What the result already quotes. */
@@ -14,7 +14,7 @@ interface ReturningTextProps {
  * Shows what "Put back" would insert, if that is not the excerpt. It is requested only once visible, because each request walks a
  * history.
  */
-export function ReturningText({ id, query, excerpt }: ReturningTextProps) {
+export function PutBackPreview({ id, query, excerpt }: PutBackPreviewProps) {
   const container = useRef<HTMLDivElement>(null)
   const [isSeen, setSeen] = useState(false)
   useEffect(() => {

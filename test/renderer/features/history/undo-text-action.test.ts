@@ -1,6 +1,6 @@
 import { EditorState } from '@codemirror/state'
 import { expect, test } from 'vitest'
-import { takeBack } from '../../../../src-renderer/features/history/take-back.ts'
+import { undoTextAction } from '../../../../src-renderer/features/history/undo-text-action.ts'
 import { textOf } from '../../../../src-renderer/session/difference.ts'
 
 test.each([
@@ -12,6 +12,6 @@ test.each([
   const change = (_session, make) => {
     state = make(state).state
   }
-  takeBack({ change }, null, textOf('a\nb\n'), textOf('a\nback\nb\n')).run()
+  undoTextAction({ change }, null, textOf('a\nb\n'), textOf('a\nback\nb\n')).run()
   expect(state.doc.toString()).toBe(expected)
 })

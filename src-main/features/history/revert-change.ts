@@ -1,4 +1,9 @@
-/** Reverts an old change in the current text [H6] [H7] [H15]. */
+/**
+ * Computes the edit that undoes an old change in the current text, and keeps what was written later [H6] [H7] [H15].
+ *
+ * If no later edit touches the change, its inverse is moved to the current positions, which is exact. Otherwise the texts are merged.
+ * So are canvases, bases, and drawings or repeating tasks that both have edited, where an edit by position could break the structure.
+ */
 
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -13,10 +18,10 @@ import {
   type Section,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
-import { composed, type Replacement, replacementsOf } from './replacements.ts'
+import { composeChanges, type Replacement, replacementsOf } from './replacements.ts'
 
 export interface Reverted {
-  /** Applies to today's text. */
+  /** Applies to the current text. */
   readonly changes: Changes
   /** Later edits changed the same passages, so the texts were merged by words, like offline edits. */
   readonly isOverlapping: boolean
@@ -26,32 +31,32 @@ export interface Reverted {
  * `change` applies to the text `before`, and `later` leads from that result to the current text. `isShared`: other devices made some
  * of the later edits, perhaps before they saw the change.
  */
-export function reverted(
+export function revertChange(
   before: string,
   change: readonly Changes[],
   later: readonly Changes[],
   isShared: boolean,
   kind: DataKind | null,
 ): Reverted {
-  const made = composed(before, change)
+  const made = composeChanges(before, change)
   const after = splice(before, made)
-  const since = composed(after, later)
-  const back = invert(made, removedBy(before, made))
-  const undoing = replacementsOf(after, back)
-  const kept = replacementsOf(after, since)
+  const since = composeChanges(after, later)
+  const inverse = invert(made, removedBy(before, made))
+  const undoing = replacementsOf(after, inverse)
+  const laterEdits = replacementsOf(after, since)
   const now = splice(after, since)
   const texts = isShared ? withConcurrentEdits({ before, after }, now, kind) : { before, after }
-  const isOverlapping = texts.before !== before || overlap(after, undoing, kept)
+  const isOverlapping = texts.before !== before || overlap(after, undoing, laterEdits)
   if (
     kind ||
     isOverlapping ||
-    sharesScene(after, back, since) ||
-    sharesRepeatingTask(after, back, since)
+    sharesScene(after, inverse, since) ||
+    sharesRepeatingTask(after, inverse, since)
   ) {
-    // Today's text is `ours`, whose value of a property wins.
+    // The current text is passed as `ours`, so its value wins where both have changed a property.
     return { changes: diff(now, merge(texts.after, texts.before, now, kind).text), isOverlapping }
   }
-  return { changes: shifted(undoing, kept, now.length), isOverlapping: false }
+  return { changes: shiftPast(undoing, laterEdits, now.length), isOverlapping: false }
 }
 
 function overlap(
@@ -69,7 +74,7 @@ function overlap(
 function collide(text: string, undoing: Replacement, later: Replacement): boolean {
   if (undoing.from < later.to && later.from < undoing.to) return true
   if (undoing.from < undoing.to || later.insert === '') return false
-  // Deleted text comes back. Something else may have taken its place, or it is back already.
+  // The undo would reinsert deleted text. It collides with a later insertion that took its place or has restored it already.
   const [first, second] = undoing.to <= later.from ? [undoing, later] : [later, undoing]
   const between = text.slice(first.to, second.from)
   if (between === '' || first.insert + between === between + second.insert) return true
@@ -77,8 +82,8 @@ function collide(text: string, undoing: Replacement, later: Replacement): boolea
   return between.trim() === '' && words !== '' && later.insert.includes(words)
 }
 
-/** The replacements at their positions after `later`, none of which overlaps them. */
-function shifted(
+/** Moves the replacements to their positions after the edits `later`, none of which overlaps them. */
+function shiftPast(
   replacements: readonly Replacement[],
   later: readonly Replacement[],
   length: number,

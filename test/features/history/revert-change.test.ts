@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { reverted } from '../../../src-main/features/history/reverted.ts'
+import { revertChange } from '../../../src-main/features/history/revert-change.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { type Changes, replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 
 /** Undoes the step from the first text to the second. */
 function undone(...texts: string[]) {
   const [change, ...later] = texts.slice(1).map((text, at) => diff(texts[at], text))
-  const { changes, isOverlapping } = reverted(texts[0], [change], later)
+  const { changes, isOverlapping } = revertChange(texts[0], [change], later)
   return [splice(texts.at(-1), changes), isOverlapping]
 }
 
@@ -90,7 +90,7 @@ test('with later edits elsewhere or none, the result is exactly the old text wit
         ...above.map((each) => edit(top, each, 0, (upper + is + tail()).length)),
         ...below.map((each) => edit(bottom, each, (head() + is + lower).length)),
       ]
-      const { changes, isOverlapping } = reverted(before, change, later)
+      const { changes, isOverlapping } = revertChange(before, change, later)
       expect(splice(head() + is + tail(), changes)).toBe(head() + was + tail())
       expect(isOverlapping).toBe(false)
     }),
@@ -108,7 +108,7 @@ test('what was written after the change is neither lost nor doubled, wherever it
       )
       const now = text.join('')
       const marks = (of: string) => (of.match(/New[V-Z]/g) ?? []).sort()
-      expect(marks(splice(now, reverted(start.join(''), change, later).changes))).toEqual(
+      expect(marks(splice(now, revertChange(start.join(''), change, later).changes))).toEqual(
         marks(now),
       )
     }),

@@ -1,4 +1,4 @@
-/** Finds the newest version of a note that contained words which were deleted since. */
+/** Searches one note for deleted text: finds the newest version that matches a query which the current text no longer matches. */
 
 import { type DataKind, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { Slice } from '../../../../src-shared/base/time-slices.ts'
@@ -15,45 +15,46 @@ import { TextMemo } from '../../../../src-shared/notes/text-memo.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import type { NoteHistory } from '../../../storage/history-files/note-history.ts'
 import { type PastText, pastTexts } from '../past-texts.ts'
-import { wordsOfData } from './returning-cards.ts'
+import { wordsOfData } from './canvas-reinsertion.ts'
 
-/** A phrase is found if it is at most this long in the text, with its white space. In UTF-16 units, like the next ones. */
+/** The longest match that is sure to be found, including its white space. All lengths here are in UTF-16 units. */
 export const matchLengthMax = 4_096
 export const excerptLengthMax = 240
 const excerptBefore = 80
-/** A longer text is not parsed to see whether it still has the phrase between hidden marks. */
+/** A longer text is not parsed to see whether the phrase is still there with Markdown marks inside it. */
 const parsedLengthMax = 65_536
 
-export interface Held {
+export interface VersionMatch {
   readonly rev: number
   readonly text: string
   readonly match: Span
-  /** For a canvas, its JSON. `text` then has its words. */
+  /** The JSON of a canvas. `text` then holds the words of its cards and edges. */
   readonly source?: string
 }
 
+/** Lets a long search yield to the event loop, and stop early. */
 export interface Pace {
   readonly slice: Slice
   isCanceled(): boolean
 }
 
 /** Looks for the exact phrase first. If no version has it, looks for all its words on one line, unless the current text has such a line. */
-export async function lastHeld(
+export async function findLastMatch(
   history: NoteHistory,
   document: Document | undefined,
   query: DeletedQuery,
   { slice, isCanceled }: Pace,
-): Promise<Held | null> {
+): Promise<VersionMatch | null> {
   const kind = dataKindOf(history.note.fields)
-  const today = searchedText(kind, document?.text ?? history.note.body)
+  const today = searchableText(kind, document?.text ?? history.note.body)
   if (findPhrase(query, today) !== null) return null
   const areWordsGone = query.words.length > 1 && findWords(query, today) === null
-  let byWords: Held | null = null
+  let byWords: VersionMatch | null = null
   for (const past of pastTexts(history, document)) {
     if (history.known.has(past.rev)) {
-      const held = find(past, kind, (text) => findPhrase(query, text))
-      if (held !== null) return isRead(query, today) ? null : held
-      if (areWordsGone) byWords ??= find(past, kind, (text) => findWords(query, text))
+      const found = findInVersion(past, kind, (text) => findPhrase(query, text))
+      if (found !== null) return isInRenderedText(query, today) ? null : found
+      if (areWordsGone) byWords ??= findInVersion(past, kind, (text) => findWords(query, text))
     }
     const waiting = slice()
     if (waiting !== null) await waiting
@@ -62,16 +63,17 @@ export async function lastHeld(
   return byWords
 }
 
-export function searchedText(kind: DataKind | null, text: string): string {
+/** The text without the data that nobody typed, such as a drawing's scene or the JSON around a canvas's words. */
+export function searchableText(kind: DataKind | null, text: string): string {
   return kind === null ? withoutDrawingData(text) : wordsOfData(kind, text)
 }
 
-/** The later text had no match, so only the lines around the difference are searched. */
-function find(
+/** The next newer version had no match, so in a Markdown note only the lines around the difference are searched. */
+function findInVersion(
   { rev, text, undoing }: PastText,
   kind: DataKind | null,
   search: (text: string) => Span | null,
-): Held | null {
+): VersionMatch | null {
   if (kind !== null) {
     const words = wordsOfData(kind, text)
     const match = search(words)
@@ -87,25 +89,25 @@ function find(
 }
 
 /** Making one word of a phrase bold does not delete the phrase. */
-function isRead({ phrase }: DeletedQuery, text: string): boolean {
+function isInRenderedText({ phrase }: DeletedQuery, text: string): boolean {
   return text.length <= parsedLengthMax && new TextMemo().contains(text, phrase)
 }
 
 /** The lines of the match, cut to `excerptLengthMax`. */
-export function excerptOf({ text, match }: Held): string {
-  const whole = (at: number): number => (isInsidePair(text, at) ? at - 1 : at)
+export function excerptOf({ text, match }: VersionMatch): string {
+  const toCharacterStart = (at: number): number => (isInsidePair(text, at) ? at - 1 : at)
   const lineStart = text.lastIndexOf('\n', match.from) + 1
   const lineEnd = text.indexOf('\n', match.to)
   const end = lineEnd < 0 ? text.length : lineEnd
   let from = lineStart
   if (end - lineStart > excerptLengthMax && match.from - lineStart > excerptBefore) {
-    from = whole(match.from - excerptBefore)
+    from = toCharacterStart(match.from - excerptBefore)
     from += text.slice(from, match.from).indexOf(' ') + 1
   }
   const to =
     end - from <= excerptLengthMax - Number(from > lineStart)
       ? end
-      : whole(from + excerptLengthMax - 2)
+      : toCharacterStart(from + excerptLengthMax - 2)
   const words = text.slice(from, to).replace(/\s+/g, ' ').trim()
   return copyString(`${from > lineStart ? '…' : ''}${words}${to < end ? '…' : ''}`)
 }
