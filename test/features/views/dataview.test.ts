@@ -1,4 +1,4 @@
-/** The rules of Dataview in docs/queries.md, one by one, over the notes of a device. */
+/** The rules of Dataview in docs/dataview.md, one by one, over the notes of a device. */
 import { readFileSync } from 'node:fs'
 import { afterAll, describe, expect, test } from 'vitest'
 import { deriveText, signedLengthMax } from '../../../src-main/core/derived/derive-text.ts'

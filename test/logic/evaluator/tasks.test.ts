@@ -1,4 +1,4 @@
-/** The `tasks` fences of docs/queries.md. Today is Saturday, 2025-03-15. */
+/** The `tasks` fences of docs/task-queries.md. Today is Saturday, 2025-03-15. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { queryPage, showQuery } from '../../../src-main/logic/evaluator/dataview/results.ts'

@@ -1,4 +1,4 @@
-/** The table of Dataview's functions. A new one is one row, and a word in docs/queries.md. */
+/** The table of Dataview's functions. A new one is one row, and a word in docs/dataview.md. */
 
 import { unreadable, wrongType } from '../../../../src-shared/views/faults.ts'
 import { checkLength, sizeOf } from '../budget.ts'

@@ -1,4 +1,4 @@
-/** The single filters of a `tasks` fence. A new one is one row, and a word in docs/queries.md. */
+/** The single filters of a `tasks` fence. A new one is one row, and a word in docs/task-queries.md. */
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { Fault, shortened, unreadable } from '../../../../src-shared/views/faults.ts'
 import { payForSearch } from '../dataview/functions.ts'
