@@ -1,4 +1,4 @@
-import { readBatches } from '../../core/attachments/carried/stored-additions.ts'
+import { batchFiles } from '../../core/attachments/queue-formats.ts'
 import { readSettings, settingsFile } from '../../core/data-dir/device-settings.ts'
 import {
   activityDir,
@@ -13,6 +13,7 @@ import {
 } from '../../core/data-dir/layout.ts'
 import { staleFilesIn } from '../../core/data-dir/stale-files.ts'
 import { lossMessage, unsentMissing } from '../../core/data-dir/unsent-mark.ts'
+import { namesDir } from '../../core/notes/stored-list.ts'
 import { activityFile, readActivity } from '../../features/activity/activity-file.ts'
 import { textDir } from '../../features/pdf-text/text-dir.ts'
 import { readOldOutbox } from '../../features/upgrade/old-outbox.ts'
@@ -21,7 +22,7 @@ import { isFirstRelease, readFirstIdentity, readIdentity } from '../../network/i
 import { fileVault } from '../../network/identity/vault.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { readSmallFile } from '../../storage/disk/durable.ts'
-import type { JsonFileError } from '../../storage/disk/json-file.ts'
+import { type JsonFileError, memberOf, readJsonFile } from '../../storage/disk/json-file.ts'
 import { NewerHistory, readHistory } from '../../storage/history-files/history-file.ts'
 import { type OutboxError, openOutbox } from '../../storage/outbox/outbox.ts'
 import { listLogs } from '../../storage/outbox/outbox-files.ts'
@@ -166,7 +167,8 @@ function unsyncedFindings(pending: readonly PendingNote[]): JournalFinding[] {
 async function carriedFindings(disk: Disk): Promise<JournalFinding[]> {
   const findings: JournalFinding[] = []
   let count = 0
-  for (const { additions } of await readBatches(disk)) {
+  for (const number of batchFiles.numbersIn(await disk.names(namesDir))) {
+    const additions = await readJsonFile(disk, memberOf(batchFiles, number))
     if (additions.ok) count += additions.value?.length ?? 0
     else findings.push(damaged(additions.error.file, carriedDamaged, carriedAdvice))
   }

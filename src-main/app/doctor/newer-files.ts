@@ -1,8 +1,7 @@
 /** Finds the small files of a later release that a device cannot run without. A start calls this before it changes anything. */
 
 import { broughtTrashFile } from '../../core/attachments/brought-trash.ts'
-import { batchFiles } from '../../core/attachments/carried/stored-additions.ts'
-import { replacementFiles } from '../../core/attachments/stored-replacement.ts'
+import { batchFiles, replacementFiles } from '../../core/attachments/queue-formats.ts'
 import { chosenFile } from '../../core/cluster/chosen-voters.ts'
 import { peerRecordsFile } from '../../core/cluster/peer-records.ts'
 import { settingsFile } from '../../core/data-dir/device-settings.ts'

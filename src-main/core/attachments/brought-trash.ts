@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import { fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
-import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import { listFile, StoredList } from '../notes/stored-list.ts'
-import type { QueuePorts } from './naming-ports.ts'
+import { proposeCommand } from './file-commands.ts'
+import { proposeAgainMs, type QueuePorts } from './naming-ports.ts'
 
 const itemSchema = z.object({ source: z.string(), path: z.string(), hash: z.string() })
 type Item = z.infer<typeof itemSchema>
@@ -46,9 +46,9 @@ export class BroughtTrash {
 
   /** Call once per tick. */
   tick(): void {
-    const { clock, selfId, state, applied, savedCommit, isLed, isUnnamed, propose } = this.#ports
+    const { clock, selfId, state, applied, savedCommit, isLed, isUnnamed } = this.#ports
     if (this.#list.items.length === 0 || !isLed() || applied() < savedCommit()) return
-    if (clock.now() - this.#roundAt < this.#ports.retryMs) return
+    if (clock.now() - this.#roundAt < proposeAgainMs) return
     this.#roundAt = clock.now()
     const done = new Set<Item>()
     for (const item of this.#list.items.slice(0, marksPerRound)) {
@@ -60,8 +60,7 @@ export class BroughtTrash {
       }
       const { source, path, changedAt: base } = record
       const header = { client: selfId, at: clock.wall(), source, path, base }
-      const entries = encodeCommand({ kind: 'files.mark', ...header, as: 'trashed' })
-      if (entries.ok) propose(entries.value[0])
+      proposeCommand(this.#ports, { kind: 'files.mark', ...header, as: 'trashed' })
     }
     if (done.size > 0) void this.#list.update((items) => items.filter((item) => !done.has(item)))
   }

@@ -11,11 +11,11 @@ import {
   validatePath,
 } from '../../../src-shared/files/file.ts'
 import { folderOf, joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
-import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { type ApiError, notNow, type Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import { fileNameTaken, noSuchFile, notCommitted, unusablePath } from './errors.ts'
+import { proposeCommand } from './file-commands.ts'
 import { FormerPaths } from './former-paths.ts'
 import type { Naming } from './naming.ts'
 import { namesPerCommand, proposeAgainMs } from './naming-ports.ts'
@@ -186,12 +186,9 @@ export class FileRenames {
 
   /** Duplicates of these commands change nothing. */
   async #commit(commands: readonly FileCommand[], isApplied: () => boolean): Promise<void> {
-    const { conditions, isClosed, propose } = this.#ports
+    const { conditions, isClosed } = this.#ports
     for (let count = 0; count < proposalsMax && !isApplied() && !isClosed(); count++) {
-      for (const command of commands) {
-        const entries = encodeCommand(command)
-        if (entries.ok) propose(entries.value[0])
-      }
+      for (const command of commands) proposeCommand(this.#ports, command)
       await conditions.until(isApplied, proposeAgainMs)
     }
   }

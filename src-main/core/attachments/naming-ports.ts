@@ -48,7 +48,6 @@ export interface NamingPorts {
 
 /** For commands that follow the addition of a name. */
 export interface QueuePorts extends NamingPorts {
-  readonly retryMs: number
   /** Whether the addition of this name is still pending. */
   isUnnamed(key: string): boolean
 }

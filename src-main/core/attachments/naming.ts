@@ -11,22 +11,17 @@ import {
 } from '../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { hasRecordOf } from '../../../src-shared/files/replacing.ts'
-import { encodeCommand } from '../../logic/replicated/command-codec.ts'
-import {
-  makeDurableDir,
-  removeForGood,
-  replaceFile,
-  syncFound,
-} from '../../storage/disk/durable.ts'
+import { syncFound } from '../../storage/disk/durable.ts'
 import { namesDir } from '../notes/stored-list.ts'
 import { BroughtTrash } from './brought-trash.ts'
 import { type Addition, idOf } from './carried/addition.ts'
 import { CarriedNames } from './carried/carried-names.ts'
+import { DurableQueue } from './durable-queue.ts'
+import { markFile, pendingRecordOf, proposeCommand } from './file-commands.ts'
 import { FormerPaths } from './former-paths.ts'
-import { markFile } from './marking.ts'
 import { type NamingPorts, namesPerCommand, proposeAgainMs } from './naming-ports.ts'
+import { commandFiles } from './queue-formats.ts'
 import { Replacements } from './replacements.ts'
-import { pendingRecords, readAddFiles } from './stored-names.ts'
 
 /** How long to wait for a name to commit before falling back to a name with a hash suffix, which cannot collide. */
 const commitWaitMs = 1_500
@@ -34,7 +29,7 @@ const commitWaitMs = 1_500
 const namesTried = 5
 
 interface Pending {
-  readonly file: string
+  readonly number: number
   readonly command: AddFiles
   readonly records: readonly FileRecord[]
   proposedAt: number
@@ -52,17 +47,16 @@ export class Naming {
   readonly broughtTrash: BroughtTrash
   readonly carried: CarriedNames
   readonly #ports: NamingPorts
-  readonly #pending = new Map<string, Pending>()
+  readonly #queue: DurableQueue<AddFiles>
+  readonly #pending = new Map<number, Pending>()
   /** Commands that are over, while the files that lost their name get another. */
   readonly #settling = new Set<Pending>()
-  /** Files of applied commands, each with its log index. They stay until a restart would apply the command too. */
-  readonly #spent = new Map<string, number>()
-  #next = 1
 
   constructor(ports: NamingPorts) {
     this.#ports = ports
+    this.#queue = new DurableQueue(ports, commandFiles)
     const isUnnamed = (key: string) => this.records.some((file) => fileKey(file) === key)
-    const queuePorts = { ...ports, retryMs: proposeAgainMs, isUnnamed }
+    const queuePorts = { ...ports, isUnnamed }
     this.replacements = new Replacements(queuePorts)
     this.broughtTrash = new BroughtTrash(queuePorts)
     this.carried = new CarriedNames(ports)
@@ -70,23 +64,16 @@ export class Naming {
 
   /** Loads the commands that an earlier run left uncommitted. */
   async open(): Promise<void> {
-    const { disk, log } = this.#ports
+    const { disk } = this.#ports
     await syncFound(disk, namesDir)
-    const names = await disk.names(namesDir)
-    await this.replacements.open(names)
+    const listing = await disk.names(namesDir)
+    await this.replacements.open(listing)
     await this.broughtTrash.open()
     await this.carried.open()
-    for (const name of names) {
-      if (!/^\d+$/.test(name)) continue
-      this.#next = Math.max(this.#next, Number(name) + 1)
-      const file = `${namesDir}/${name}`
-      const command = await readAddFiles(disk, file)
-      if (command !== null) this.#save(file, command)
-      else log.error(`files: ${file} cannot be read; the attachment names in it are lost`)
-    }
-    for (const { file, command } of this.#pending.values()) {
+    await this.#queue.open(listing, (number, command) => this.#track(number, command))
+    for (const { number, command } of this.#pending.values()) {
       if (this.#additionsOf(command).every((each) => this.carried.has(idOf(each))))
-        this.#handOver(file) // `share` was interrupted
+        this.#handOver(number) // `share` was interrupted
     }
   }
 
@@ -204,7 +191,7 @@ export class Naming {
     for (const pending of open) pending.isShared = true
     try {
       await this.carried.add(open.flatMap(({ command }) => this.#additionsOf(command)))
-      for (const pending of open) this.#handOver(pending.file)
+      for (const pending of open) this.#handOver(pending.number)
     } finally {
       for (const pending of open) pending.isShared = false
     }
@@ -216,17 +203,13 @@ export class Naming {
     this.broughtTrash.tick()
     this.carried.tick()
     const now = this.#ports.clock.now()
-    for (const [file, index] of this.#spent) {
-      if (index > this.#ports.savedCommit()) continue
-      this.#spent.delete(file)
-      removeForGood(this.#ports.disk, file).catch((error) => this.#logFailure(file, error))
-    }
+    this.#queue.sweep()
     for (const pending of this.#pending.values()) {
       if (pending.isShared) continue
       if (this.#isOver(pending.command)) void this.#settle(pending)
       else if (now - pending.proposedAt >= proposeAgainMs && this.#ports.isLed()) {
         pending.proposedAt = now
-        this.#propose(pending.command)
+        proposeCommand(this.#ports, pending.command)
       }
     }
   }
@@ -235,9 +218,9 @@ export class Naming {
     return files.map((file) => ({ client, at, base: this.#ports.applied(), file }))
   }
 
-  #handOver(file: string): void {
-    this.#pending.delete(file)
-    this.#spent.set(file, 0)
+  #handOver(number: number): void {
+    this.#pending.delete(number)
+    this.#queue.retire(number, 0)
     this.#ports.changed()
   }
 
@@ -264,34 +247,22 @@ export class Naming {
   }
 
   async #assign(files: readonly NamedFile[]): Promise<Pending> {
-    const { disk, clock, selfId } = this.#ports
-    if (this.#ports.isClosed())
-      throw new Error('Quire is closing, or this device has moved to another group.')
+    const { clock, selfId } = this.#ports
     const command: AddFiles = { kind: 'files.add', client: selfId, at: clock.wall(), files }
-    const entries = encodeCommand(command)
-    if (!entries.ok) throw new Error('too many names for one command')
-    const file = `${namesDir}/${this.#next++}`
-    await makeDurableDir(disk, namesDir)
-    await replaceFile(disk, file, entries.value[0])
-    const pending = this.#save(file, command)
+    const pending = this.#track(await this.#queue.save(command), command)
     if (this.#ports.isLed()) {
       pending.proposedAt = clock.now()
-      this.#propose(command)
+      proposeCommand(this.#ports, command)
     }
     return pending
   }
 
-  #save(file: string, command: AddFiles): Pending {
-    const records = pendingRecords(command)
-    const pending = { file, command, records, proposedAt: Number.NEGATIVE_INFINITY }
-    this.#pending.set(file, pending)
+  #track(number: number, command: AddFiles): Pending {
+    const records = command.files.map((file) => pendingRecordOf(command, file))
+    const pending = { number, command, records, proposedAt: Number.NEGATIVE_INFINITY }
+    this.#pending.set(number, pending)
     this.#ports.changed()
     return pending
-  }
-
-  #propose(command: AddFiles): void {
-    const entries = encodeCommand(command)
-    if (entries.ok) this.#ports.propose(entries.value[0]) // rejected or lost: it is proposed again
   }
 
   /** True once every name in the command is assigned, to this content or to another. */
@@ -305,7 +276,7 @@ export class Naming {
 
   /** If another device took a name first, the content gets the next free name, so that a collision never loses a file. */
   async #settle(pending: Pending): Promise<void> {
-    if (!this.#pending.delete(pending.file)) return
+    if (!this.#pending.delete(pending.number)) return
     this.#settling.add(pending)
     const { log } = this.#ports
     const { files } = this.#ports.state()
@@ -325,18 +296,14 @@ export class Naming {
       this.#settling.delete(pending)
       await this.#forget(pending)
     } catch (error) {
-      this.#logFailure(pending.file, error)
+      this.#queue.logFailure(pending.number, error)
     }
   }
 
-  async #forget({ file, command }: Pending): Promise<void> {
-    this.#pending.delete(file)
+  async #forget({ number, command }: Pending): Promise<void> {
+    this.#pending.delete(number)
     const index = Math.max(...command.files.map((named) => this.#recordOf(named)?.changedAt ?? 0))
-    if (index > this.#ports.savedCommit()) this.#spent.set(file, index)
-    else await removeForGood(this.#ports.disk, file)
-  }
-
-  #logFailure(file: string, error: unknown): void {
-    this.#ports.log.error(`files: ${file}: ${String(error)}; will retry at the next start`)
+    if (index > this.#ports.savedCommit()) this.#queue.retire(number, index)
+    else await this.#queue.remove(number)
   }
 }

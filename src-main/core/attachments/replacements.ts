@@ -13,13 +13,12 @@ import {
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { encodeReplace } from '../../logic/replicated/command-codec.ts'
 import { membersBehind } from '../../logic/replicated/format.ts'
-import { makeDurableDir, removeForGood } from '../../storage/disk/durable.ts'
-import { memberOf, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
-import { namesDir } from '../notes/stored-list.ts'
+import { DurableQueue } from './durable-queue.ts'
 import { waitsForGroup, waitsForUpdate } from './errors.ts'
+import { pendingRecordOf } from './file-commands.ts'
 import { type BasedFile, mayMerge, withMerged } from './merged-contents.ts'
-import type { QueuePorts } from './naming-ports.ts'
-import { replacementFiles } from './stored-replacement.ts'
+import { proposeAgainMs, type QueuePorts } from './naming-ports.ts'
+import { replacementFiles } from './queue-formats.ts'
 
 interface Pending {
   /** In the name of its file. */
@@ -43,55 +42,44 @@ interface Pending {
  */
 export class Replacements {
   readonly #ports: QueuePorts
+  readonly #stored: DurableQueue<Replacement>
   /** By `fileKey`, oldest first. No queue is empty. */
-  readonly #queues = new Map<string, Pending[]>()
-  /** Files of applied replacements, each with its log index. They stay until a restart would apply the command too. */
-  readonly #spent = new Map<string, number>()
-  #next = 1
+  readonly #byName = new Map<string, Pending[]>()
   #lastMs = 0
   #reported = ''
   #hasReplayed = false
 
   constructor(ports: QueuePorts) {
     this.#ports = ports
+    this.#stored = new DurableQueue(ports, replacementFiles)
   }
 
   /** Loads what an earlier run left uncommitted. `names`: the files in `names/`. */
-  async open(names: readonly string[]): Promise<void> {
-    const { disk, log } = this.#ports
-    const numbers = names.flatMap((name) => /^replace-(\d+)$/.exec(name)?.[1] ?? []).map(Number)
-    for (const number of numbers.sort((a, b) => a - b)) {
-      if (number < this.#next) continue
-      this.#next = number + 1
-      const file = memberOf(replacementFiles, number)
-      const replacement = await readJsonFileOrNull(disk, file)
-      if (replacement !== null) this.#enqueue(number, replacement)
-      else
-        log.error(`files: ${file.path} cannot be read; the pending file replacement in it is lost`)
-    }
+  open(listing: readonly string[]): Promise<void> {
+    return this.#stored.open(listing, (number, replacement) => this.#enqueue(number, replacement))
   }
 
   get hasPending(): boolean {
-    return this.#queues.size > 0
+    return this.#byName.size > 0
   }
 
   /** In order for each name. */
   get pending(): readonly Replacement[] {
-    return [...this.#queues.values()].flat().map(({ replacement }) => replacement)
+    return [...this.#byName.values()].flat().map(({ replacement }) => replacement)
   }
 
   /** Every pending content. */
   get records(): readonly FileRecord[] {
-    return [...this.#queues.values()].flat().map(({ record }) => record)
+    return [...this.#byName.values()].flat().map(({ record }) => record)
   }
 
   /** The last pending content of each name. */
   get latest(): readonly FileRecord[] {
-    return [...this.#queues.keys()].flatMap((key) => this.latestAt(key) ?? [])
+    return [...this.#byName.keys()].flatMap((key) => this.latestAt(key) ?? [])
   }
 
   latestAt(key: string): FileRecord | null {
-    return this.#queues.get(key)?.at(-1)?.record ?? null
+    return this.#byName.get(key)?.at(-1)?.record ?? null
   }
 
   /** The pending contents as files with free names of their own, for a backup. */
@@ -127,16 +115,12 @@ export class Replacements {
 
   /** Resolves when the replacement is durable on this device. The bytes must be stored already. */
   async add(file: NamedFile, baseHash: string): Promise<void> {
-    const { disk, clock, selfId, isClosed } = this.#ports
-    if (isClosed()) throw new Error('Quire is closing, or this device has moved to another group.')
+    const { clock, selfId } = this.#ports
     // The time identifies a replacement, so two never get the same.
     this.#lastMs = Math.max(Date.parse(clock.wall()), this.#lastMs + 1)
     const at = new Date(this.#lastMs).toISOString()
     const replacement = { client: selfId, at, file, baseHash }
-    const number = this.#next++
-    await makeDurableDir(disk, namesDir)
-    await writeJsonFile(disk, memberOf(replacementFiles, number), replacement)
-    this.#enqueue(number, replacement)
+    this.#enqueue(await this.#stored.save(replacement), replacement)
     this.tick()
   }
 
@@ -144,7 +128,7 @@ export class Replacements {
   async adopt(replacements: readonly Replacement[]): Promise<void> {
     // Once one is pending, all later ones of its name are: what the name holds now says nothing about them.
     for (const each of replacements) {
-      const isFirst = !this.#queues.has(fileKey(each.file))
+      const isFirst = !this.#byName.has(fileKey(each.file))
       if (isFirst && isCarriedOut(this.#ports.state().files, each)) continue
       await this.add(each.file, each.baseHash)
     }
@@ -153,29 +137,25 @@ export class Replacements {
   /** Removes the first replacements of a name, because a note or another name has taken them in. */
   async drop(replacements: readonly Replacement[]): Promise<void> {
     for (const { file, at } of replacements) {
-      const queue = this.#queues.get(fileKey(file)) ?? []
+      const queue = this.#byName.get(fileKey(file)) ?? []
       const [head] = queue
       if (head?.replacement.at !== at || head.isMerging) break
-      await removeForGood(this.#ports.disk, memberOf(replacementFiles, head.number).path)
+      await this.#stored.remove(head.number)
       if (queue[0] === head) queue.shift()
-      if (queue.length === 0) this.#queues.delete(fileKey(file))
+      if (queue.length === 0) this.#byName.delete(fileKey(file))
     }
     this.#ports.changed()
   }
 
   /** Call once per tick, and after a file command has been applied. */
   tick(): void {
-    const { disk, log, applied, savedCommit, changed } = this.#ports
-    for (const [file, index] of this.#spent) {
-      if (index > savedCommit()) continue
-      this.#spent.delete(file)
-      removeForGood(disk, file).catch((error) => log.error(`files: ${file}: ${String(error)}`))
-    }
+    const { applied, savedCommit, changed } = this.#ports
+    this.#stored.sweep()
     // A start that still replays its log sees names as they were earlier. Later on, the saved commit is ahead whenever
     // several entries are committed at once, and an applied replacement must not be listed as waiting meanwhile.
     this.#hasReplayed ||= applied() >= savedCommit()
     if (!this.hasPending || !this.#hasReplayed) return
-    for (const [key, queue] of this.#queues) this.#advance(key, queue)
+    for (const [key, queue] of this.#byName) this.#advance(key, queue)
     const outdated = this.outdated.join('\n')
     if (outdated === this.#reported) return
     this.#reported = outdated
@@ -183,7 +163,7 @@ export class Replacements {
   }
 
   #advance(key: string, queue: Pending[]): void {
-    const { state, clock, applied, isLed, isUnnamed, propose, retryMs, changed } = this.#ports
+    const { state, clock, applied, isLed, isUnnamed, propose, changed } = this.#ports
     if (queue[0]?.isMerging) return
     const { files } = state()
     const base = files.get(key)?.changedAt ?? 0
@@ -192,12 +172,12 @@ export class Replacements {
       head.proposedAt = Number.NEGATIVE_INFINITY
       if (!isCarriedOut(files, head.replacement)) break
       queue.shift()
-      if (queue.length === 0) this.#queues.delete(key)
-      this.#spent.set(memberOf(replacementFiles, head.number).path, applied())
+      if (queue.length === 0) this.#byName.delete(key)
+      this.#stored.retire(head.number, applied())
       changed()
     }
     const [head] = queue
-    if (head === undefined || clock.now() - head.proposedAt < retryMs) return
+    if (head === undefined || clock.now() - head.proposedAt < proposeAgainMs) return
     if (!isLed() || membersBehind(state(), 3).length > 0 || isUnnamed(key)) return
     if (this.#ports.dataFileAt?.(key)) return // `Conversion` merges it into that note.
     if (this.#ports.formerlyAt?.(key)) return // `FileRenames` gives it the new path.
@@ -208,14 +188,14 @@ export class Replacements {
     propose(encodeReplace(replaceCommand(files, head.replacement))) // rejected or lost: it is proposed again
   }
 
-  /** Merges the head of the queue with the group's content. Whatever interrupts that, it is tried again after `retryMs`. */
+  /** Merges the head of the queue with the group's content. Whatever interrupts that, it is tried again after `proposeAgainMs`. */
   async #merge(key: string, queue: Pending[], present: FileRecord): Promise<void> {
     const { disk, contents, log, state, catchUp, fetchNow, isClosed, changed } = this.#ports
     const head = queue[0] as Pending
     const store = async (merged: BasedFile): Promise<void> => {
       if (isClosed() || this.#ports.dataFileAt?.(key)) return
       const replacement = { ...head.replacement, ...merged }
-      await writeJsonFile(disk, memberOf(replacementFiles, head.number), replacement)
+      await replacementFiles.write(disk, head.number, replacement)
       queue[0] = pendingOf(head.number, replacement)
       changed()
     }
@@ -239,19 +219,18 @@ export class Replacements {
   #enqueue(number: number, replacement: Replacement): void {
     const key = fileKey(replacement.file)
     this.#lastMs = Math.max(this.#lastMs, Date.parse(replacement.at))
-    const queue = this.#queues.get(key) ?? []
+    const queue = this.#byName.get(key) ?? []
     queue.push(pendingOf(number, replacement))
-    this.#queues.set(key, queue)
+    this.#byName.set(key, queue)
     this.#ports.changed()
   }
 }
 
 function pendingOf(number: number, replacement: Replacement): Pending {
-  const { client, at, file } = replacement
   return {
     number,
     replacement,
-    record: { ...file, state: 'active', client, at, changedAt: Number.POSITIVE_INFINITY },
+    record: pendingRecordOf(replacement, replacement.file),
     base: null,
     proposedAt: Number.NEGATIVE_INFINITY,
     isMerging: false,

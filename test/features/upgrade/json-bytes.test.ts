@@ -1,8 +1,7 @@
 /** Earlier releases read the small JSON files, so each is written exactly as they wrote it. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { batchFiles } from '../../../src-main/core/attachments/carried/stored-additions.ts'
-import { replacementFiles } from '../../../src-main/core/attachments/stored-replacement.ts'
+import { batchFiles, replacementFiles } from '../../../src-main/core/attachments/queue-formats.ts'
 import { chosenFile } from '../../../src-main/core/cluster/chosen-voters.ts'
 import { hintsFile } from '../../../src-main/core/cluster/discovery/address-hints.ts'
 import { peerRecordsFile } from '../../../src-main/core/cluster/peer-records.ts'

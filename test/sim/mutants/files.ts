@@ -81,8 +81,8 @@ export const filesMutants: readonly Mutant[] = [
   {
     name: 'a name that nobody has agreed to is forgotten at a start',
     file: naming,
-    from: 'if (command !== null) this.#save(file, command)',
-    to: 'if (command !== null) void file',
+    from: '(number, command) => this.#track(number, command)',
+    to: '() => undefined',
     tests: ['test/core/attachments/naming.test.ts'],
   },
   {

@@ -1,3 +1,4 @@
+import { Lock } from '../../../../src-shared/base/lock.ts'
 import {
   addressOf,
   type FileRecord,
@@ -5,14 +6,15 @@ import {
   type NamedFile,
 } from '../../../../src-shared/files/file.ts'
 import { aliasOf } from '../../../logic/edits/parcels/slots.ts'
-import { encodeCommand } from '../../../logic/replicated/command-codec.ts'
 import { isTombstoned } from '../../../logic/replicated/members/table.ts'
-import { makeDurableDir, SyncFailed } from '../../../storage/disk/durable.ts'
-import { memberOf, removeJsonFile, writeJsonFile } from '../../../storage/disk/json-file.ts'
+import { SyncFailed } from '../../../storage/disk/durable.ts'
+import { memberOf, removeJsonFile } from '../../../storage/disk/json-file.ts'
 import { namesDir } from '../../notes/stored-list.ts'
+import { DurableQueue } from '../durable-queue.ts'
+import { pendingRecordOf, proposeCommand } from '../file-commands.ts'
 import { type NamingPorts, namesPerCommand, proposeAgainMs } from '../naming-ports.ts'
+import { additionsPerBatch, batchFiles } from '../queue-formats.ts'
 import { type Addition, idOf, proposedNamesIn, secondName } from './addition.ts'
-import { additionsPerBatch, batchFiles, readBatches } from './stored-additions.ts'
 
 /** Bounds the proposals of one round. */
 export const commandsPerRound = 200
@@ -35,27 +37,21 @@ export class CarriedNames {
   readonly #ports: NamingPorts
   /** By `idOf`. */
   readonly #held = new Map<string, Held>()
-  /** Files with additions that are over, each with the log index that a restart must reach before they may go. */
-  readonly #spent = new Map<number, number>()
-  #queue: Promise<unknown> = Promise.resolve()
+  readonly #queue: DurableQueue<readonly Addition[]>
+  readonly #writeLock = new Lock()
   #shown: readonly FileRecord[] | null = null
-  #next = 1
   #tickedAt = 0
   #roundAt = Number.NEGATIVE_INFINITY
   #broken: SyncFailed | null = null
 
   constructor(ports: NamingPorts) {
     this.#ports = ports
+    this.#queue = new DurableQueue(ports, batchFiles)
   }
 
   async open(): Promise<void> {
-    const { disk, log } = this.#ports
-    for (const { number, additions } of await readBatches(disk)) {
-      this.#next = number + 1
-      if (additions.ok) this.#hold(additions.value ?? [], number)
-      else
-        log.error(`files: ${additions.error.file} cannot be read; its attachment names are ignored`)
-    }
+    const listing = await this.#ports.disk.names(namesDir)
+    await this.#queue.open(listing, (batch, additions) => this.#hold(additions, batch))
   }
 
   get size(): number {
@@ -111,14 +107,12 @@ export class CarriedNames {
 
   /** Resolves when the additions are durable here, and rejects if the disk refuses. Those held already are skipped. */
   add(additions: readonly Addition[]): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#writeLock.run(async () => {
       const distinct = new Map(additions.map((addition) => [idOf(addition), addition]))
       const fresh = [...distinct].flatMap(([id, addition]) => (this.has(id) ? [] : addition))
       for (let at = 0; at < fresh.length; at += additionsPerBatch) {
         const batch = fresh.slice(at, at + additionsPerBatch)
-        const number = this.#next++
-        await this.#write(number, batch)
-        this.#hold(batch, number)
+        this.#hold(batch, await this.#write(() => this.#queue.save(batch)))
       }
     })
   }
@@ -144,11 +138,11 @@ export class CarriedNames {
 
   /** Call once per tick. */
   tick(): void {
-    const { clock, applied, savedCommit, isLed } = this.#ports
+    const { clock, applied, isLed } = this.#ports
     const before = this.#tickedAt
     this.#tickedAt = applied()
     if (before !== this.#tickedAt) this.#judge(({ addition }) => addition.base > before)
-    for (const [batch, index] of this.#spent) if (index <= savedCommit()) this.#trim(batch)
+    this.#queue.sweep((batch) => this.#trim(batch))
     if (this.#held.size === 0 || !isLed() || clock.now() < this.#roundAt) return
     void this.#proposeRound()
   }
@@ -167,7 +161,7 @@ export class CarriedNames {
       isChanged = true
       if (file === null) {
         this.#held.delete(id)
-        this.#spent.set(held.batch, applied())
+        this.#queue.retire(held.batch, applied())
       } else {
         Object.assign(held, { key: fileKey(file), record: { ...record, path: file.path } })
         log.warn(`files: another device also added ${addressOf(addition.file)}; named ${file.path}`)
@@ -183,7 +177,7 @@ export class CarriedNames {
 
   /** Catches up first: another holder may have brought the file long ago, and the user may have deleted it since. */
   async #proposeRound(): Promise<void> {
-    const { clock, catchUp, isLed, state, propose } = this.#ports
+    const { clock, catchUp, isLed, state } = this.#ports
     this.#roundAt = Number.POSITIVE_INFINITY
     const isCurrent = await catchUp()
     this.#roundAt = clock.now() + proposeAgainMs
@@ -192,8 +186,7 @@ export class CarriedNames {
     for (const files of this.#commands().slice(0, commandsPerRound)) {
       const [{ client: author, at }] = files
       const client = isTombstoned(state().members, author) ? aliasOf(author) : author
-      const entries = encodeCommand({ kind: 'files.add', client, at, files })
-      if (entries.ok) propose(entries.value[0]) // rejected or lost: it is proposed again
+      proposeCommand(this.#ports, { kind: 'files.add', client, at, files })
     }
   }
 
@@ -211,49 +204,36 @@ export class CarriedNames {
 
   #hold(additions: readonly Addition[], batch: number): void {
     for (const addition of additions) {
-      const { client, at, file } = addition
-      const changedAt = Number.POSITIVE_INFINITY
-      const record = { ...file, state: 'active', client, at, changedAt } as const
+      const record = pendingRecordOf(addition, addition.file)
       // After a crash two files may have it. The later one keeps it.
       const before = this.#held.get(idOf(addition))
-      if (before !== undefined) this.#spent.set(before.batch, this.#spent.get(before.batch) ?? 0)
-      this.#held.set(idOf(addition), { addition, batch, record, key: fileKey(file) })
+      if (before !== undefined) this.#queue.retire(before.batch)
+      this.#held.set(idOf(addition), { addition, batch, record, key: fileKey(record) })
     }
     this.#judge((held) => held.batch === batch)
     this.#changed()
   }
 
   /** Leaves only the open additions in the file. */
-  #trim(number: number): void {
-    this.#spent.delete(number)
+  #trim(number: number): Promise<void> {
+    const { disk, isClosed } = this.#ports
     const rest = [...this.#held.values()].flatMap((held) =>
       held.batch === number ? held.addition : [],
     )
-    this.#inTurn(() => this.#write(number, rest)).catch((error: unknown) =>
-      this.#ports.log.warn(
-        `files: ${memberOf(batchFiles, number).path}: ${String(error)}; will retry at the next start`,
-      ),
-    )
+    return this.#writeLock.run(async () => {
+      if (isClosed()) return
+      if (rest.length > 0) await this.#write(() => this.#queue.save(rest, number))
+      else await this.#write(() => removeJsonFile(disk, memberOf(batchFiles, number)))
+    })
   }
 
-  async #write(number: number, additions: readonly Addition[]): Promise<void> {
-    const { disk, isClosed } = this.#ports
+  async #write<T>(write: () => Promise<T>): Promise<T> {
     if (this.#broken !== null) throw this.#broken
-    if (isClosed()) throw new Error('Quire is closing, or this device has moved to another group.')
-    const file = memberOf(batchFiles, number)
     try {
-      if (additions.length === 0) return await removeJsonFile(disk, file)
-      await makeDurableDir(disk, namesDir)
-      await writeJsonFile(disk, file, additions)
+      return await write()
     } catch (error) {
       if (error instanceof SyncFailed) this.#broken = error
       throw error
     }
-  }
-
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const turn = this.#queue.then(work)
-    this.#queue = turn.catch(() => undefined)
-    return turn
   }
 }

@@ -10,7 +10,7 @@ import type { ApiError } from '../../requests/errors.ts'
 import type { Naming } from '../naming.ts'
 import type { NamingPorts } from '../naming-ports.ts'
 import { type Addition, idOf, proposedNamesIn } from './addition.ts'
-import { additionsPerBatch, batchSchema } from './stored-additions.ts'
+import { additionsPerBatch, batchSchema } from '../queue-formats.ts'
 
 export interface ExchangePorts
   extends Pick<NamingPorts, 'clock' | 'log' | 'state' | 'applied' | 'changed'> {

@@ -7,7 +7,7 @@ import { carriedMax, offerRequest } from '../../../../src-main/core/attachments/
 import {
   additionsPerBatch,
   batchFiles,
-} from '../../../../src-main/core/attachments/carried/stored-additions.ts'
+} from '../../../../src-main/core/attachments/queue-formats.ts'
 import { frameBytesMax } from '../../../../src-main/network/transport/limits.ts'
 import {
   makeDurableDir,

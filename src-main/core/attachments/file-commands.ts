@@ -1,9 +1,25 @@
+/** Builds and proposes the commands that change the replicated table of attachments. */
+import type { FileCommand } from '../../../src-shared/files/command.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import type { NamingPorts } from './naming-ports.ts'
 
 const marksTried = 3
 const markMs = 5_000
+
+/** The proposal may be rejected or lost, so the caller retries until the table shows the change. */
+export function proposeCommand(ports: Pick<NamingPorts, 'propose'>, command: FileCommand): void {
+  const entries = encodeCommand(command)
+  if (entries.ok) ports.propose(entries.value[0])
+}
+
+/** How a file is shown until its command is committed. It lies beyond every log index, so no peer's report of what it holds covers it. */
+export function pendingRecordOf(
+  { client, at }: Pick<FileRecord, 'client' | 'at'>,
+  file: NamedFile,
+): FileRecord {
+  return { ...file, state: 'active', client, at, changedAt: Number.POSITIVE_INFINITY }
+}
 
 /** Trashes, restores or purges a file. False if the change did not commit, or the name now belongs to different content. */
 export async function markFile(
@@ -21,8 +37,7 @@ export async function markFile(
     if (!(await conditions.until(isLed, markMs))) break
     const { source, path, changedAt: base } = before
     const header = { client: selfId, at: clock.wall(), source, path, base, as }
-    const entries = encodeCommand({ kind: 'files.mark', ...header })
-    if (entries.ok) propose(entries.value[0])
+    proposeCommand({ propose }, { kind: 'files.mark', ...header })
     await conditions.until(() => record()?.changedAt !== base, markMs)
   }
   return record()?.state === as

@@ -1,0 +1,126 @@
+/** The stored formats of the three durable queues: new names, replacements and carried names. See docs/formats.md. */
+import { createHash } from 'node:crypto'
+import { z } from 'zod'
+import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
+import { isWallTime, writeJson } from '../../../src-shared/base/json.ts'
+import type { AddFiles } from '../../../src-shared/files/command.ts'
+import { type FileRecord, validateFile } from '../../../src-shared/files/file.ts'
+import type { Replacement } from '../../../src-shared/files/replacing.ts'
+import { decodeEntry, encodeCommand } from '../../logic/replicated/command-codec.ts'
+import { logIndexMax } from '../../network/transport/limits.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
+import {
+  type JsonFile,
+  memberOf,
+  readJsonFileOrNull,
+  writeJsonFile,
+} from '../../storage/disk/json-file.ts'
+import { namesDir } from '../notes/stored-list.ts'
+import type { Addition } from './carried/addition.ts'
+import type { QueueFormat } from './durable-queue.ts'
+import { pendingRecordOf } from './file-commands.ts'
+
+const clientSchema = z.custom<DeviceId>((id) => typeof id === 'string' && isDeviceId(id))
+
+const namedFileSchema = z
+  .object({
+    source: z.string(),
+    path: z.string(),
+    hash: z.string(),
+    size: z.int().min(0),
+    type: z.string(),
+  })
+  .refine((file) => validateFile(file) === null)
+
+/** `names/NUMBER` holds one `files.add`, encoded as a log entry. */
+export const commandFiles: QueueFormat<AddFiles> = {
+  numbersIn: (listing) => numbersAfter('', listing),
+  pathOf: (number) => `${namesDir}/${number}`,
+  async read(disk, number) {
+    const bytes = await readSmallFile(disk, this.pathOf(number))
+    const decoded = bytes === null ? null : decodeEntry(bytes)
+    const command = decoded?.ok && decoded.value.kind === 'command' ? decoded.value.command : null
+    return command?.kind === 'files.add' ? command : null
+  },
+  write(disk, number, command) {
+    const entries = encodeCommand(command)
+    if (!entries.ok) throw new Error('too many names for one command')
+    return replaceFile(disk, this.pathOf(number), entries.value[0])
+  },
+}
+
+/** `names/replace-NUMBER` holds one new content for an existing name. */
+export const replacementFiles = jsonFormat<Replacement>('replace-', {
+  version: 1,
+  schema: z.object({
+    client: clientSchema,
+    at: z.iso.datetime(),
+    baseHash: z.string(),
+    file: namedFileSchema,
+  }),
+})
+
+/** This many additions of maximum length fit into one stored file, and into one request to a peer. */
+export const additionsPerBatch = 64
+
+export const batchSchema = z
+  .array(
+    z.object({
+      client: clientSchema,
+      at: z.string().refine(isWallTime),
+      base: z.int().min(0).max(logIndexMax),
+      file: namedFileSchema,
+    }),
+  )
+  .max(additionsPerBatch)
+
+/** `names/carried-NUMBER` holds a batch of additions that other devices may hold too. */
+export const batchFiles = jsonFormat<readonly Addition[]>('carried-', {
+  version: 1,
+  schema: z
+    .object({ additions: z.array(z.unknown()), sha256: z.string() })
+    .refine(({ additions, sha256 }) => sha256 === checksumOf(additions))
+    .transform(({ additions }) => additions)
+    .pipe(batchSchema),
+  encode: (additions) => ({ additions, sha256: checksumOf(additions) }),
+})
+
+/** Without a checksum, a damaged addition would be passed on to peers, and could take the name from an intact copy. */
+function checksumOf(additions: unknown): string {
+  return createHash('sha256').update(writeJson(additions)).digest('hex')
+}
+
+/** Reads the pending names of a membership that fails to open. Damaged files are skipped. */
+export async function readPendingNames(disk: Disk): Promise<readonly FileRecord[]> {
+  const records: FileRecord[] = []
+  const listing = await disk.names(namesDir)
+  for (const number of commandFiles.numbersIn(listing)) {
+    const command = await commandFiles.read(disk, number)
+    records.push(...(command?.files.map((file) => pendingRecordOf(command, file)) ?? []))
+  }
+  for (const number of batchFiles.numbersIn(listing)) {
+    const additions = (await batchFiles.read(disk, number)) ?? []
+    records.push(...additions.map((addition) => pendingRecordOf(addition, addition.file)))
+  }
+  return records
+}
+
+function jsonFormat<Item>(
+  prefix: string,
+  codec: Omit<JsonFile<Item>, 'path'>,
+): JsonFile<Item> & QueueFormat<Item> {
+  const family = { ...codec, path: `${namesDir}/${prefix}*` }
+  return {
+    ...family,
+    numbersIn: (listing) => numbersAfter(prefix, listing).sort((a, b) => a - b),
+    pathOf: (number) => memberOf(family, number).path,
+    read: (disk, number) => readJsonFileOrNull(disk, memberOf(family, number)),
+    write: (disk, number, item) => writeJsonFile(disk, memberOf(family, number), item),
+  }
+}
+
+function numbersAfter(prefix: string, listing: readonly string[]): number[] {
+  const pattern = new RegExp(`^${prefix}(\\d+)$`)
+  return listing.flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number)
+}
