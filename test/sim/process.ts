@@ -118,7 +118,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
   const made: { files?: Recovery; links?: Links } = {}
   let poll = (): void => undefined
   const contents = new Contents({ disk, warn: () => undefined })
-  await contents.cutOff()
+  await contents.removeInterrupted()
   const opened = await openMembership(
     {
       disk,

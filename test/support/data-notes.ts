@@ -81,7 +81,7 @@ export async function settledCanvases(device: Device): Promise<Record<string, st
   const isLive = (file: FileRecord) => file.state === 'active' && file.path.endsWith('.canvas')
   await until('the canvases are settled', () => {
     const waits = (file: FileRecord) =>
-      usesDataNotes(machine.state) || naming.broughtTrash.has(file)
+      usesDataNotes(machine.state) || naming.pendingTrash.has(file)
     const isPending =
       naming.hasPending || naming.replacements.hasPending || proposer.sizes.commands > 0
     return !isPending && ![...machine.state.files.values()].filter(isLive).some(waits)

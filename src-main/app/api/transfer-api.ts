@@ -79,24 +79,25 @@ export class TransferApi {
   async *exportZip(named: readonly NoteId[] | null = null): AsyncGenerator<Uint8Array> {
     const parts = await this.#parts()
     const { source, attachments, clock } = parts
-    const { out } = attachments
+    const { forExport } = attachments
     const slice = timeSlices(clock, sliceMs, () => sleep(clock))
     if (named === null) {
-      const { outlines, whole } = await outlinesOf(source, out.records, clock, parts.offload)
-      return yield* zipOfNotes(outlines, out, whole, slice, exportedSettings(parts))
+      const { outlines, whole } = await outlinesOf(source, forExport.records, clock, parts.offload)
+      return yield* zipOfNotes(outlines, forExport, whole, slice, exportedSettings(parts))
     }
     const { notes, records } = await selectionOf(parts, named)
-    yield* zipOfNotes(notes, { ...out, records }, undefined, slice)
+    yield* zipOfNotes(notes, { ...forExport, records }, undefined, slice)
   }
 
   /** The names of the files that `exportZip` would leave out now, because their bytes are not on this device. */
   async missingFiles(named: readonly NoteId[] | null): Promise<readonly string[]> {
     const parts = await this.#parts()
-    const { out } = parts.attachments
-    const files = named === null ? [...out.records] : (await selectionOf(parts, named)).records
+    const { forExport } = parts.attachments
+    const files =
+      named === null ? [...forExport.records] : (await selectionOf(parts, named)).records
     const missing: string[] = []
     for (const file of files) {
-      if (file.state === 'active' && !(await out.isHere(file))) missing.push(file.path)
+      if (file.state === 'active' && !(await forExport.isHere(file))) missing.push(file.path)
     }
     return missing.sort()
   }
@@ -117,7 +118,7 @@ async function selectionOf(parts: TransferParts, named: readonly NoteId[]) {
   for (const id of named) await texts.load(id)
   const notes = [...exportedNotes(source, named)]
   const slice = timeSlices(clock, sliceMs, () => sleep(clock))
-  const steps = filesLinkedFromInSteps(notes, attachments.out.records)
+  const steps = filesLinkedFromInSteps(notes, attachments.forExport.records)
   return { notes, records: await runStepsInSlices(steps, slice) }
 }
 

@@ -62,7 +62,7 @@ export class Device {
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
   async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverError>> {
     const { memberships, notices, contents, events, settings, discovery } = this.#parts
-    notices.loss.reportInterrupted(await contents.cutOff())
+    notices.loss.reportInterrupted(await contents.removeInterrupted())
     const opened = isKeyLost
       ? await openWithoutKey(memberships, identity)
       : await openStored(memberships, identity)

@@ -1,6 +1,6 @@
 /** Finds the small files of a later release that a device cannot run without. A start calls this before it changes anything. */
 
-import { broughtTrashFile } from '../../core/attachments/brought-trash.ts'
+import { pendingTrashFile } from '../../core/attachments/pending-trash.ts'
 import { batchFiles, replacementFiles } from '../../core/attachments/queue-formats.ts'
 import { chosenFile } from '../../core/cluster/chosen-voters.ts'
 import { peerRecordsFile } from '../../core/cluster/peer-records.ts'
@@ -42,7 +42,7 @@ const required: readonly JsonFile<unknown, never>[] = [
   earlierEntriesFile,
   earlierRequestsFile,
   keptNotesFile,
-  broughtTrashFile,
+  pendingTrashFile,
   batchFiles,
   replacementFiles,
   renameFiles,

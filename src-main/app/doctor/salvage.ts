@@ -1,7 +1,7 @@
 import { dataKindOf, dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { isMarked } from '../../core/attachments/data-notes/merge-marks.ts'
-import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import { shownFiles } from '../../core/attachments/former-paths.ts'
 import { pendingUnder } from '../../core/data-dir/pending-edits.ts'
 import { type ExportedNote, exportedNote } from '../../core/note-files/export-paths.ts'
@@ -17,7 +17,7 @@ import { type ReadableNotes, readableNotes } from './readable-notes.ts'
 export interface Salvaged {
   readonly notes: readonly ExportedNote[]
   /** The attachments; only those that match their hash are exported. */
-  readonly files: FilesOut
+  readonly files: ExportedFiles
 }
 
 /**

@@ -203,7 +203,7 @@ export class Phone {
   async #begin(guest: Guest, stored: StoredPairing): Promise<void> {
     await this.#storage.watch(guest)
     const device = new GuestDevice(guest, this.#ports, this.events)
-    device.loss.reportInterrupted(await this.#contents.cutOff())
+    device.loss.reportInterrupted(await this.#contents.removeInterrupted())
     const pairing = new KeptPairing(this.#ports, stored, guest, () => this.#changed())
     this.#become({ kind: 'paired', device, pairing })
     this.events.begin()

@@ -6,7 +6,7 @@ import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { copyKindOf, isFormerContent } from '../../../src-shared/files/replacing.ts'
 import type { GuestCalls, SavedNotes } from '../../../src-shared/ipc/guest.ts'
-import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
 import type { ExportedNote } from '../../core/note-files/export-paths.ts'
 import type { FileLineage } from '../../core/note-files/manifest.ts'
@@ -89,7 +89,7 @@ async function zipOf(
   const { disk } = ports
   const texts = new Map(notes.map(({ id, body }) => [id, body]))
   const lacking = new Set<string>()
-  const files: FilesOut = {
+  const files: ExportedFiles = {
     records,
     async isHere(file) {
       if (texts.has(file.note ?? '')) return true

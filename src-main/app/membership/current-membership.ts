@@ -217,7 +217,7 @@ export class CurrentMembership {
     await before.lifecycle.close()
     await joining.lifecycle.close()
     const backup = await takeOver(disk, how.archiveName, how.isErasing)
-    if (how.isErasing) this.ports.contents.erased()
+    if (how.isErasing) this.ports.contents.resetCaches()
     const identity = await openIdentity(disk, this.ports.vault)
     assert(identity.ok && identity.value !== null, 'the new membership brought its identity')
     const opened = await this.openOn(disk, identity.value, { kind: 'found' }, versionFloor)

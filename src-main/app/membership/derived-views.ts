@@ -20,11 +20,11 @@ export function derivedViews(member: FeatureParts): NoteObserver {
       reset: () => byIndex.reset(machine.state.notes.values()),
     }),
     ofApplied({
-      changed: (note) => attachments.wrote(note),
-      purged: (id) => attachments.links.purged(id),
+      changed: (note) => attachments.onNoteApplied(note),
+      purged: (id) => attachments.links.onPurged(id),
       reset: () => {
         attachments.links.reset()
-        attachments.renamed()
+        attachments.onStateReplaced()
       },
     }),
     member.derived,

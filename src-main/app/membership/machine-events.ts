@@ -70,7 +70,7 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   if (applied.kind === 'rename') member.renames.lateTexts.check()
   documents.log.applied(applied)
   if (applied.kind === 'device' || applied.kind === 'rename') events.status()
-  if (applied.kind === 'files') attachments.applied(applied.result)
+  if (applied.kind === 'files') attachments.onFilesApplied(applied.result)
   if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
   const { command, note, change } = applied
   const { noteId } = command

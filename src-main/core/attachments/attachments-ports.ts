@@ -1,3 +1,4 @@
+/** What the attachments need from the rest of the membership: the log, the notes, the disk and the peers. */
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { EvictedNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
@@ -30,19 +31,21 @@ export interface AttachmentsPorts
   /** Whether the member is known to hold the log up to this index. */
   holdsLog(member: DeviceId, index: number): boolean
   isLeader(): boolean
-  /** The format that this device announces, whether or not the group knows it yet. */
+  /** The newest replicated format that this device announces it can read. The group may not have committed that yet. */
   reads(): number
   /** Why writes are rejected now; null: they are allowed. */
   writeBlocker(): ApiError | null
-  /** Whether pending names are offered to peers. Absent: while writes are allowed. */
+  /** Whether pending names may be offered to peers. By default they may while writes are allowed. */
   maySend?(): boolean
   /** Why replacing, trashing and purging are refused; null or absent: they are allowed. */
   proposalBlocker?(): ApiError | null
   readonly peers: Peers
-  /** The peers with the guests, who pass names and bytes on, but never count as holders. Absent: `peers`. */
+  /** The peers plus the guests (phones), which pass names and bytes on but never count as holders. Defaults to `peers`. */
   readonly carriers?: Peers
+  /** Dedicated connections for large files. */
   readonly pipes: FetcherPorts['pipes']
   memberIds(): readonly DeviceId[]
+  /** Loads the texts of notes that were evicted from memory, one note at a time. */
   wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
   /** Called when file names or their holders change. */
   changed(): void

@@ -1,4 +1,8 @@
-/** The attachments of one membership: their names in the log, which devices hold their bytes, and which links refer to them. */
+/**
+ * The entry point to the attachments of one membership. It connects the module's parts, passes ticks and applied commands to them, and
+ * looks files up. What it shows is the replicated file table with this device's pending changes on top, plus the data notes (canvases and
+ * bases that are stored as notes).
+ */
 
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
@@ -25,7 +29,7 @@ import { DataFiles, isDataFile } from './data-notes/data-files.ts'
 import { DataWriter } from './data-notes/data-writer.ts'
 import { isMarked } from './data-notes/merge-marks.ts'
 import { notCommitted } from './errors.ts'
-import type { FilesOut } from './exported-files.ts'
+import type { ExportedFiles } from './exported-files.ts'
 import { Fetcher } from './fetcher.ts'
 import { FileRenames } from './file-renames.ts'
 import { FileWriter } from './file-writer.ts'
@@ -54,6 +58,7 @@ export class Attachments {
   readonly #exchange: Exchange
   readonly #scanner: LinkScanner
   readonly #writer: FileWriter
+  /** The live set of the hashes whose bytes are on this device. It is null until `start`. */
   #here: ReadonlySet<string> | null = null
   #names: FileNames | null = null
   #haveDataFilesChanged = false
@@ -69,15 +74,15 @@ export class Attachments {
       ...ports,
       formerlyAt: (key) => this.renames.formerlyAt(key),
       fetchNow: (hash) => this.fetchNow(hash),
-      becomesNote: (file) => this.conversion.isExpectedOf(file),
+      becomesNote: (file) => this.conversion.willConvert(file),
       dataFileAt: (key) => this.dataFiles.at(key),
-      changed: () => this.#namesChanged(),
+      changed: () => this.#onNamesChanged(),
     })
     this.dataFiles = new DataFiles({
       ...ports,
       pathsBefore: (key) => this.renames.paths.pathsOf(key),
       isAttachment: (key, note) => this.#isAttachment(key, note),
-      removing: (id, addresses) => this.conversion.removing(id, addresses),
+      onPurging: (id, addresses) => this.conversion.onPurging(id, addresses),
       changed: () => {
         this.#names = null
         this.#haveDataFilesChanged = true
@@ -97,29 +102,29 @@ export class Attachments {
     )
     this.#scanner = new LinkScanner(ports, this.links)
     this.#writer = new FileWriter(ports, this)
-    const wanted = () => [...records(), ...this.naming.carried.records]
+    const toFetch = () => [...records(), ...this.naming.carried.records]
     const carrying = { ...ports, peers: ports.carriers ?? ports.peers }
-    this.#fetcher = new Fetcher({ ...carrying, records: wanted, arrived: () => ports.changed() })
+    this.#fetcher = new Fetcher({ ...carrying, records: toFetch, onFetched: () => ports.changed() })
     this.#exchange = new Exchange(carrying, {
       naming: this.naming,
       isHere: (hash) => this.#here?.has(hash) ?? false,
-      taken: () => this.#fetcher.scheduleScan(),
+      onAccepted: () => this.#fetcher.scheduleScan(),
     })
     this.#holders = new Holders({ ...ports, records, here })
     this.whereabouts = new Whereabouts(ports, this, {
       here,
       holders: this.#holders,
       exchange: this.#exchange,
-      attached: () => this.#attached(),
+      attachmentRecords: () => this.#attachmentRecords(),
     })
     this.#purges = new Purges(ports, {
       naming: this.naming,
       here,
-      records: () => [...this.#named(), ...this.naming.replacements.records],
+      records: () => [...this.#namedRecords(), ...this.naming.replacements.records],
       hasMoved: (file) =>
         isRenameMarker(file) ||
         (this.dataFiles.at(fileKey(file)) ?? this.renames.formerlyAt(fileKey(file))) !== null,
-      removed: () => this.#fetcher.scheduleScan(), // it may have got a name meanwhile
+      onRemoved: () => this.#fetcher.scheduleScan(), // The content may have been named again meanwhile.
     })
   }
 
@@ -128,12 +133,12 @@ export class Attachments {
     await this.dataFiles.open()
     await this.naming.open()
     this.#here = await this.#ports.contents.hashes()
-    this.#ports.contents.onDamage.add(this.#damaged)
+    this.#ports.contents.onDamage.add(this.#onDamage)
     this.rescueAll()
-    this.renamed()
+    this.onStateReplaced()
   }
 
-  readonly #damaged = (): void => {
+  readonly #onDamage = (): void => {
     this.#holders.announceLoss()
     this.#fetcher.scheduleScan()
     this.#ports.changed()
@@ -141,12 +146,12 @@ export class Attachments {
 
   /** Call when a peer may have become available to fetch from. */
   onPeerConnected(): void {
-    this.#holders.doubt()
+    this.#holders.markReportsStale()
     this.#fetcher.start()
   }
 
   close(): void {
-    this.#ports.contents.onDamage.delete(this.#damaged)
+    this.#ports.contents.onDamage.delete(this.#onDamage)
     this.#fetcher.close()
     this.#scanner.close()
   }
@@ -162,7 +167,7 @@ export class Attachments {
     if (this.#haveDataFilesChanged) this.#ports.changed()
     this.#haveDataFilesChanged = false
     this.#ticks++
-    if (this.#ticks % linksTicks === 0) this.#scanner.scan()
+    if (this.#ticks % linkScanTicks === 0) this.#scanner.scan()
     if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
   }
 
@@ -170,74 +175,78 @@ export class Attachments {
     return this.#holders
   }
 
-  /** Some device that is not away is known to lack the bytes of a file. */
+  /** Whether a replacement is pending, or a device that is not listed in `away` is known to lack the bytes of a file. */
   isReplicating(away: readonly DeviceId[]): boolean {
     return this.#holders.isAnyLacking(away) || this.naming.replacements.hasPending
   }
 
-  /** It is not known of some device which files it has. */
+  /** Whether some member has never reported which files it holds. */
   get isInDoubt(): boolean {
     return this.#holders.isAnyUnreported
   }
 
   /** Call after a command has been applied to a note. */
-  wrote(note: Note): void {
-    this.links.applied(note)
+  onNoteApplied(note: Note): void {
+    this.links.onApplied(note)
     this.#fetcher.throttle()
   }
 
   /** Call after a file command has been applied. */
-  applied(result: FileResult): void {
+  onFilesApplied(result: FileResult): void {
     if (result.kind !== 'applied' || result.changed.length === 0) return
-    this.renames.tableChanged()
-    this.naming.carried.applied(result.changed)
+    this.renames.onTableChanged()
+    this.naming.carried.onApplied(result.changed)
     for (const { state, hash } of result.changed) if (state === 'purged') this.#purges.add(hash)
     this.#purges.rescue(result.changed)
     for (const file of result.changed)
-      if (file.state === 'trashed') this.naming.broughtTrash.trashed(file)
-    if (result.changed.some(({ state }) => state === 'active')) this.naming.broughtTrash.hurry()
+      if (file.state === 'trashed') this.naming.pendingTrash.onTrashed(file)
+    if (result.changed.some(({ state }) => state === 'active'))
+      this.naming.pendingTrash.skipRetryDelay()
     this.naming.replacements.tick()
-    this.#renamed(result.index)
+    this.#onTableChanged(result.index)
   }
 
   /** Call after the whole state was replaced (at start, or by a snapshot): files may have been purged meanwhile. */
-  renamed(): void {
+  onStateReplaced(): void {
     let newest = 0
     for (const { state, hash, changedAt } of this.#ports.state().files.values()) {
       if (state === 'purged' && this.#here?.has(hash) === true) this.#purges.add(hash)
       newest = Math.max(newest, changedAt)
     }
-    this.#renamed(newest)
+    this.#onTableChanged(newest)
   }
 
-  /** Call after the whole state was replaced, before the documents catch up with it. */
+  /**
+   * Restores the purged files that pending edits link to, and checks the carried names. Call after the whole state was replaced, before the
+   * documents catch up with it.
+   */
   rescueAll(): void {
-    this.renames.tableChanged()
-    this.naming.carried.restored()
+    this.renames.onTableChanged()
+    this.naming.carried.onStateReplaced()
     this.#purges.rescue([...this.#ports.state().files.values()])
   }
 
-  /** `index`: log index of the latest file change. */
-  #renamed(index: number): void {
-    this.#holders.named(index)
+  /** `index` is the log index of the latest change to the file table. */
+  #onTableChanged(index: number): void {
+    this.#holders.onTableChanged(index)
     this.#fetcher.scheduleScan()
-    this.#namesChanged()
+    this.#onNamesChanged()
   }
 
-  #namesChanged(): void {
+  #onNamesChanged(): void {
     this.#names = null
-    this.dataFiles.rearrange()
-    this.conversion.filesChanged()
+    this.dataFiles.invalidateLayout()
+    this.conversion.onFilesChanged()
     this.#ports.changed()
   }
 
   /** All files that this device shows: the group's, those whose names or new contents are still pending, and the data notes. */
   *records(): Iterable<FileRecord> {
-    for (const record of this.#attached()) {
+    for (const record of this.#attachmentRecords()) {
       if (!isEditedInQuire(record)) yield record
       else if (this.dataFiles.at(fileKey(record)) !== null)
-        continue // It is on its way into that note.
-      else yield this.naming.broughtTrash.has(record) ? { ...record, state: 'trashed' } : record
+        continue // The attachment is being converted into that data note.
+      else yield this.naming.pendingTrash.has(record) ? { ...record, state: 'trashed' } : record
     }
     yield* this.dataFiles.records()
   }
@@ -249,50 +258,58 @@ export class Attachments {
     return this.naming.records.some((each) => fileKey(each) === key)
   }
 
-  *#attached(): Iterable<FileRecord> {
+  /** The visible files without the data notes. Each has its newest pending content and its former paths. */
+  *#attachmentRecords(): Iterable<FileRecord> {
     const { replacements } = this.naming
     const { paths } = this.renames
-    for (const record of this.#named()) {
+    for (const record of this.#namedRecords()) {
       const isReplaced = replacements.hasPending && replacements.latestAt(fileKey(record)) !== null
       if (!isReplaced && !paths.isHidden(record)) yield paths.describe(record)
     }
     for (const record of replacements.latest) yield paths.describe(record)
   }
 
-  *#named(): Iterable<FileRecord> {
+  /** The committed records that are not purged, followed by the pending names. */
+  *#namedRecords(): Iterable<FileRecord> {
     for (const record of this.#ports.state().files.values()) {
       if (record.state !== 'purged') yield record
     }
     yield* this.naming.records
   }
 
+  /** The index that resolves links to files. */
   get names(): FileNames {
     this.#names ??= new FileNames(this.records())
     return this.#names
   }
 
+  /** The file that this device shows at this address, with pending changes. A former path finds a renamed file. */
   at(address: string): FileRecord | null {
-    const isIt = (record: FileRecord) => fileKey(record) === folded(address)
+    const matches = (record: FileRecord) => fileKey(record) === folded(address)
     const latest =
       this.naming.replacements.latestAt(folded(address)) ?? this.dataFiles.at(folded(address))
-    const record = latest ?? this.#committed(address) ?? this.naming.records.find(isIt) ?? null
-    return this.renames.shown(record) ?? this.renames.formerlyAt(folded(address))
+    const record =
+      latest ?? this.#findCommitted(address) ?? this.naming.records.find(matches) ?? null
+    return this.renames.toVisible(record) ?? this.renames.formerlyAt(folded(address))
   }
 
+  /** Like `at`, but without pending names and replacements. */
   committedAt(address: string): FileRecord | null {
-    const own = this.renames.shown(this.#committed(address))
-    const shown = own === null ? this.at(address) : null
-    return shown === null ? own : this.renames.shown(this.#committed(addressOf(shown)))
+    const direct = this.renames.toVisible(this.#findCommitted(address))
+    const visible = direct === null ? this.at(address) : null
+    return visible === null
+      ? direct
+      : this.renames.toVisible(this.#findCommitted(addressOf(visible)))
   }
 
-  #committed(address: string): FileRecord | null {
+  #findCommitted(address: string): FileRecord | null {
     const { files, notes } = this.#ports.state()
     const file = this.dataFiles.at(folded(address))
     const record = file !== null && notes.has(file.note) ? file : files.get(folded(address))
     return record === undefined || record.state === 'purged' ? null : record
   }
 
-  /** The last new content of this file that the group has not committed, and why. */
+  /** The newest pending content of this file, and the reason that it is not committed yet. */
   pendingReplacement(address: string): { readonly hash: string; readonly reason: Text } | null {
     const { replacements } = this.naming
     const record = replacements.latestAt(folded(address))
@@ -301,9 +318,9 @@ export class Attachments {
 
   /** Whether the group has the file as this device shows it. */
   isCommitted(address: string): boolean {
-    const shown = this.at(address)
-    if (isDataFile(shown)) return this.#ports.documents.pending(shown.note) === null
-    return shown === this.committedAt(address)
+    const visible = this.at(address)
+    if (isDataFile(visible)) return this.#ports.documents.pending(visible.note) === null
+    return visible === this.committedAt(address)
   }
 
   /** Resolves a note's links, in order. Missing contents move to the front of the fetch queue. */
@@ -318,7 +335,7 @@ export class Attachments {
     return found.map((each) => each && this.info(each))
   }
 
-  /** Resolves when the bytes are here, or cannot be had now. */
+  /** Fetches a missing content from a peer. Resolves when it has arrived, or the attempt has failed. */
   async fetchNow(hash: string): Promise<void> {
     if (this.#here?.has(hash) === false && this.dataFiles.textWithHash(hash) === null)
       await this.#fetcher.fetchNow(hash)
@@ -353,15 +370,14 @@ export class Attachments {
   readonly replace: FileWriter['replace'] = (...args) => this.#writer.replace(...args)
   readonly store: FileWriter['store'] = (name, bytes) => this.#writer.store(name, bytes)
   readonly nameAll: FileWriter['nameAll'] = (files) => this.#writer.nameAll(files)
-  readonly named: FileWriter['named'] = (hash) => this.#writer.named(hash)
+  readonly unpin: FileWriter['unpin'] = (hash) => this.#writer.unpin(hash)
 
   /** See `reimport`. */
   reimport(file: NamedFile, present: FileRecord): Result<Reimported> {
     return reimport(this.#ports, this, file, present)
   }
 
-  /** For an export. */
-  get out(): FilesOut {
+  get forExport(): ExportedFiles {
     return {
       records: [...this.records()],
       isHere: async ({ note, hash }) =>
@@ -371,6 +387,7 @@ export class Attachments {
     }
   }
 
+  /** Trashes, restores or purges a file, or the data note that it has become. This needs a majority. */
   async mark(record: FileRecord, as: FileRecord['state']): Result<null> {
     const error = this.#ports.proposalBlocker?.()
     if (error) return fail(error)
@@ -380,12 +397,12 @@ export class Attachments {
     if (waiting !== null) return fail(notNow(waiting.reason))
     if (as === 'purged' && !(await this.renames.purgeLeftovers(record))) return fail(notCommitted)
     const mark = () => this.naming.mark(record, as)
-    const isDone = await (as === 'purged' ? this.#purges.byUser(record, mark) : mark())
+    const isDone = await (as === 'purged' ? this.#purges.runUserPurge(record, mark) : mark())
     return isDone ? ok(null) : fail(notCommitted)
   }
 }
 
 /** Ticks between scans of changed texts for links. */
-const linksTicks = 10
+const linkScanTicks = 10
 /** Ticks for which a verified content is trusted: an hour, or ten at rest. A device may run for months. */
 const verifiedTicks = 36_000

@@ -1,4 +1,4 @@
-/** What the canvases among the attachments hold: their words, and the files that they show. */
+/** Reads the words and file links of all canvases, for search and to show where a file is used. Each content is parsed once, on demand. */
 
 import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
@@ -18,22 +18,22 @@ interface Ports {
   names(): FileNames
 }
 
-interface Facts {
-  /** Of each card, group and edge. */
+interface CanvasContent {
+  /** The text of each card, group and edge. */
   readonly texts: readonly string[]
-  /** As `fileLinkOf` writes them. */
+  /** The links to files, in the form that `fileLinkOf` returns. */
   links(): readonly string[]
 }
 
-export interface ReadCanvas extends Facts {
+export interface ReadCanvas extends CanvasContent {
   readonly record: FileRecord
 }
 
 /** A UTF-16 unit takes at most three bytes. */
 const canvasBytesMax = 3 * canvasLengthMax
 
-/** Null: the content is not on this device, is too large, or is no text. */
-export async function canvasText(
+/** Returns null if the content is not on this device, is too large, or is not UTF-8. */
+export async function readCanvasText(
   contents: Ports['contents'],
   hash: string,
   size = canvasBytesMax + 1,
@@ -45,41 +45,41 @@ export async function canvasText(
 
 export class Canvases {
   readonly #ports: Ports
-  /** By hash, for the contents that the last call of `all` has listed. */
-  #known = new Map<string, Facts>()
+  /** The parsed contents from the last call of `all`, by hash. */
+  #cache = new Map<string, CanvasContent>()
 
   constructor(ports: Ports) {
     this.#ports = ports
   }
 
-  /** Those whose bytes are here, also in the trash, but without the copies that saving leaves there. */
+  /** The canvases whose bytes are on this device. It includes trashed ones, but not the former contents that saving leaves in the trash. */
   async all(): Promise<readonly ReadCanvas[]> {
     const { contents, records } = this.#ports
-    const known = new Map<string, Facts>()
+    const cache = new Map<string, CanvasContent>()
     const canvases: ReadCanvas[] = []
     for (const record of [...records()].filter(isCanvas)) {
       if (isFormerContent(record) || record.size > canvasBytesMax) continue
-      const facts =
-        this.#known.get(record.hash) ??
-        factsOf(await canvasText(contents, record.hash, record.size))
-      if (facts === null) continue
-      known.set(record.hash, facts)
-      canvases.push({ ...facts, record })
+      const content =
+        this.#cache.get(record.hash) ??
+        parseContent(await readCanvasText(contents, record.hash, record.size))
+      if (content === null) continue
+      cache.set(record.hash, content)
+      canvases.push({ ...content, record })
     }
-    this.#known = known
+    this.#cache = cache
     return canvases
   }
 
-  /** For the path of each file that is on a canvas: the paths of those canvases. With `dataNotes`, only of those that are no notes. */
+  /** Maps the path of each file to the paths of the canvases that show it. With `dataNotes`, canvases that are notes are left out. */
   async uses(
     noteHome: (id: NoteId) => LinkHome,
     { dataNotes }: DataNotesOption,
   ): Promise<ReadonlyMap<string, readonly string[]>> {
     const uses = new Map<string, string[]>()
     for (const { record, links } of await this.all()) {
-      const { source, path: own, note } = record
+      const { source, path: canvasPath, note } = record
       if (dataNotes && note !== undefined) continue
-      const home = note === undefined ? homeOf(source, own) : noteHome(note)
+      const home = note === undefined ? homeOf(source, canvasPath) : noteHome(note)
       const files = links().flatMap((link) => this.#ports.names().find(link, home) ?? [])
       for (const path of new Set(files.map(addressOf))) {
         if (path !== addressOf(record))
@@ -90,7 +90,7 @@ export class Canvases {
   }
 }
 
-function factsOf(text: string | null): Facts | null {
+function parseContent(text: string | null): CanvasContent | null {
   if (text === null) return null
   const { nodes = [], edges = [] } = readCanvas(text) ?? {}
   let links: readonly string[] | undefined

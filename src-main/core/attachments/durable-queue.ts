@@ -59,6 +59,7 @@ export class DurableQueue<Item> {
   /**
    * Schedules the removal of an item that was applied by log `index`. The file stays until a restart would apply that entry too.
    * Otherwise a device that restarts offline would find the change neither here nor in the file table.
+   * Without an `index`, the item waits only for what an earlier call has named.
    */
   retire(number: number, index = this.#retired.get(number) ?? 0): void {
     this.#retired.set(number, index)

@@ -1,7 +1,7 @@
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 
 /** Pictures and attachments, as an export needs them. */
-export interface FilesOut {
+export interface ExportedFiles {
   readonly records: Iterable<FileRecord>
   /** Whether the bytes are on this device and match their hash. */
   isHere(file: FileRecord): Promise<boolean>

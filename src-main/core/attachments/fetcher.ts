@@ -1,3 +1,7 @@
+/**
+ * Transfers the bytes of attachments, which are not in the log. It fetches the contents that this device lacks, one at a time, from any
+ * connected peer that has them, and serves the same requests from peers. It slows down while notes are being edited.
+ */
 import { z } from 'zod'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
@@ -10,9 +14,9 @@ import type { PeerError } from '../../network/transport/member-messages.ts'
 import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
 import { widening } from '../../network/transport/send-window.ts'
-import type { Arriving } from '../../storage/contents/arriving.ts'
 import { chunkBytes } from '../../storage/contents/content-file.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
+import type { IncomingContent } from '../../storage/contents/incoming-content.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import { AnsweringPeers } from '../cluster/answering-peers.ts'
 
@@ -23,9 +27,9 @@ export interface FetcherPorts {
   readonly peers: Peers
   readonly pipes: Pick<PeerNetwork, 'pipeFrom' | 'pipeTo'>
   records(): Iterable<FileRecord>
-  /** Those that are fetched although no window has asked for them, in this order. Absent: all. */
+  /** Selects and orders the files to fetch before any window requests them. By default, all are fetched. */
   readonly prefetched?: ((records: Iterable<FileRecord>) => Iterable<FileRecord>) | undefined
-  arrived(hash: string): void
+  onFetched(hash: string): void
 }
 
 export const chunkRequest = 'files/read'
@@ -41,9 +45,9 @@ const rangeBytesStart = 64 * 1024
 const rangeBytesMin = 16 * 1024
 export const rangeBytesMax = 4 * 1024 * 1024
 
-/** For this long after an edit, the fetcher requests one chunk at a time, pauses `restMs` before each and syncs each. */
+/** For this long after an edit, the fetcher requests one chunk at a time, pauses `throttlePauseMs` before each and syncs each. */
 export const throttleMs = 1_000
-export const restMs = 160
+export const throttlePauseMs = 160
 /** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
 export const scanDebounceMs = 200
 /** Retry interval while a content is still missing. */
@@ -56,18 +60,18 @@ const requestSchema = z.strictObject({
 
 const rangeSchema = requestSchema.extend({ to: z.int().min(0).max(fileBytesMax) })
 
-/** Fetches named contents that this device lacks, one at a time, from any online peer that has them. */
 export class Fetcher {
   readonly #ports: FetcherPorts
   readonly #answering: AnsweringPeers
-  #cancel: () => void = () => undefined
+  #cancelTimer: () => void = () => undefined
   #isScanning = false
+  /** Whether the running scan must make another pass. */
   #isDue = false
   #isClosed = true
   /** Hashes that a window is waiting for, latest request first. They are fetched before all others. */
   #requested: readonly string[] = []
-  /** The large content that is being fetched, and whether it has to make way for one that a window wants. */
-  #large: { readonly hash: string; isOvertaken: boolean } | null = null
+  /** The large content that is being fetched. It is preempted when a window requests another, and resumed later. */
+  #large: { readonly hash: string; isPreempted: boolean } | null = null
   /** The callers of `fetchNow`. */
   readonly #waiting = new Set<{ readonly hash: string; resume(): void }>()
   #editedAt = Number.NEGATIVE_INFINITY
@@ -84,7 +88,7 @@ export class Fetcher {
       const into = new Uint8Array(chunkBytes)
       for (let at = from; at < to; at += chunkBytes) {
         const chunk = await contents.read(hash, at, Math.min(to, at + chunkBytes), into)
-        if (chunk === null || !(await pipe?.(chunk))) return fail(notGiven)
+        if (chunk === null || !(await pipe?.(chunk))) return fail(cannotSend)
       }
       return ok(null)
     })
@@ -96,15 +100,15 @@ export class Fetcher {
   }
 
   scheduleScan(ms: number = scanDebounceMs): void {
-    this.#cancel()
-    if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#scan())
+    this.#cancelTimer()
+    if (!this.#isClosed) this.#cancelTimer = this.#ports.clock.after(ms, () => void this.#scan())
   }
 
   /** Moves these contents to the front of the queue. */
   prioritize(hashes: readonly string[]): void {
-    const isNews = hashes.some((hash) => !this.#requested.includes(hash))
-    if (isNews && this.#large !== null && !hashes.includes(this.#large.hash)) {
-      this.#large.isOvertaken = true
+    const hasNewRequest = hashes.some((hash) => !this.#requested.includes(hash))
+    if (hasNewRequest && this.#large !== null && !hashes.includes(this.#large.hash)) {
+      this.#large.isPreempted = true
       this.#isDue = true
     }
     this.#requested = [...new Set([...hashes, ...this.#requested])].slice(0, requestedMax)
@@ -121,7 +125,7 @@ export class Fetcher {
     })
   }
 
-  /** Without a hash, for all contents. */
+  /** Resolves the calls of `fetchNow` for this hash, or all of them if none is given. */
   #resume(hash?: string): void {
     for (const waiter of this.#waiting) {
       if ((hash ?? waiter.hash) !== waiter.hash) continue
@@ -137,7 +141,7 @@ export class Fetcher {
 
   close(): void {
     this.#isClosed = true
-    this.#cancel()
+    this.#cancelTimer()
     this.#resume()
   }
 
@@ -146,12 +150,12 @@ export class Fetcher {
     if (this.#isScanning) return
     this.#isScanning = true
     try {
-      let isAll = true
+      let isComplete = true
       while (this.#isDue && !this.#isClosed) {
         this.#isDue = false
-        isAll = await this.#fetchAll()
+        isComplete = await this.#fetchAll()
       }
-      if (!isAll) this.scheduleScan(retryMs)
+      if (!isComplete) this.scheduleScan(retryMs)
     } catch (error) {
       this.#ports.log.error(`files: ${String(error)}`)
       this.scheduleScan(retryMs)
@@ -161,52 +165,53 @@ export class Fetcher {
     }
   }
 
-  /** False: something is still missing. */
+  /** Tries each missing content once. Returns false if any is still missing. */
   async #fetchAll(): Promise<boolean> {
     const { contents, records, peers, prefetched } = this.#ports
     const here = await contents.hashes()
-    const lacking = new Map<string, number>()
+    const missing = new Map<string, number>()
     for (const { hash, size, state } of records()) {
-      if (state !== 'purged' && !here.has(hash)) lacking.set(hash, size)
+      if (state !== 'purged' && !here.has(hash)) missing.set(hash, size)
     }
     const queue = new Set(
-      prefetched ? Array.from(prefetched(records()), ({ hash }) => hash) : lacking.keys(),
+      prefetched ? Array.from(prefetched(records()), ({ hash }) => hash) : missing.keys(),
     )
-    for (const hash of queue) if (!lacking.has(hash)) queue.delete(hash)
+    for (const hash of queue) if (!missing.has(hash)) queue.delete(hash)
     const nextHash = () =>
-      this.#requested.find((hash) => lacking.has(hash)) ?? queue.keys().next().value
-    let isAll = true
+      this.#requested.find((hash) => missing.has(hash)) ?? queue.keys().next().value
+    let isComplete = true
     while (!this.#isClosed && peers.online().length > 0) {
       const next = nextHash()
       if (next === undefined) break
-      const size = lacking.get(next) ?? 0
-      this.#large = size < pipedBytesMin ? null : { hash: next, isOvertaken: false }
-      if (!(await this.#fetch(next, size))) isAll = false
-      lacking.delete(next)
+      const size = missing.get(next) ?? 0
+      this.#large = size < pipedBytesMin ? null : { hash: next, isPreempted: false }
+      if (!(await this.#fetch(next, size))) isComplete = false
+      missing.delete(next)
       queue.delete(next)
       if (this.#isInterrupted) break // the next round resumes it
       this.#resume(next)
     }
     this.#large = null
-    return isAll && nextHash() === undefined
+    return isComplete && nextHash() === undefined
   }
 
   get #isInterrupted(): boolean {
-    return this.#isClosed || this.#large?.isOvertaken === true
+    return this.#isClosed || this.#large?.isPreempted === true
   }
 
+  /** Tries one peer after another, each from where the last one stopped. Returns true once the content is verified and durable. */
   async #fetch(hash: string, size: number): Promise<boolean> {
-    const { contents, log, arrived } = this.#ports
-    let arriving: Arriving | null = null
+    const { contents, log, onFetched } = this.#ports
+    let incoming: IncomingContent | null = null
     try {
-      arriving = await contents.arriving(hash, size)
-      if (arriving === null) return false
+      incoming = await contents.receive(hash, size)
+      if (incoming === null) return false
       for await (const from of this.#answering.each()) {
-        if (size - arriving.at >= pipedBytesMin) await this.#readPiped(from, hash, arriving, size)
-        await this.#read(from, hash, arriving, size)
-        if (!arriving.isWhole) continue
-        if (await arriving.finish()) {
-          arrived(hash)
+        if (size - incoming.at >= pipedBytesMin) await this.#readPiped(from, hash, incoming, size)
+        await this.#read(from, hash, incoming, size)
+        if (!incoming.isComplete) continue
+        if (await incoming.finish()) {
+          onFetched(hash)
           return true
         }
         log.warn(`files: the data from ${from} does not match hash ${hash}`)
@@ -215,32 +220,37 @@ export class Fetcher {
       if (!(error instanceof DiskFailed)) throw error
       log.warn(`files: ${error.message}`)
       // Edits need the disk space more than a partial file does.
-      if (error.failure === 'full') await arriving?.forget().catch(() => undefined)
+      if (error.failure === 'full') await incoming?.discard().catch(() => undefined)
     } finally {
-      arriving?.release()
+      incoming?.release()
     }
     return false
   }
 
   /** Reads as much as the peer provides, with pipelined requests over the regular link. */
-  async #read(from: DeviceId, hash: string, arriving: Arriving, size: number): Promise<void> {
+  async #read(
+    from: DeviceId,
+    hash: string,
+    incoming: IncomingContent,
+    size: number,
+  ): Promise<void> {
     const peers = this.#answering
     const requestChunk = async (at: number): Promise<Uint8Array | null> => {
       const response = await peers.request(from, chunkRequest, { hash, from: at }, chunkTimeoutMs)
       return response.ok && response.value instanceof Uint8Array ? response.value : null
     }
     const inFlight: Promise<Uint8Array | null>[] = []
-    let offset = arriving.at
-    while (!arriving.isWhole && !this.#isInterrupted) {
+    let offset = incoming.at
+    while (!incoming.isComplete && !this.#isInterrupted) {
       const isThrottled = await this.#pauseIfThrottled()
       while (inFlight.length < (isThrottled ? 1 : chunksAhead) && offset < size) {
         inFlight.push(requestChunk(offset))
         offset += chunkBytes
       }
       const chunk = await inFlight.shift()
-      const isNext = chunk?.length === Math.min(chunkBytes, size - arriving.at)
+      const isNext = chunk?.length === Math.min(chunkBytes, size - incoming.at)
       if (!isNext || chunk === undefined) return
-      await arriving.append(chunk, isThrottled)
+      await incoming.append(chunk, isThrottled)
     }
   }
 
@@ -248,13 +258,18 @@ export class Fetcher {
    * Reads over a dedicated connection, receiving the next range while the previous one is written. If the pipe fails, `#read`
    * fetches the rest.
    */
-  async #readPiped(from: DeviceId, hash: string, arriving: Arriving, size: number): Promise<void> {
+  async #readPiped(
+    from: DeviceId,
+    hash: string,
+    incoming: IncomingContent,
+    size: number,
+  ): Promise<void> {
     const { clock, pipes } = this.#ports
     const pipe = await pipes.pipeFrom(from)
     if (pipe === null) return
     let buffer = new Uint8Array(rangeBytesMax)
     let spare = new Uint8Array(rangeBytesMax)
-    let offset = arriving.at
+    let offset = incoming.at
     let rangeBytes = rangeBytesStart
     const next = async (): Promise<Uint8Array | null> => {
       if (offset === size || this.#isInterrupted) return null
@@ -264,11 +279,11 @@ export class Fetcher {
       const bytes = buffer.subarray(0, Math.min(bytesMax, size - offset))
       const range = { hash, from: offset, to: offset + bytes.length }
       const requestedAt = clock.now()
-      const coming = pipe.fill(bytes)
+      const filling = pipe.fill(bytes)
       void this.#answering
         .request(from, rangeRequest, range, chunkTimeoutMs)
         .then((response) => response.ok || pipe.close())
-      if (!(await coming)) return null
+      if (!(await filling)) return null
       const requested = rangeBytes * widening(clock.now() - requestedAt, paceMs)
       rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, requested))
       offset = range.to
@@ -277,7 +292,7 @@ export class Fetcher {
     }
     try {
       for (let bytes = await next(); bytes !== null; ) {
-        const [following] = await Promise.all([next(), arriving.append(bytes, this.#isThrottled)])
+        const [following] = await Promise.all([next(), incoming.append(bytes, this.#isThrottled)])
         bytes = following
       }
     } finally {
@@ -293,11 +308,12 @@ export class Fetcher {
   async #pauseIfThrottled(): Promise<boolean> {
     const { clock } = this.#ports
     const isThrottled = this.#isThrottled
-    if (isThrottled) await sleep(clock, restMs)
+    if (isThrottled) await sleep(clock, throttlePauseMs)
     return isThrottled
   }
 }
 
-const notGiven: PeerError = { kind: 'not-given', message: 'This file can’t be sent this way.' }
+const cannotSend: PeerError = { kind: 'not-given', message: 'This file can’t be sent this way.' }
 
+/** The most hashes that have priority at one time. */
 const requestedMax = 1_000

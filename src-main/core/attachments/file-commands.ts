@@ -4,8 +4,8 @@ import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/fi
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import type { NamingPorts } from './naming-ports.ts'
 
-const marksTried = 3
-const markMs = 5_000
+const markAttemptsMax = 3
+const markTimeoutMs = 5_000
 
 /** The proposal may be rejected or lost, so the caller retries until the table shows the change. */
 export function proposeCommand(ports: Pick<NamingPorts, 'propose'>, command: FileCommand): void {
@@ -31,14 +31,14 @@ export async function markFile(
     const found = state().files.get(fileKey(file))
     return found?.hash === file.hash ? found : undefined
   }
-  for (let tries = 0; tries < marksTried; tries++) {
+  for (let tries = 0; tries < markAttemptsMax; tries++) {
     const before = record()
     if (before === undefined || before.state === as || before.state === 'purged') break
-    if (!(await conditions.until(isLed, markMs))) break
+    if (!(await conditions.until(isLed, markTimeoutMs))) break
     const { source, path, changedAt: base } = before
     const header = { client: selfId, at: clock.wall(), source, path, base, as }
     proposeCommand({ propose }, { kind: 'files.mark', ...header })
-    await conditions.until(() => record()?.changedAt !== base, markMs)
+    await conditions.until(() => record()?.changedAt !== base, markTimeoutMs)
   }
   return record()?.state === as
 }

@@ -1,4 +1,8 @@
-/** Gives attachments other paths in the table, and clears away what that leaves. The rename job repairs the links. */
+/**
+ * Renames attachments. The log has no rename command, so one `files.add` adds the content under the new path together with a marker, a
+ * hidden record whose path encodes the rename. The record at the old path is a leftover. Both are purged afterwards, and the marker's
+ * tombstone keeps the old path working (see `former-paths.ts`). Links in notes are repaired by `features/links`.
+ */
 
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { marked, numbered, portableFileName } from '../../../src-shared/files/choosing.ts'
@@ -21,7 +25,7 @@ import type { Naming } from './naming.ts'
 import { namesPerCommand, proposeAgainMs } from './naming-ports.ts'
 
 /** The files as this device shows them. */
-interface ShownFiles {
+interface VisibleFiles {
   readonly naming: Naming
   at(address: string): FileRecord | null
   isCommitted(address: string): boolean
@@ -33,12 +37,12 @@ const proposalsMax = 5
 
 export class FileRenames {
   readonly #ports: AttachmentsPorts
-  readonly #files: ShownFiles
+  readonly #files: VisibleFiles
   #paths: FormerPaths | null = null
-  #isTidying = false
-  #tidyAt = 0
+  #isCleaningUp = false
+  #nextCleanUpAt = 0
 
-  constructor(ports: AttachmentsPorts, files: ShownFiles) {
+  constructor(ports: AttachmentsPorts, files: VisibleFiles) {
     this.#ports = ports
     this.#files = files
   }
@@ -49,13 +53,13 @@ export class FileRenames {
   }
 
   /** Call after the table has changed. */
-  tableChanged(): void {
+  onTableChanged(): void {
     this.#paths = null
-    this.#tidyAt = 0
+    this.#nextCleanUpAt = 0
   }
 
-  /** With its former paths. Null for a marker and a leftover. */
-  shown(record: FileRecord | null): FileRecord | null {
+  /** Adds the former paths to a record. Returns null for a marker or a leftover. */
+  toVisible(record: FileRecord | null): FileRecord | null {
     if (record === null || record.note !== undefined) return record
     return this.paths.isHidden(record) ? null : this.paths.describe(record)
   }
@@ -66,13 +70,13 @@ export class FileRenames {
     return target === null ? null : this.#files.at(target)
   }
 
-  /** True once this device has all that the group has committed. False: there is no majority. */
+  /** Waits for a leader and catches up with the group. Returns false if there is no majority. */
   async reachGroup(): Promise<boolean> {
     const { conditions, isLed, catchUp } = this.#ports
     return (await conditions.until(isLed, leaderWaitMs)) && catchUp()
   }
 
-  /** Null: no other file has this path. A former path of another file is free. */
+  /** Returns an error if another file has this path. A former path of another file counts as free. */
   takenError(file: FileRecord, path: string): ApiError | null {
     const key = fileKey({ source: file.source, path })
     const other = key === fileKey(file) ? null : this.#files.at(key)
@@ -84,15 +88,15 @@ export class FileRenames {
     if (!(await this.reachGroup())) return fail(notCommitted)
     const file = this.#files.at(address)
     if (file === null) return fail(noSuchFile)
-    // The table ignores case, so that change takes two steps.
+    // The table ignores case, so a change of case alone goes through a temporary path.
     if (file.path !== path && fileKey(file) === fileKey({ ...file, path })) {
-      const moved = await this.#move(address, this.#sparePath(file))
+      const moved = await this.#move(address, this.#temporaryPathOf(file))
       if (!moved.ok) return moved
     }
     return this.#move(address, path)
   }
 
-  /** Call before a file is deleted permanently, which would bring its leftovers to light. */
+  /** Call before a file is purged, because its leftovers would become visible again without it. */
   purgeLeftovers(file: FileRecord): Promise<boolean> {
     const { paths } = this
     return this.#purge(
@@ -102,14 +106,14 @@ export class FileRenames {
 
   tick(): void {
     const { clock, isLed, isBeside, writeBlocker, log } = this.#ports
-    if (this.#isTidying || clock.now() < this.#tidyAt) return
+    if (this.#isCleaningUp || clock.now() < this.#nextCleanUpAt) return
     if (isBeside || !isLed() || writeBlocker() !== null) return
-    this.#tidyAt = clock.now() + proposeAgainMs
-    this.#isTidying = true
-    void this.#tidy()
+    this.#nextCleanUpAt = clock.now() + proposeAgainMs
+    this.#isCleaningUp = true
+    void this.#cleanUp()
       .catch((error: unknown) => log.warn(`files: after a rename; will retry: ${String(error)}`))
       .finally(() => {
-        this.#isTidying = false
+        this.#isCleaningUp = false
       })
   }
 
@@ -126,7 +130,8 @@ export class FileRenames {
     const error =
       validatePath(marker.path) === null ? this.takenError(file, path) : unusablePath(path)
     if (error !== null) return fail(error)
-    // With a new record at the path, a purge of the leftover that is still in flight is stale.
+    // A rename back to a former path must purge the leftover there first. Any other purge of it that is still in flight is rejected as
+    // stale once the path has a new record.
     const inTheWay = this.paths.leftovers.filter((each) => fileKey(each) === fileKey(moved))
     if (!(await this.#purge(inTheWay))) return fail(notCommitted)
     const header = { client: selfId, at: clock.wall() }
@@ -138,28 +143,28 @@ export class FileRenames {
     return now?.path === path ? ok(null) : fail(this.takenError(now ?? file, path) ?? notCommitted)
   }
 
-  #sparePath({ source, path, hash }: FileRecord): string {
+  #temporaryPathOf({ source, path, hash }: FileRecord): string {
     const beside = (name: string): string => joinPath(folderOf(path), name)
     const isTaken = (name: string): boolean =>
       this.#files.at(addressOf({ source, path: beside(name) })) !== null
     return beside(numbered(marked(portableFileName(nameOf(path)), hash), isTaken))
   }
 
-  async #tidy(): Promise<void> {
+  async #cleanUp(): Promise<void> {
     await this.#redirectReplacements()
-    if (this.#needless().length === 0 || !(await this.#ports.catchUp())) return
-    await this.#purge(this.#needless().slice(0, namesPerCommand))
+    if (this.#obsoleteRecords().length === 0 || !(await this.#ports.catchUp())) return
+    await this.#purge(this.#obsoleteRecords().slice(0, namesPerCommand))
   }
 
-  /** A member before format 5 knows no former paths, so the leftovers serve its links. */
-  #needless(): readonly FileRecord[] {
+  /** Leftovers stay while a member is older than format 5. It knows no former paths, so its links need them. */
+  #obsoleteRecords(): readonly FileRecord[] {
     const { markers, leftovers } = this.paths
     return leftovers.length > 0 && usesDataNotes(this.#ports.state())
       ? [...markers, ...leftovers]
       : markers
   }
 
-  /** New content that was saved here before the rename was known. */
+  /** Moves pending replacements to the file's new path, if they were saved before this device learned of the rename. */
   async #redirectReplacements(): Promise<void> {
     const { replacements } = this.#files.naming
     for (const replacement of replacements.pending) {
@@ -170,7 +175,7 @@ export class FileRenames {
     }
   }
 
-  /** Only these very records: by a second try, the path may be the file's own again. */
+  /** Purges exactly these versions of the records. `markFile` would retry on a newer one, which may be the file after a rename back. */
   async #purge(records: readonly FileRecord[]): Promise<boolean> {
     const { clock, selfId, state } = this.#ports
     const now = (record: FileRecord) => state().files.get(fileKey(record))
@@ -184,7 +189,7 @@ export class FileRenames {
     return records.every((record) => now(record)?.state === 'purged')
   }
 
-  /** Duplicates of these commands change nothing. */
+  /** Proposes the commands until `isApplied`, at most `proposalsMax` times. They must be idempotent. */
   async #commit(commands: readonly FileCommand[], isApplied: () => boolean): Promise<void> {
     const { conditions, isClosed } = this.#ports
     for (let count = 0; count < proposalsMax && !isApplied() && !isClosed(); count++) {

@@ -1,4 +1,7 @@
-/** Stores the bytes of new and replaced files, and hands them over to be named. */
+/**
+ * Adds and replaces files. The bytes are stored first, and stay pinned against removal until the name, the replacement or the edit of a
+ * data note is durable too.
+ */
 
 import { folded } from '../../../src-shared/base/fold.ts'
 import { Lock } from '../../../src-shared/base/lock.ts'
@@ -12,7 +15,7 @@ import { type DataFile, isDataFile } from './data-notes/data-files.ts'
 import type { DataWriter } from './data-notes/data-writer.ts'
 import { isReadableFile } from './data-notes/file-identity.ts'
 import { addError } from './errors.ts'
-import { type BasedFile, mayMerge, withMerged } from './merged-contents.ts'
+import { type BasedFile, mayMerge, mergeAndStore } from './merged-contents.ts'
 import type { Naming } from './naming.ts'
 
 type Ports = Pick<
@@ -21,7 +24,7 @@ type Ports = Pick<
 >
 
 /** The files as this device shows them. */
-interface ShownFiles {
+interface VisibleFiles {
   readonly naming: Naming
   readonly dataWriter: DataWriter
   /** Removes the content, unless it has a name. */
@@ -32,10 +35,10 @@ interface ShownFiles {
 
 export class FileWriter {
   readonly #ports: Ports
-  readonly #files: ShownFiles
+  readonly #files: VisibleFiles
   readonly #replaceLock = new Lock()
 
-  constructor(ports: Ports, files: ShownFiles) {
+  constructor(ports: Ports, files: VisibleFiles) {
     this.#ports = ports
     this.#files = files
   }
@@ -46,7 +49,7 @@ export class FileWriter {
     bytes: ByteSource,
     isAvoided?: (name: string, hash: string) => boolean,
   ): Result<NamedFile> {
-    return this.#storeAnd(named.path, bytes, (content) =>
+    return this.#storeAndName(named.path, bytes, (content) =>
       this.#files.naming.name(
         { ...named, ...content },
         (name) => isAvoided?.(name, content.hash) === true,
@@ -55,9 +58,11 @@ export class FileWriter {
   }
 
   /**
-   * Gives the file at this address new content, or adds it. Resolves when that is durable here. `baseHash` is the content that the
-   * writer started from, by default the one shown now; any other content that the name has by then is kept beside it, unless both are
-   * canvases or the file is a note: those are merged. `hash` is that of `bytes` even then, so that the writer can go on from what it has written.
+   * Gives the file at this address new content, or adds it. Resolves when that is durable on this device.
+   *
+   * `baseHash` is the content that the writer started from, by default the visible one. If the file has changed since, a canvas or a data
+   * note is merged, and any other file gets a conflict copy. The returned `hash` is that of `bytes` even after a merge, so that the writer
+   * can use it as its next base.
    */
   async replace(
     address: string,
@@ -74,20 +79,20 @@ export class FileWriter {
     const { source, path } = known ?? { source: '', path: address }
     const problem = validatePath(path)
     if (problem !== null) return failWith('malformed', `This file name can’t be used: ${problem}.`)
-    const stored = await this.#storeAnd(path, bytes, async (content) => {
+    const stored = await this.#storeAndName(path, bytes, async (content) => {
       const { hash } = content
       const file = { source, path, ...content }
       // One at a time, so that each sees the one before it.
       const saved = this.#replaceLock.run(async (): Result<boolean> => {
-        const shown = this.#files.at(address)
-        if (isDataFile(shown)) return this.#writeNote(shown, file, baseHash ?? shown.hash)
+        const visible = this.#files.at(address)
+        if (isDataFile(visible)) return this.#writeNote(visible, file, baseHash ?? visible.hash)
         // After a crash the writer may know a name that this device has yet to apply again.
-        const isAhead = known === undefined && baseHash !== undefined
-        if (shown === null && !isAhead) {
+        const isWriterAhead = known === undefined && baseHash !== undefined
+        if (visible === null && !isWriterAhead) {
           await this.#files.naming.assignAll([file])
           return ok(false)
         }
-        return ok(await this.#addReplacement({ file, baseHash: baseHash ?? hash }, shown))
+        return ok(await this.#addReplacement({ file, baseHash: baseHash ?? hash }, visible))
       })
       return { hash, merged: await saved }
     })
@@ -99,28 +104,35 @@ export class FileWriter {
     return ok({ hash, state, isMerged: merged.value })
   }
 
-  /** True: it was merged with a text that its writer had not seen. An unreadable content never replaces such a text. */
-  async #writeNote(shown: DataFile, file: NamedFile, baseHash: string): Result<boolean> {
+  /**
+   * Writes the content into a data note. Returns whether it is merged with changes that its writer had not seen. An invalid content never
+   * overwrites such changes, and becomes a conflict copy instead.
+   */
+  async #writeNote(visible: DataFile, file: NamedFile, baseHash: string): Result<boolean> {
     const { dataWriter } = this.#files
-    const isStale = baseHash !== shown.hash
-    if (isStale && dataWriter.awaitsMerge(shown)) {
+    const isStale = baseHash !== visible.hash
+    if (isStale && dataWriter.hasUnmergedSave(visible)) {
       await this.#files.naming.replacements.add(file, baseHash)
       return ok(true)
     }
     const text = await dataWriter.readText(file)
     if (text !== null && isReadableFile(file.path, text)) {
-      const merged = await dataWriter.merge(shown, await dataWriter.findBase(shown, baseHash), text)
+      const merged = await dataWriter.merge(
+        visible,
+        await dataWriter.findBase(visible, baseHash),
+        text,
+      )
       return merged.ok ? ok(isStale) : merged
     }
     const written = isStale
       ? ok(await dataWriter.addCopy(file, 'conflict'))
-      : await dataWriter.overwrite(shown, file, text)
+      : await dataWriter.overwrite(visible, file, text)
     return written.ok ? ok(false) : written
   }
 
-  /** True: it was merged with the content that is shown. */
-  async #addReplacement(based: BasedFile, shown: FileRecord | null): Promise<boolean> {
-    const active = shown?.state === 'active' ? shown : null
+  /** Queues a replacement. Returns whether it was first merged with the visible content. */
+  async #addReplacement(based: BasedFile, visible: FileRecord | null): Promise<boolean> {
+    const active = visible?.state === 'active' ? visible : null
     const add = async ({ file, baseHash }: BasedFile): Promise<void> => {
       if (file.hash !== active?.hash) await this.#files.naming.replacements.add(file, baseHash)
     }
@@ -128,12 +140,12 @@ export class FileWriter {
     const isMerged =
       active !== null &&
       mayMerge(based, active) &&
-      (await withMerged(contents, based, active.hash, add))
+      (await mergeAndStore(contents, based, active.hash, add))
     if (!isMerged) await add(based)
     return isMerged
   }
 
-  async #storeAnd<T>(
+  async #storeAndName<T>(
     path: string,
     bytes: ByteSource,
     name: (content: Content) => Promise<T>,
@@ -142,7 +154,7 @@ export class FileWriter {
     if (!content.ok) return content
     try {
       const file = await name(content.value)
-      // Once this device moves to another group, a new name may stay behind.
+      // If this device began to move to another group meanwhile, the name may be left behind. Do not report it as saved.
       const error = this.#ports.writeBlocker()
       return error === null ? ok(file) : fail(error)
     } catch (error) {
@@ -150,27 +162,27 @@ export class FileWriter {
       if (failure === null) throw error
       return fail(failure)
     } finally {
-      this.named(content.value.hash)
+      this.unpin(content.value.hash)
     }
   }
 
-  /** Gives stored contents these free names. Rejects if they may stay behind, because this device moves to another group. */
+  /** Gives stored contents these free names. Rejects if this device is moving to another group, where the names may not follow. */
   async nameAll(files: readonly NamedFile[]): Promise<void> {
     await this.#files.naming.assignAll(files)
     const error = files.length === 0 ? null : this.#ports.writeBlocker()
     if (error?.kind === 'not-now') throw new TextError(causeOf(error))
   }
 
-  named(hash: string): void {
-    this.#ports.contents.named(hash)
+  unpin(hash: string): void {
+    this.#ports.contents.unpin(hash)
   }
 
-  /** Stores bytes without a name. The caller must call `named` after naming them, or after deciding not to. */
+  /** Stores and pins bytes without a name. The caller must call `unpin` after naming them, or after deciding not to. */
   async store(name: string, bytes: ByteSource): Result<Content> {
     const added = await this.#ports.contents.add(name, bytes)
     if (!added.ok) return fail(addError(name, added.error))
     const error = this.#ports.writeBlocker() // the bytes may have taken minutes to arrive
-    if (error !== null) this.named(added.value.hash)
+    if (error !== null) this.unpin(added.value.hash)
     return error === null ? added : fail(error)
   }
 }

@@ -1,4 +1,8 @@
-/** Reads the renames of attachments from the file table. Not part of the replicated format. See "Renaming" in src-shared/files/README.md. */
+/**
+ * Works out from the file table which paths each attachment had before it was renamed. A rename leaves a marker, which is a hidden record
+ * whose path encodes the old and the new path, and a leftover, which is the record at the old path. Markers still count after they are
+ * purged. This reading is not part of the replicated format. See "Renaming" in src-shared/files/README.md.
+ */
 
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
@@ -12,23 +16,23 @@ import {
 import { copyKindOf } from '../../../src-shared/files/replacing.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
 
-/** With the version of the markers' format. */
+/** A marker's path continues with `NUMBER/DEPTH/FROM/TO/marker`, where DEPTH counts the parts of FROM. The 1 is the format's version. */
 const markerFolder = '.quire-renames/1/'
 
 interface Rename {
   readonly marker: FileRecord
-  /** Higher than that of every rename that its device knew. */
+  /** Orders the renames. It is higher than that of every rename that the renaming device knew. */
   readonly number: number
   readonly from: NamedFile
   readonly to: NamedFile
 }
 
-interface Former {
+interface FormerPath {
   readonly path: string
   readonly marker: FileRecord
   /** The `fileKey` that the file has now. */
   target: string
-  /** The content with which it got there. */
+  /** The content that the file had when it was renamed to `target`. */
   hash: string
 }
 
@@ -44,14 +48,14 @@ export function shownFiles(table: FileTable): readonly FileRecord[] {
     .map((record) => paths.describe(record))
 }
 
-/** For one state of the table. */
+/** Valid for one state of the table. Create a new one after each change. */
 export class FormerPaths {
   readonly #table: FileTable
-  readonly #byKey = new Map<string, Former>()
-  readonly #byTarget = new Map<string, Former[]>()
+  readonly #byKey = new Map<string, FormerPath>()
+  readonly #byTarget = new Map<string, FormerPath[]>()
   readonly #described = new WeakMap<FileRecord, FileRecord>()
   readonly #lastNumber: number
-  /** Those that are not purged yet. */
+  /** The markers that are not purged yet. */
   readonly markers: readonly FileRecord[]
   /** The records that renamed files still have under their former paths. */
   readonly leftovers: readonly FileRecord[]
@@ -60,9 +64,9 @@ export class FormerPaths {
     this.#table = table
     const markers = [...table.values()].filter(isRenameMarker)
     const renames = markers
-      .flatMap((marker) => renameOf(marker) ?? [])
+      .flatMap((marker) => parseMarker(marker) ?? [])
       .sort((a, b) => a.number - b.number || compareCodeUnits(a.marker.path, b.marker.path))
-    for (const rename of effectiveAmong(renames, table)) this.#replay(rename)
+    for (const rename of filterEffective(renames, table)) this.#replay(rename)
     this.#lastNumber = renames.at(-1)?.number ?? 0
     this.markers = markers.filter(isLive)
     this.leftovers = [...this.#byKey.keys()]
@@ -70,7 +74,7 @@ export class FormerPaths {
       .filter((record) => isLive(record) && this.isHidden(record))
   }
 
-  /** The record that says that `file` was at the path `from` before. */
+  /** Builds the marker that records a rename of this file from the path `from`. */
   markerFor(from: string, { source, path, hash, size }: NamedFile): NamedFile {
     const parts = [this.#lastNumber + 1, from.split('/').length, from, path, 'marker']
     return {
@@ -91,11 +95,11 @@ export class FormerPaths {
     if (target === undefined || !isLive(target)) return false
     if (target.hash === record.hash) return true
     const isSameFile =
-      target.hash === former.hash || isReplaced({ ...target, hash: former.hash }, this.#table)
+      target.hash === former.hash || wasReplaced({ ...target, hash: former.hash }, this.#table)
     return isSameFile && record.changedAt <= former.marker.changedAt
   }
 
-  /** The `fileKey` to which a former one leads. Null: it is no former one, or another file has it now. */
+  /** The present `fileKey` of the file that was renamed away from `key`. Null if there is none, or another file has `key` now. */
   targetOf(key: string): string | null {
     const former = this.#byKey.get(key)
     const own = former && this.#table.get(key)
@@ -105,7 +109,7 @@ export class FormerPaths {
 
   /** The former paths of the file with this `fileKey`. */
   pathsOf(key: string): readonly string[] {
-    return this.#formersOf(key).map(({ path }) => path)
+    return this.#formerPathsTo(key).map(({ path }) => path)
   }
 
   /** The record with its `formerPaths`; the same object each time. */
@@ -118,7 +122,7 @@ export class FormerPaths {
     return described
   }
 
-  #formersOf(target: string): readonly Former[] {
+  #formerPathsTo(target: string): readonly FormerPath[] {
     return [...new Set(this.#byTarget.get(target))].filter(
       (former) =>
         former.target === target &&
@@ -127,15 +131,16 @@ export class FormerPaths {
   }
 
   #replay({ marker, from, to }: Rename): void {
-    // Another device has renamed the file at the same time. This rename goes on from there.
-    const rival = this.#byKey.get(fileKey(from))
-    const start = (rival?.marker.hash === marker.hash && this.#table.get(rival.target)) || from
+    // If another device renamed the file concurrently, this rename continues from that device's new path.
+    const concurrent = this.#byKey.get(fileKey(from))
+    const start =
+      (concurrent?.marker.hash === marker.hash && this.#table.get(concurrent.target)) || from
     const key = fileKey(start)
     const target = fileKey(to)
     if (key === target) return
-    // Another file may have had this path earlier.
-    const own = this.#formersOf(key).filter(
-      ({ hash }) => hash === marker.hash || isReplaced({ ...start, hash }, this.#table),
+    // Only this file's former paths follow it, not those of another file that had the same path earlier.
+    const own = this.#formerPathsTo(key).filter(
+      ({ hash }) => hash === marker.hash || wasReplaced({ ...start, hash }, this.#table),
     )
     const added = { path: start.path, marker, target, hash: marker.hash }
     for (const former of [...own, added]) {
@@ -152,7 +157,7 @@ function isLive(record: FileRecord): boolean {
   return record.state !== 'purged'
 }
 
-function renameOf(marker: FileRecord): Rename | null {
+function parseMarker(marker: FileRecord): Rename | null {
   const [number, depth, ...names] = marker.path.slice(markerFolder.length).split('/')
   const from = names.slice(0, Number(depth)).join('/')
   const to = names.slice(Number(depth), -1).join('/')
@@ -166,19 +171,19 @@ function renameOf(marker: FileRecord): Rename | null {
 }
 
 /** A rename counts if its content is at the new path, or has left it by a replacement or a rename. Otherwise another file has that path. */
-function effectiveAmong(renames: readonly Rename[], table: FileTable): readonly Rename[] {
+function filterEffective(renames: readonly Rename[], table: FileTable): readonly Rename[] {
   const idOf = (file: NamedFile): string => `${file.hash} ${fileKey(file)}`
   const leftAt = new Map(renames.map(({ from, number }) => [idOf(from), number]))
   return renames.filter(
     ({ to, number }) =>
       table.get(fileKey(to))?.hash === to.hash ||
       (leftAt.get(idOf(to)) ?? 0) > number ||
-      isReplaced(to, table),
+      wasReplaced(to, table),
   )
 }
 
 /** Whether the path had this content until a replacement. */
-function isReplaced(file: NamedFile, table: FileTable): boolean {
+function wasReplaced(file: NamedFile, table: FileTable): boolean {
   return [...table.values()].some(
     (copy) => copy.hash === file.hash && copyKindOf(addressOf(copy), addressOf(file)) !== null,
   )

@@ -1,3 +1,7 @@
+/**
+ * Tracks which device holds the bytes of which committed files. It polls each peer for the hashes that the peer lacks, and answers such
+ * polls. A peer that has not reported counts as holding nothing.
+ */
 import { z } from 'zod'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
@@ -21,10 +25,10 @@ export interface HoldersPorts {
 
 export const lackingRequest = 'files/lacking'
 const lossRequest = 'files/lost'
-const lackingMs = 10_000
+const requestTimeoutMs = 10_000
 /** Most hashes in one reply. A device that lacks more counts as holding nothing. */
 const lackingMax = 5_000
-/** Poll interval for a peer that lacks contents. Other peers are polled only after a file command, a new link or a loss. */
+/** Poll interval for a peer that lacks contents. Other peers are polled only after a file command, a new connection or a lost content. */
 export const repollMs = 2_000
 
 const responseSchema = z.strictObject({
@@ -37,70 +41,70 @@ interface PeerReport {
   /** The report covers the names up to this log index. */
   readonly index: number
   readonly lacks: ReadonlySet<string>
+  /** Whether `lacks` is complete. If it is not, the report proves nothing. */
   readonly isAll: boolean
 }
 
 type StoredReport = Omit<z.infer<typeof responseSchema>, 'isAll'>
 
-/** Tracks which device holds which contents, from each device's own report. Without a report, a device counts as holding none. */
 export class Holders {
   readonly #ports: HoldersPorts
-  readonly #reported = new Map<DeviceId, PeerReport>()
+  readonly #reports = new Map<DeviceId, PeerReport>()
   readonly #requestedAt = new Map<DeviceId, number>()
   /** Peers whose report may be out of date. */
-  readonly #doubted = new Set<DeviceId>()
+  readonly #stale = new Set<DeviceId>()
   /** Log index of the latest file command. */
-  #newest = 0
+  #lastChangeIndex = 0
   /** Cache key of the last check in which this device lacked nothing. */
-  #whole: { readonly newest: number; readonly held: number } | null = null
+  #lastCompleteCheck: { readonly newest: number; readonly held: number } | null = null
 
   constructor(ports: HoldersPorts) {
     this.#ports = ports
-    ports.peers.on(lackingRequest, z.null(), () => ok(this.#lacking()))
+    ports.peers.on(lackingRequest, z.null(), () => ok(this.#buildReport()))
     ports.peers.on(lossRequest, z.null(), (_, from) => {
-      this.#doubted.add(from)
+      this.#stale.add(from)
       return ok(null)
     })
   }
 
-  /** Asks all peers anew: one that was away may have lost a content meanwhile. */
-  doubt(): void {
-    for (const id of this.#reported.keys()) this.#doubted.add(id)
+  /** Has all peers polled again, because one may have lost a content while it was disconnected. */
+  markReportsStale(): void {
+    for (const id of this.#reports.keys()) this.#stale.add(id)
   }
 
   /** The peer's last report, for storing; null if there is none, or it names more than `max` contents. */
   reportOf(id: DeviceId, max: number): StoredReport | null {
-    const report = this.#reported.get(id)
+    const report = this.#reports.get(id)
     if (report?.isAll !== true || report.lacks.size > max) return null
     return { index: report.index, lacks: [...report.lacks] }
   }
 
-  /** Takes a report from an earlier run. It counts until the peer can be asked again. */
+  /** Restores a report from an earlier run. It counts until the peer can be polled again. */
   remember(id: DeviceId, { index, lacks }: StoredReport): void {
-    this.#reported.set(id, { index, lacks: new Set(lacks), isAll: true })
-    this.#doubted.add(id)
+    this.#reports.set(id, { index, lacks: new Set(lacks), isAll: true })
+    this.#stale.add(id)
   }
 
-  /** Makes the peers ask anew, because this device has lost a content. */
+  /** Tells the peers to poll again, because this device has lost a content. */
   announceLoss(): void {
     const { peers } = this.#ports
-    for (const id of peers.online()) void peers.request(id, lossRequest, null, lackingMs)
+    for (const id of peers.online()) void peers.request(id, lossRequest, null, requestTimeoutMs)
   }
 
   /** Records that file names changed at this log index. */
-  named(index: number): void {
-    this.#newest = Math.max(this.#newest, index)
+  onTableChanged(index: number): void {
+    this.#lastChangeIndex = Math.max(this.#lastChangeIndex, index)
   }
 
   has(id: DeviceId, { hash, changedAt }: Pick<FileRecord, 'hash' | 'changedAt'>): boolean {
     if (id === this.#ports.selfId) return this.#ports.here()?.has(hash) ?? false
-    const report = this.#reported.get(id)
+    const report = this.#reports.get(id)
     return report?.isAll === true && report.index >= changedAt && !report.lacks.has(hash)
   }
 
   /** True if the device holds the content or has not reported on it yet. */
   mayHave(id: DeviceId, record: Pick<FileRecord, 'hash' | 'changedAt'>): boolean {
-    const report = this.#reported.get(id)
+    const report = this.#reports.get(id)
     const isReported = report?.isAll === true && report.index >= record.changedAt
     return (id !== this.#ports.selfId && !isReported) || this.has(id, record)
   }
@@ -109,79 +113,84 @@ export class Holders {
   isAnyLacking(away: readonly DeviceId[] = []): boolean {
     if (this.#ports.memberIds().some((id) => !away.includes(id) && this.isLacking(id))) return true
     const here = this.#ports.here()
-    if (here === null || this.#isWhole(here)) return false
+    if (here === null || this.#isStillComplete(here)) return false
     for (const { hash, state } of this.#ports.records()) {
       if (state !== 'purged' && !here.has(hash)) return true
     }
-    this.#whole = { newest: this.#newest, held: here.size }
+    this.#lastCompleteCheck = { newest: this.#lastChangeIndex, held: here.size }
     return false
   }
 
-  /** Every member is known to hold every content. False in doubt. Takes no time for each file. */
+  /** Whether every member is known to hold every content. It does not loop over the files, but relies on the last check by `isAnyLacking`. */
   get isAllHeld(): boolean {
     const { here, memberIds, selfId } = this.#ports
     const held = here()
-    if (held === null || !this.#isWhole(held)) return false
+    if (held === null || !this.#isStillComplete(held)) return false
     return memberIds().every(
-      (id) => id === selfId || (this.#holdsAll(id) && this.#reported.get(id)?.isAll),
+      (id) => id === selfId || (this.#holdsAll(id) && this.#reports.get(id)?.isAll),
     )
   }
 
-  /** The peer's report is up to date, and names nothing that it lacks. */
+  /** Whether the peer's report is up to date, and lists nothing as missing. */
   #holdsAll(id: DeviceId): boolean {
-    const report = this.#reported.get(id)
-    return report !== undefined && report.index >= this.#newest && report.lacks.size === 0
+    const report = this.#reports.get(id)
+    return report !== undefined && report.index >= this.#lastChangeIndex && report.lacks.size === 0
   }
 
-  /** There are files, and a member has never reported on them. */
+  /** Whether there are files on which some member has never reported. */
   get isAnyUnreported(): boolean {
     const { memberIds, selfId } = this.#ports
-    return this.#newest > 0 && memberIds().some((id) => id !== selfId && !this.#reported.has(id))
+    return (
+      this.#lastChangeIndex > 0 && memberIds().some((id) => id !== selfId && !this.#reports.has(id))
+    )
   }
 
-  /** The peer's last report does not cover all contents. */
+  /** Whether the peer has reported, and its last report does not confirm every content. */
   isLacking(id: DeviceId): boolean {
-    const report = this.#reported.get(id)
+    const report = this.#reports.get(id)
     if (report === undefined) return false
-    if (report.index >= this.#newest) return report.lacks.size > 0
+    if (report.index >= this.#lastChangeIndex) return report.lacks.size > 0
     for (const record of this.#ports.records()) {
       if (record.state === 'active' && !this.has(id, record)) return true
     }
     return false
   }
 
-  /** The last check found nothing missing, and neither names nor contents have changed since. */
-  #isWhole(here: ReadonlySet<string>): boolean {
-    return this.#whole?.newest === this.#newest && this.#whole.held === here.size
+  /** Whether the last check found nothing missing here, and neither names nor contents have changed since. */
+  #isStillComplete(here: ReadonlySet<string>): boolean {
+    return (
+      this.#lastCompleteCheck?.newest === this.#lastChangeIndex &&
+      this.#lastCompleteCheck.held === here.size
+    )
   }
 
   /** Call once per tick. */
   tick(): void {
-    if (this.#newest === 0) return
+    if (this.#lastChangeIndex === 0) return
     const { clock, peers } = this.#ports
     for (const id of peers.online()) {
-      const isKnown = this.#holdsAll(id) && !this.#doubted.has(id)
+      const isKnown = this.#holdsAll(id) && !this.#stale.has(id)
       const requestedAt = this.#requestedAt.get(id) ?? Number.NEGATIVE_INFINITY
       if (isKnown || clock.now() - requestedAt < repollMs) continue
       this.#requestedAt.set(id, clock.now())
-      void this.#request(id)
+      void this.#poll(id)
     }
   }
 
-  async #request(id: DeviceId): Promise<void> {
-    const response = await this.#ports.peers.request(id, lackingRequest, null, lackingMs)
+  async #poll(id: DeviceId): Promise<void> {
+    const response = await this.#ports.peers.request(id, lackingRequest, null, requestTimeoutMs)
     const parsed = response.ok ? responseSchema.safeParse(response.value) : null
     if (parsed?.success !== true) return
     const { index, lacks, isAll } = parsed.data
-    const before = this.#reported.get(id)
-    this.#doubted.delete(id)
-    this.#reported.set(id, { index, lacks: new Set(lacks), isAll })
+    const before = this.#reports.get(id)
+    this.#stale.delete(id)
+    this.#reports.set(id, { index, lacks: new Set(lacks), isAll })
     const isSame =
       before?.lacks.size === lacks.length && lacks.every((hash) => before.lacks.has(hash))
-    if (!isSame || before.index < this.#newest) this.#ports.changed()
+    if (!isSame || before.index < this.#lastChangeIndex) this.#ports.changed()
   }
 
-  #lacking(): z.infer<typeof responseSchema> {
+  #buildReport(): z.infer<typeof responseSchema> {
     const here = this.#ports.here()
     const lacks = new Set<string>()
     let isAll = here !== null

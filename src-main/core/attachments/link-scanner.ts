@@ -1,4 +1,4 @@
-/** Finds the links to files in the notes whose texts have changed or are not in memory. */
+/** Keeps `NoteLinks` up to date in the background: it scans changed texts in slices, and loads evicted texts where that is necessary. */
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import type { NoteLinks } from './note-links.ts'
 
@@ -12,7 +12,7 @@ const scanPauseMs = 30
 export class LinkScanner {
   readonly #ports: Ports
   readonly #links: NoteLinks
-  #stop: () => void = () => undefined
+  #cancelTimer: () => void = () => undefined
 
   constructor(ports: Ports, links: NoteLinks) {
     this.#ports = ports
@@ -20,23 +20,24 @@ export class LinkScanner {
   }
 
   close(): void {
-    this.#stop()
+    this.#cancelTimer()
   }
 
   /** Parsing every note after a start takes seconds, so it is done in slices. */
   scan(): void {
-    this.#stop()
+    this.#cancelTimer()
     void this.#scanEvicted()
-    if (this.#links.settle()) return
-    this.#stop = this.#ports.clock.after(scanPauseMs, () => this.scan())
+    if (this.#links.scanChanged()) return
+    this.#cancelTimer = this.#ports.clock.after(scanPauseMs, () => this.scan())
   }
 
   async #scanEvicted(): Promise<void> {
-    const notes = this.#links.takeUnsure()
+    const notes = this.#links.takeEvictedToScan()
     if (notes.length === 0) return
     try {
       for await (const note of this.#ports.wholeEach(notes)) {
         if (this.#ports.isClosed()) return
+        // A different chain hash means that the note has changed while it was loading.
         if (this.#ports.state().notes.get(note.id)?.chain === note.chain) this.#links.scan(note)
       }
       this.#ports.changed()

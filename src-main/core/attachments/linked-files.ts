@@ -1,3 +1,4 @@
+/** Finds the files that a note links to, including links in its pending edits. `NoteLinks` knows only committed texts. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { FileNames } from '../../../src-shared/files/links.ts'
@@ -12,10 +13,9 @@ export interface LinkPorts {
   readonly documents: Pick<Documents, 'pending'>
 }
 
-/** By document, which is replaced at each edit. */
+/** A cache by document. Each edit makes a new document object, so an entry never has an outdated text. */
 const pendingLinks = new WeakMap<object, { names: FileNames; files: readonly FileRecord[] }>()
 
-/** The files that a note links to, with the edits that the group has not committed. */
 export function filesOf(
   { attachments, documents }: LinkPorts,
   id: NoteId,
@@ -24,8 +24,8 @@ export function filesOf(
   const document = documents.pending(id) ?? null
   if (document === null) return attachments.links.filesOf(id)
   const { names } = attachments
-  const known = pendingLinks.get(document)
-  if (known?.names === names) return known.files
+  const cached = pendingLinks.get(document)
+  if (cached?.names === names) return cached.files
   const files = [...names.usedBy(markdownOfDocument(document), homeOfNote(origin()))]
   pendingLinks.set(document, { names, files })
   return files

@@ -5,7 +5,7 @@ import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { isCanvas, isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { mergeCanvas } from '../../../src-shared/merging/merge.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
-import { canvasText } from './canvases.ts'
+import { readCanvasText } from './canvases.ts'
 
 /** A new content, and the one that its writer started from. */
 export interface BasedFile {
@@ -19,20 +19,20 @@ export function mayMerge({ file, baseHash }: BasedFile, present: NamedFile | nul
 }
 
 /**
- * Stores a content that has both changes, and passes it to `use`, which must make its name durable. False: a content is missing or
- * no canvas. Rejects if the result cannot be stored.
+ * Merges the new content with the present one, stores the result, and passes it to `use`, which must make its name durable. Returns false
+ * if one of the three contents is missing or is not a canvas. Rejects if the result cannot be stored.
  */
-export async function withMerged(
-  contents: Pick<Contents, 'read' | 'add' | 'named'>,
+export async function mergeAndStore(
+  contents: Pick<Contents, 'read' | 'add' | 'unpin'>,
   { file, baseHash }: BasedFile,
   presentHash: string,
   use: (merged: BasedFile) => Promise<void>,
 ): Promise<boolean> {
   if (!isCanvas(file)) return false
   const [base, theirs, ours] = await Promise.all([
-    canvasText(contents, baseHash),
-    canvasText(contents, presentHash),
-    canvasText(contents, file.hash),
+    readCanvasText(contents, baseHash),
+    readCanvasText(contents, presentHash),
+    readCanvasText(contents, file.hash),
   ])
   const isRead = base !== null && theirs !== null && ours !== null
   const text = isRead ? mergeCanvas(base, theirs, ours) : null
@@ -42,7 +42,7 @@ export async function withMerged(
   try {
     await use({ file: { ...file, ...added.value }, baseHash: presentHash })
   } finally {
-    contents.named(added.value.hash)
+    contents.unpin(added.value.hash)
   }
   return true
 }

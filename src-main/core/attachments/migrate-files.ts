@@ -1,3 +1,7 @@
+/**
+ * Adds the attachments of a former membership or of a backup (`from`) to the current group (`to`). Only names are migrated, because the
+ * bytes are on this device already.
+ */
 import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { ClusterId } from '../../../src-shared/base/ids.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
@@ -30,11 +34,11 @@ import { FormerPaths, shownFiles } from './former-paths.ts'
 /** Rewrites a note's links to files that got a different name in the new group. */
 export type Relink = (note: Pick<NoteDraft, 'text' | 'origin' | 'fields'>) => string
 
-/** The canvases and bases, which are migrated first. */
+/** The result of migrating the canvases and bases, which happens before the other files. */
 export interface MigratedData {
-  /** The data notes of the old side, for its links. */
+  /** The data notes of the old group, which are needed to resolve its links. */
   readonly records: readonly FileRecord[]
-  /** By the old address: the group's file for each that has been taken in. */
+  /** Maps the old address of each migrated canvas or base to its file in the new group. */
   readonly arrived: ReadonlyMap<string, NamedFile>
   /** Whether nothing is left to do for this attachment. */
   isDone(file: NamedFile): boolean
@@ -51,34 +55,31 @@ interface FilesFrom {
   readonly state: NotesState
   /** Files that had no name in the group yet, and that no other device knew of. */
   readonly pendingFiles: readonly NamedFile[]
-  /** Those that other devices may hold too. */
+  /** Pending files that other devices may hold too. */
   readonly carriedFiles?: readonly Addition[]
   /** New contents that the group had not committed. */
   readonly replacements?: readonly Replacement[]
 }
 
 /** Both groups have the same log up to `index`; `notes` were written here after it. */
-interface Since {
+interface Divergence {
   readonly index: number
   readonly notes: Parameters<typeof filesLinkedFrom>[0]
-  /** Those of them that the new group lacks; absent if that is unknown. */
+  /** The `notes` that the new group lacks; absent if that is unknown. */
   readonly newNotes?: Parameters<typeof filesLinkedFrom>[0]
 }
 
-/**
- * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
- * next free name, and the returned function updates the links.
- */
+/** On a name collision the migrated file gets the next free name, and the returned function updates the links to it. */
 export async function migrateFiles(
   last: FilesFrom,
   to: FilesTo,
-  since: Since,
+  since: Divergence,
   migrateData: (files: readonly NamedFile[]) => Promise<MigratedData>,
 ): Promise<Relink> {
   const { naming } = to.attachments
   const from = await migrateCarried(last, to, since)
-  const all = filesOf(from, to, since)
-  // Before their former contents, which would otherwise pass for versions that the group has had.
+  const all = selectFiles(from, to, since)
+  // Canvases and bases go first. Once their former contents are added, those would look like versions that the new group has had.
   const data = await migrateData(all)
   const isFound = (address: string, file: NamedFile): boolean => {
     const found = to.attachments.at(address)
@@ -87,7 +88,7 @@ export async function migrateFiles(
   const renamed = new Map([...data.arrived].filter(([address, file]) => !isFound(address, file)))
   const free: NamedFile[] = []
   const replaced = new Set(from.replacements?.map(({ file }) => fileKey(file)))
-  const isTwin = twinTest(from, to, since)
+  const isTwin = createTwinTest(from, to, since)
   const files = all
     .filter((file) => !data.isDone(file))
     .filter(
@@ -102,13 +103,13 @@ export async function migrateFiles(
   }
   await naming.assignAll(free)
   await naming.assignAll(markersFor(free, from, to))
-  // Such as the former contents of replaced files. A name that is about to be replaced comes back anyway.
+  // Trashed files go back to the trash, unless a pending replacement is about to restore them anyway.
   const wasTrashed = (file: NamedFile) =>
     from.state.files.get(fileKey(file))?.state === 'trashed' && !replaced.has(fileKey(file))
-  const brought = files.filter(
+  const toTrash = files.filter(
     (file) => wasTrashed(file) && from.clusterId !== to.identity.clusterId,
   )
-  await naming.broughtTrash.add(brought.map((file) => renamed.get(addressOf(file)) ?? file))
+  await naming.pendingTrash.add(toTrash.map((file) => renamed.get(addressOf(file)) ?? file))
   await naming.replacements.adopt(
     (from.replacements ?? []).map((each) => {
       const { source, path } = renamed.get(addressOf(each.file)) ?? each.file
@@ -130,10 +131,10 @@ export async function migrateFiles(
 }
 
 /**
- * In a group with the same history, carried additions stay what they are, because another holder may bring them too, or has done so.
- * For any other group they are this device's own pending files. Returns what is left to migrate.
+ * In a group with the same history, carried additions keep their identity, because another holder may commit them too. For any other group
+ * they become this device's own pending files. Returns what is left to migrate.
  */
-async function migrateCarried(from: FilesFrom, to: FilesTo, since: Since): Promise<FilesFrom> {
+async function migrateCarried(from: FilesFrom, to: FilesTo, since: Divergence): Promise<FilesFrom> {
   const { carriedFiles = [] } = from
   if (from.clusterId !== to.identity.clusterId && since.index === 0) {
     return {
@@ -145,15 +146,22 @@ async function migrateCarried(from: FilesFrom, to: FilesTo, since: Since): Promi
   return from
 }
 
-/** Whether the group has the file already, because one side has mirrored the vault that the other has imported. */
-function twinTest(from: FilesFrom, to: FilesTo, { newNotes }: Since): (file: NamedFile) => boolean {
+/**
+ * Returns a test for whether the group has a file under another source, because one side has mirrored a vault that the other has imported.
+ */
+function createTwinTest(
+  from: FilesFrom,
+  to: FilesTo,
+  { newNotes }: Divergence,
+): (file: NamedFile) => boolean {
   const twins = new MirrorTwins(to.attachments.records())
   let linked: ReadonlySet<string> | undefined
   return (file) => {
     if (twins.has(file)) return true
-    // One side's paths may begin with the top folder of a zip. Only the notes that the group has then find its file.
+    // One side's paths may begin with the top folder of a zip. Links in new notes would not find such a twin, so the files that they link
+    // to are migrated anyway.
     if (newNotes === undefined || !twins.hasApartFromTop(file)) return false
-    const pending = from.pendingFiles.map((each) => ({ ...each, ...unnamed }))
+    const pending = from.pendingFiles.map((each) => ({ ...each, ...placeholderMetadata }))
     linked ??= new Set(
       filesLinkedFrom(newNotes, [...shownFiles(from.state.files), ...pending]).map(fileKey),
     )
@@ -161,7 +169,7 @@ function twinTest(from: FilesFrom, to: FilesTo, { newNotes }: Since): (file: Nam
   }
 }
 
-/** Brings the files' former paths along, except those that other files have in the new group. */
+/** Makes rename markers that preserve the files' former paths, except for paths that other files have in the new group. */
 function markersFor(
   files: readonly NamedFile[],
   from: FilesFrom,
@@ -179,8 +187,8 @@ function markersFor(
   )
 }
 
-/** Makes a record of a file that is in no table. */
-export const unnamed = { state: 'active', client: '', at: '', changedAt: 0 } as const
+/** Spread this over a `NamedFile` that is in no table to get a `FileRecord`. */
+export const placeholderMetadata = { state: 'active', client: '', at: '', changedAt: 0 } as const
 
 /** Replaces the file name in a link and keeps its folder as written. */
 function withName(target: string, isWiki: boolean, { path }: NamedFile): string {
@@ -189,11 +197,11 @@ function withName(target: string, isWiki: boolean, { path }: NamedFile): string 
   return target.slice(0, target.lastIndexOf('/') + 1) + (isLiteral ? name : linkTo(name))
 }
 
-/** When rejoining the same group, only pending files: the group has the others, and files deleted since must stay deleted. */
-function filesOf(
+/** When rejoining the same group, selects only pending files: the group has the others, and files deleted since must stay deleted. */
+function selectFiles(
   { clusterId, state, pendingFiles }: FilesFrom,
   to: FilesTo,
-  since: Since,
+  since: Divergence,
 ): readonly NamedFile[] {
   if (clusterId === to.identity.clusterId) return pendingFiles
   const shown = shownFiles(state.files)
@@ -204,9 +212,9 @@ function filesOf(
     return file.changedAt <= since.index || file.state === theirs.state
   }
   const committed = shown.filter((file) => !isKnown(file))
-  return [...committed.map(nameIn), ...pendingFiles]
+  return [...committed.map(toNamedFile), ...pendingFiles]
 }
 
-export function nameIn({ source, path, hash, size, type }: NamedFile): NamedFile {
+export function toNamedFile({ source, path, hash, size, type }: NamedFile): NamedFile {
   return { source, path, hash, size, type }
 }

@@ -1,3 +1,4 @@
+/** The dependencies and limits that the queues of pending attachment changes share. */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
@@ -13,11 +14,10 @@ export const proposeAgainMs = 2_000
 /** This many names of maximum length fit into one log entry. */
 export const namesPerCommand = 16
 
-/** What committing names and replacements needs of the membership. */
 export interface NamingPorts {
   /** The membership's directory, because names belong to one group. */
   readonly disk: Disk
-  readonly contents: Pick<Contents, 'read' | 'add' | 'named'>
+  readonly contents: Pick<Contents, 'read' | 'add' | 'unpin'>
   readonly clock: Clock
   readonly selfId: DeviceId
   readonly log: Log
@@ -31,23 +31,23 @@ export interface NamingPorts {
   isLed(): boolean
   /** Resolves to true once this device has applied all that the group had committed; false if it could not find out. */
   catchUp(): Promise<boolean>
-  /** Resolves when the bytes are here, or cannot be had now. */
+  /** Fetches a content from a peer. Resolves when it has arrived, or the attempt has failed. */
   fetchNow(hash: string): Promise<void>
   /** The data note that has this `fileKey`, as a file. */
   dataFileAt?(key: string): FileRecord | null
-  /** Whether this committed file is about to be converted. */
+  /** Whether this committed canvas or base is about to be converted into a data note. */
   becomesNote?(file: FileRecord): Promise<boolean>
   /** The file that had this `fileKey` before it was renamed. */
   formerlyAt?(key: string): FileRecord | null
-  /** The directory may belong to another membership by now. */
+  /** Once this is true nothing may be written, because another membership may have taken over the directory. */
   isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>
-  /** Called when `records` has changed, other than by an applied command. */
+  /** Called when the pending names or contents have changed. */
   changed(): void
 }
 
-/** For commands that follow the addition of a name. */
+/** For changes to a file that must wait until the file's name is committed. */
 export interface QueuePorts extends NamingPorts {
-  /** Whether the addition of this name is still pending. */
-  isUnnamed(key: string): boolean
+  /** Whether the `files.add` for this `fileKey` is still pending. */
+  isNamePending(key: string): boolean
 }

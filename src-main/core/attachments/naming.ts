@@ -1,4 +1,9 @@
-/** Chooses, stores, shares and commits the names of attachments. All of that works on one list of pending commands. */
+/**
+ * Gives names to new attachments. A name (a path) points to a content (bytes, known by their hash) through a `files.add` in the log. The
+ * command is saved in a durable queue first, and proposed until it is applied, so adding a file works offline.
+ *
+ * [E16] A name used in a text keeps finding its file: it is either committed first, or contains part of the content's hash.
+ */
 
 import { marked, numbered } from '../../../src-shared/files/choosing.ts'
 import type { AddFiles } from '../../../src-shared/files/command.ts'
@@ -13,52 +18,49 @@ import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { hasRecordOf } from '../../../src-shared/files/replacing.ts'
 import { syncFound } from '../../storage/disk/durable.ts'
 import { namesDir } from '../notes/stored-list.ts'
-import { BroughtTrash } from './brought-trash.ts'
 import { type Addition, idOf } from './carried/addition.ts'
 import { CarriedNames } from './carried/carried-names.ts'
 import { DurableQueue } from './durable-queue.ts'
 import { markFile, pendingRecordOf, proposeCommand } from './file-commands.ts'
 import { FormerPaths } from './former-paths.ts'
 import { type NamingPorts, namesPerCommand, proposeAgainMs } from './naming-ports.ts'
+import { PendingTrash } from './pending-trash.ts'
 import { commandFiles } from './queue-formats.ts'
 import { Replacements } from './replacements.ts'
 
 /** How long to wait for a name to commit before falling back to a name with a hash suffix, which cannot collide. */
 const commitWaitMs = 1_500
 /** Attempts at a free name: another device may take a name between the check and the commit. */
-const namesTried = 5
+const nameAttemptsMax = 5
 
 interface Pending {
+  /** The command's number in the durable queue. */
   readonly number: number
   readonly command: AddFiles
   readonly records: readonly FileRecord[]
   proposedAt: number
-  /** It is moving to `carried`. */
-  isShared?: boolean
+  /** True while `share` copies the command to `carried`. Ticks leave it alone meanwhile. */
+  isBeingShared?: boolean
 }
 
-/**
- * Assigns names to contents through the log. An uncommitted name is stored durably and proposed until it is applied.
- *
- * [E16] A name used in a text keeps finding its file: it is either committed first, or contains part of the content's hash.
- */
+/** Also opens and ticks the other pending changes to attachments: replacements, carried names, and files to be trashed. */
 export class Naming {
   readonly replacements: Replacements
-  readonly broughtTrash: BroughtTrash
+  readonly pendingTrash: PendingTrash
   readonly carried: CarriedNames
   readonly #ports: NamingPorts
   readonly #queue: DurableQueue<AddFiles>
   readonly #pending = new Map<number, Pending>()
-  /** Commands that are over, while the files that lost their name get another. */
-  readonly #settling = new Set<Pending>()
+  /** Decided commands that `#resolveCollisions` is working on. They count as pending until each of their files has a durable name. */
+  readonly #resolving = new Set<Pending>()
 
   constructor(ports: NamingPorts) {
     this.#ports = ports
     this.#queue = new DurableQueue(ports, commandFiles)
-    const isUnnamed = (key: string) => this.records.some((file) => fileKey(file) === key)
-    const queuePorts = { ...ports, isUnnamed }
+    const isNamePending = (key: string) => this.records.some((file) => fileKey(file) === key)
+    const queuePorts = { ...ports, isNamePending }
     this.replacements = new Replacements(queuePorts)
-    this.broughtTrash = new BroughtTrash(queuePorts)
+    this.pendingTrash = new PendingTrash(queuePorts)
     this.carried = new CarriedNames(ports)
   }
 
@@ -68,57 +70,57 @@ export class Naming {
     await syncFound(disk, namesDir)
     const listing = await disk.names(namesDir)
     await this.replacements.open(listing)
-    await this.broughtTrash.open()
+    await this.pendingTrash.open()
     await this.carried.open()
     await this.#queue.open(listing, (number, command) => this.#track(number, command))
     for (const { number, command } of this.#pending.values()) {
       if (this.#additionsOf(command).every((each) => this.carried.has(idOf(each))))
-        this.#handOver(number) // `share` was interrupted
+        this.#handOver(number) // A crash interrupted `share`.
     }
   }
 
   get hasPending(): boolean {
-    const count = this.#pending.size + this.#settling.size + this.carried.size
+    const count = this.#pending.size + this.#resolving.size + this.carried.size
     return count > 0 || this.replacements.hasPending
   }
 
-  /** Files that have no name in the group yet. */
+  /** The files whose names the group has not committed, including those that are carried for other devices. */
   get pending(): readonly NamedFile[] {
-    return this.carried.besides(this.unshared)
+    return this.carried.combineWith(this.unshared)
   }
 
-  /** Those of them that no other device may hold. */
+  /** The pending files that have not been offered to any peer. */
   get unshared(): readonly NamedFile[] {
     return [...this.#pending.values()].flatMap(({ command }) => command.files)
   }
 
-  /** Whether a name for this content is still to come, or a merge may need it. */
-  needs(hash: string): boolean {
+  /** Whether the bytes must be kept: a pending name points to them, or a pending replacement may need them as its merge base. */
+  needsContent(hash: string): boolean {
     if (
       this.replacements.pending.some((each) => isEditedInQuire(each.file) && each.baseHash === hash)
     )
       return true
-    const open = [...this.#pending.values(), ...this.#settling, this.carried]
+    const open = [...this.#pending.values(), ...this.#resolving, this.carried]
     return open.some(({ records }) => records.some((record) => record.hash === hash))
   }
 
-  /** The pending names as this device shows them. They lie beyond every log index, so no report of a peer covers them. */
+  /** The pending names as records, except for those that the file table already has. */
   get records(): readonly FileRecord[] {
-    const own = [...this.#pending.values()]
-      .filter(({ command }) => !this.#isOver(command))
+    const local = [...this.#pending.values()]
+      .filter(({ command }) => !this.#isDecided(command))
       .flatMap(({ records }) => records)
-    const keys = new Set(this.carried.size === 0 ? [] : own.map(fileKey))
-    const carried = this.carried.shown.filter((file) => !keys.has(fileKey(file)))
-    return [...own, ...carried].filter((file) => this.#recordOf(file) === undefined)
+    const keys = new Set(this.carried.size === 0 ? [] : local.map(fileKey))
+    const carried = this.carried.visible.filter((file) => !keys.has(fileKey(file)))
+    return [...local, ...carried].filter((file) => this.#committedRecordOf(file) === undefined)
   }
 
   /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
   statusOf(file: NamedFile): 'has' | 'free' | 'trashed' | 'taken' {
     const key = fileKey(file)
-    const record = this.#shownOf(file)
+    const record = this.#visibleRecordOf(file)
     // An applied name stays pending until the next tick, and its content may be replaced by then.
-    const unnamed = () => this.pending.find((each) => fileKey(each) === key)
-    const waiting = this.replacements.latestAt(key) ?? (record ? undefined : unnamed())
+    const findPending = () => this.pending.find((each) => fileKey(each) === key)
+    const waiting = this.replacements.latestAt(key) ?? (record ? undefined : findPending())
     if (waiting !== undefined) return waiting.hash === file.hash ? 'has' : 'taken'
     if (record === undefined) return 'free'
     if (record.hash !== file.hash) return 'taken'
@@ -132,38 +134,45 @@ export class Naming {
     )
   }
 
-  /** Assigns the requested name or a similar one. The returned name is safe to write into a text. `isAvoided` rules free names out. */
+  /**
+   * Assigns the requested name or a similar one, and returns a name that is safe to write into a text. If a plain name cannot be committed
+   * in time, the file gets one with a hash suffix. Names for which `isAvoided` is true are skipped even if they are free.
+   */
   async name(requested: NamedFile, isAvoided?: (name: string) => boolean): Promise<NamedFile> {
     if (this.replacements.latestAt(fileKey(requested))?.hash === requested.hash) return requested
-    let undecided: NamedFile | null = null
-    const isKnown = this.#shownOf(requested)?.hash === requested.hash
-    const isReached = this.#ports.isLed() && (isKnown || (await this.#hasMajority()))
-    for (let tries = 0; isReached && this.#ports.isLed() && tries < namesTried; tries++) {
-      const file = this.#free(requested, (name) => name, isAvoided)
-      if (this.#shownOf(file)?.hash === file.hash) return file
-      const given = await this.#assign([file])
+    let timedOut: NamedFile | null = null
+    const isKnown = this.#visibleRecordOf(requested)?.hash === requested.hash
+    const canCommit = this.#ports.isLed() && (isKnown || (await this.#hasMajority()))
+    for (let tries = 0; canCommit && this.#ports.isLed() && tries < nameAttemptsMax; tries++) {
+      const file = this.#findFreeName(requested, (name) => name, isAvoided)
+      if (this.#visibleRecordOf(file)?.hash === file.hash) return file
+      const pending = await this.#assign([file])
       const isCommitted = await this.#ports.conditions.until(
-        () => this.#isOver(given.command),
+        () => this.#isDecided(pending.command),
         commitWaitMs,
       )
-      await this.#forget(given)
+      await this.#dequeue(pending)
       if (!isCommitted) {
-        undecided = file
+        timedOut = file
         break
       }
-      if (this.#shownOf(file)?.hash === file.hash) return file // otherwise another device took the name first
+      if (this.#visibleRecordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
     }
-    const unique = this.#free(requested, (name) => marked(name, requested.hash))
+    const unique = this.#findFreeName(requested, (name) => marked(name, requested.hash))
     await this.#assign([unique])
-    if (undecided !== null) {
-      // That name may still commit. It is then a former path, and no second file.
-      const marker = new FormerPaths(this.#ports.state().files).markerFor(undecided.path, unique)
+    if (timedOut !== null) {
+      // The proposal that timed out may still commit. A rename marker then makes its name a former path of this file, so that the file does
+      // not appear twice.
+      const marker = new FormerPaths(this.#ports.state().files).markerFor(timedOut.path, unique)
       if (validatePath(marker.path) === null) await this.#assign([marker])
     }
     return unique
   }
 
-  /** A leader takes a while to notice that its majority is gone, and what it is sent meanwhile may commit days later. */
+  /**
+   * Checks with a round trip, because a leader takes a while to notice that its majority is gone. A name that is proposed to it meanwhile
+   * may commit days later.
+   */
   #hasMajority(): Promise<boolean> {
     const { clock, catchUp } = this.#ports
     return new Promise((resolve, reject) => {
@@ -184,29 +193,29 @@ export class Naming {
     return markFile(this.#ports, file, as)
   }
 
-  /** Moves this device's pending additions to `carried`, so that it settles them as every other holder does. */
+  /** Moves this device's pending names to `carried` before peers get them, so that all holders resolve a collision in the same way. */
   async share(): Promise<void> {
-    const open = [...this.#pending.values()].filter(({ command }) => !this.#isOver(command))
+    const open = [...this.#pending.values()].filter(({ command }) => !this.#isDecided(command))
     if (open.length === 0) return
-    for (const pending of open) pending.isShared = true
+    for (const pending of open) pending.isBeingShared = true
     try {
       await this.carried.add(open.flatMap(({ command }) => this.#additionsOf(command)))
       for (const pending of open) this.#handOver(pending.number)
     } finally {
-      for (const pending of open) pending.isShared = false
+      for (const pending of open) pending.isBeingShared = false
     }
   }
 
   /** Call once per tick. */
   tick(): void {
     this.replacements.tick()
-    this.broughtTrash.tick()
+    this.pendingTrash.tick()
     this.carried.tick()
     const now = this.#ports.clock.now()
     this.#queue.sweep()
     for (const pending of this.#pending.values()) {
-      if (pending.isShared) continue
-      if (this.#isOver(pending.command)) void this.#settle(pending)
+      if (pending.isBeingShared) continue
+      if (this.#isDecided(pending.command)) void this.#resolveCollisions(pending)
       else if (now - pending.proposedAt >= proposeAgainMs && this.#ports.isLed()) {
         pending.proposedAt = now
         proposeCommand(this.#ports, pending.command)
@@ -218,34 +227,42 @@ export class Naming {
     return files.map((file) => ({ client, at, base: this.#ports.applied(), file }))
   }
 
+  /** Dequeues a command that is durable in `carried`. Its file can go at the next tick. */
   #handOver(number: number): void {
     this.#pending.delete(number)
     this.#queue.retire(number, 0)
     this.#ports.changed()
   }
 
-  #free(requested: NamedFile, like: (name: string) => string, isAvoided = (_: string) => false) {
+  /** Applies `adjust` to the file's name, and adds a number until the name is free or already has this content. */
+  #findFreeName(
+    requested: NamedFile,
+    adjust: (name: string) => string,
+    isAvoided = (_: string) => false,
+  ) {
     const at = requested.path.lastIndexOf('/') + 1
     const folder = requested.path.slice(0, at)
-    const named = (name: string): NamedFile => ({ ...requested, path: folder + name })
+    const withName = (name: string): NamedFile => ({ ...requested, path: folder + name })
     const isTaken = (name: string): boolean => {
-      const status = this.statusOf(named(name))
+      const status = this.statusOf(withName(name))
       return status === 'free' ? isAvoided(name) : status !== 'has'
     }
-    return named(numbered(like(requested.path.slice(at)), isTaken))
+    return withName(numbered(adjust(requested.path.slice(at)), isTaken))
   }
 
-  #shownOf(file: NamedFile): FileRecord | undefined {
+  /** What the name leads to: this content after a rename, a data note, or a committed attachment. */
+  #visibleRecordOf(file: NamedFile): FileRecord | undefined {
     const renamed = this.#ports.formerlyAt?.(fileKey(file))
     if (renamed?.hash === file.hash) return renamed
-    return this.#ports.dataFileAt?.(fileKey(file)) ?? this.#recordOf(file)
+    return this.#ports.dataFileAt?.(fileKey(file)) ?? this.#committedRecordOf(file)
   }
 
-  #recordOf(file: NamedFile): FileRecord | undefined {
+  #committedRecordOf(file: NamedFile): FileRecord | undefined {
     const record = this.#ports.state().files.get(fileKey(file))
     return record?.state === 'purged' ? undefined : record
   }
 
+  /** Saves a command for these names, and proposes it if there is a leader. */
   async #assign(files: readonly NamedFile[]): Promise<Pending> {
     const { clock, selfId } = this.#ports
     const command: AddFiles = { kind: 'files.add', client: selfId, at: clock.wall(), files }
@@ -265,8 +282,8 @@ export class Naming {
     return pending
   }
 
-  /** True once every name in the command is assigned, to this content or to another. */
-  #isOver({ files, client, at }: AddFiles): boolean {
+  /** A command is decided once the file table assigns each of its names, to this content or to another. */
+  #isDecided({ files, client, at }: AddFiles): boolean {
     return files.every((file) => {
       const record = this.#ports.state().files.get(fileKey(file))
       if (record === undefined) return false
@@ -274,35 +291,38 @@ export class Naming {
     })
   }
 
-  /** If another device took a name first, the content gets the next free name, so that a collision never loses a file. */
-  async #settle(pending: Pending): Promise<void> {
+  /** Finishes a decided command. A file whose name another device took first gets the next free name, so that it is not lost. */
+  async #resolveCollisions(pending: Pending): Promise<void> {
     if (!this.#pending.delete(pending.number)) return
-    this.#settling.add(pending)
+    this.#resolving.add(pending)
     const { log } = this.#ports
     const { files } = this.#ports.state()
-    const lost = pending.command.files.filter((file) => {
-      const record = this.#recordOf(file)
+    const collided = pending.command.files.filter((file) => {
+      const record = this.#committedRecordOf(file)
       if (record === undefined || record.hash === file.hash) return false
-      return !hasRecordOf(files, { ...pending.command, file }) // otherwise it was replaced since
+      return !hasRecordOf(files, { ...pending.command, file }) // With a record, it got the name and was replaced later.
     })
     try {
-      for (const file of lost) {
-        const next = this.#free(file, (name) => name)
+      for (const file of collided) {
+        const next = this.#findFreeName(file, (name) => name)
         log.warn(
           `files: ${addressOf(file)} was already taken on another device; renamed to ${next.path}`,
         )
         await this.#assign([next])
       }
-      this.#settling.delete(pending)
-      await this.#forget(pending)
+      this.#resolving.delete(pending)
+      await this.#dequeue(pending)
     } catch (error) {
       this.#queue.logFailure(pending.number, error)
     }
   }
 
-  async #forget({ number, command }: Pending): Promise<void> {
+  /** Stops proposing the command. Its file is removed at once, unless a restart could still miss the log entry. */
+  async #dequeue({ number, command }: Pending): Promise<void> {
     this.#pending.delete(number)
-    const index = Math.max(...command.files.map((named) => this.#recordOf(named)?.changedAt ?? 0))
+    const index = Math.max(
+      ...command.files.map((named) => this.#committedRecordOf(named)?.changedAt ?? 0),
+    )
     if (index > this.#ports.savedCommit()) this.#queue.retire(number, index)
     else await this.#queue.remove(number)
   }

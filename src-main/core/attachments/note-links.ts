@@ -1,3 +1,7 @@
+/**
+ * Tracks the files that each note's committed text links to, even while that text is evicted from memory. Changed texts are scanned lazily,
+ * and no work is done while the group has no files.
+ */
 import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
@@ -15,32 +19,32 @@ import { homeOfNote } from '../notes/note-home.ts'
 /** Longer texts (in UTF-16 units) are scanned at most once a second instead of after each keystroke. */
 export const eagerScanLengthMax = 65_536
 
-/** How much text, in UTF-16 units, one call of `settle` scans. The text that crosses this limit is scanned whole. */
-const settleLengthMax = 65_536
+/** How much text, in UTF-16 units, one call of `scanChanged` scans. The text that crosses this limit is scanned whole. */
+const sliceLengthMax = 65_536
 
 interface Links {
+  /** The location from which relative links are resolved. */
   readonly home: LinkHome
   readonly links: readonly string[]
-  /** What the links meant when they were last resolved. A search asks for them at each key. */
+  /** Caches the resolved links for one state of the names, because a search needs them at each keystroke. */
   resolved?: { readonly names: WeakRef<FileNames>; readonly files: readonly FileRecord[] }
 }
 
-/** Tracks the files that each note links to, even while its text is out of memory. Does no work while the group has no files. */
 export class NoteLinks {
-  readonly #areFiles: () => boolean
+  readonly #hasFiles: () => boolean
   readonly #names: () => FileNames
   readonly #notes: () => Iterable<HeldNote>
   /** Set by the first scan after the group got a file. */
-  #isOn = false
+  #isTracking = false
   readonly #links = new Map<NoteId, Links>()
   readonly #changed = new Map<NoteId, Note>()
   /** The notes of `#changed` that were not scanned since the last reset. */
-  readonly #unseen = new Set<NoteId>()
-  /** Evicted notes without known links. They may still link to a file whose name has no ending. */
-  #unsure: EvictedNote[] = []
+  readonly #neverScanned = new Set<NoteId>()
+  /** Evicted notes whose summary lists no file links. They may still link to a file whose name has no extension. */
+  #evictedToScan: EvictedNote[] = []
 
-  constructor(areFiles: () => boolean, names: () => FileNames, notes: () => Iterable<HeldNote>) {
-    this.#areFiles = areFiles
+  constructor(hasFiles: () => boolean, names: () => FileNames, notes: () => Iterable<HeldNote>) {
+    this.#hasFiles = hasFiles
     this.#names = names
     this.#notes = notes
   }
@@ -49,41 +53,41 @@ export class NoteLinks {
   reset(): void {
     this.#links.clear()
     this.#changed.clear()
-    this.#unseen.clear()
-    this.#unsure = []
-    this.#isOn = this.#areFiles()
-    if (!this.#isOn) return
+    this.#neverScanned.clear()
+    this.#evictedToScan = []
+    this.#isTracking = this.#hasFiles()
+    if (!this.#isTracking) return
     for (const note of this.#notes()) {
       if (isLoaded(note)) {
         this.#changed.set(note.id, note)
-        this.#unseen.add(note.id)
-      } else if (note.body.fileLinks.length === 0) this.#unsure.push(note)
+        this.#neverScanned.add(note.id)
+      } else if (note.body.fileLinks.length === 0) this.#evictedToScan.push(note)
       else this.#links.set(note.id, { home: homeOfNote(note.origin), links: note.body.fileLinks })
     }
   }
 
-  /** The evicted notes that must be read and passed to `scan`; each is returned once. */
-  takeUnsure(): readonly EvictedNote[] {
-    return this.#unsure.length > 0 && this.#names().mayBeLinkedFrom('')
-      ? this.#unsure.splice(0)
+  /** Once a file without an extension exists, returns the evicted notes that must be loaded and passed to `scan`. Each is returned once. */
+  takeEvictedToScan(): readonly EvictedNote[] {
+    return this.#evictedToScan.length > 0 && this.#names().mayBeLinkedFrom('')
+      ? this.#evictedToScan.splice(0)
       : []
   }
 
-  applied(note: Note): void {
-    if (this.#areFiles()) this.#changed.set(note.id, note)
+  onApplied(note: Note): void {
+    if (this.#hasFiles()) this.#changed.set(note.id, note)
   }
 
-  purged(id: NoteId): void {
+  onPurged(id: NoteId): void {
     this.#changed.delete(id)
-    this.#unseen.delete(id)
+    this.#neverScanned.delete(id)
     this.#links.delete(id)
   }
 
-  /** Scans texts that have changed. False if some are left for another call. */
-  settle(): boolean {
+  /** Scans a slice of the changed texts. Returns false if some are left for another call. */
+  scanChanged(): boolean {
     let length = 0
     for (const note of this.#changed.values()) {
-      if (length >= settleLengthMax) return false
+      if (length >= sliceLengthMax) return false
       length += note.body.length
       this.scan(note)
     }
@@ -93,7 +97,7 @@ export class NoteLinks {
   /** The notes that may link to files. */
   *noteIds(): Iterable<NoteId> {
     // A generator, so that a start, which has no listener yet, scans no text.
-    if (!this.#isOn) this.reset() // the first file may have come since the notes were loaded
+    if (!this.#isTracking) this.reset() // the first file may have come since the notes were loaded
     yield* this.#links.keys()
     for (const { id, body } of this.#changed.values()) {
       if (!this.#links.has(id) && this.#names().mayBeLinkedFrom(body)) yield id
@@ -101,14 +105,14 @@ export class NoteLinks {
   }
 
   filesOf(id: NoteId): readonly FileRecord[] {
-    if (!this.#areFiles()) return []
-    if (!this.#isOn) this.reset() // the first file was just added
+    if (!this.#hasFiles()) return []
+    if (!this.#isTracking) this.reset() // the first file was just added
     const changed = this.#changed.get(id)
     if (
       changed !== undefined &&
-      (changed.body.length <= eagerScanLengthMax || this.#unseen.has(id))
+      (changed.body.length <= eagerScanLengthMax || this.#neverScanned.has(id))
     ) {
-      this.#unseen.delete(id)
+      this.#neverScanned.delete(id)
       if (this.#names().mayBeLinkedFrom(changed.body)) this.scan(changed)
       else this.#links.delete(id)
     }
@@ -124,7 +128,7 @@ export class NoteLinks {
 
   scan({ id, body, origin, fields }: Note): void {
     this.#changed.delete(id)
-    this.#unseen.delete(id)
+    this.#neverScanned.delete(id)
     const links = fileLinksIn(asMarkdown(dataKindOf(fields), body))
     if (links.length === 0) this.#links.delete(id)
     else this.#links.set(id, { home: homeOfNote(origin), links })

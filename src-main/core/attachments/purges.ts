@@ -1,4 +1,7 @@
-/** Cleans up after files are deleted permanently: their bytes are removed, unless an unsent edit of this device links to them. */
+/**
+ * Removes the bytes of purged (permanently deleted) files. If a pending edit on this device adds a link to such a file, the file is rescued
+ * instead: its name is added again.
+ */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
@@ -16,7 +19,7 @@ import type { Naming } from './naming.ts'
 import { proposeAgainMs } from './naming-ports.ts'
 
 export interface PurgesPorts {
-  /** This membership is beside the current one, and shares its contents. */
+  /** True for a second membership that is open during a join. It shares the content store with the current one. */
   readonly isBeside: boolean
   readonly contents: Contents
   readonly clock: Clock
@@ -38,7 +41,7 @@ interface Files {
   /** Whether the file has left the table because it was renamed or became a note. */
   hasMoved(file: FileRecord): boolean
   /** Called after a content was removed. */
-  removed(): void
+  onRemoved(): void
 }
 
 export class Purges {
@@ -48,8 +51,8 @@ export class Purges {
   readonly #purged = new Set<string>()
   /** Purged files that get their names back, by `fileKey`, until that is durable. */
   readonly #rescued = new Map<string, NamedFile>()
-  #rescueAt = 0
-  /** The keys of the files that this device is purging: its own user knows its unsent links. */
+  #nextRescueAt = 0
+  /** The keys of the files that the local user is purging. They are not rescued, because that user can see the pending links. */
   readonly #purging = new Set<string>()
 
   constructor(ports: PurgesPorts, files: Files) {
@@ -63,7 +66,7 @@ export class Purges {
   }
 
   /** Runs a purge that this device's user has requested. That file is not rescued. */
-  byUser(record: FileRecord, purge: () => Promise<boolean>): Promise<boolean> {
+  runUserPurge(record: FileRecord, purge: () => Promise<boolean>): Promise<boolean> {
     this.#purging.add(fileKey(record))
     return purge().finally(() => this.#purging.delete(fileKey(record)))
   }
@@ -74,8 +77,8 @@ export class Purges {
   }
 
   /**
-   * Gives a purged file its name back if this device holds the bytes and has an unsent link to it: whoever deleted the file could
-   * not know of that link. Must see the pending edits before they are confirmed.
+   * Gives a purged file its name back if this device holds the bytes and has a pending link to it: whoever deleted the file could not know
+   * of that link. Call it before the documents learn that their pending edits are committed.
    */
   rescue(records: readonly FileRecord[]): void {
     const here = this.#files.here()
@@ -86,14 +89,14 @@ export class Purges {
         !this.#purging.has(fileKey(file)) &&
         !this.#files.hasMoved(file),
     )
-    for (const { source, path, hash, size, type } of this.#newlyLinked(purged)) {
+    for (const { source, path, hash, size, type } of this.#findNewlyLinked(purged)) {
       this.#rescued.set(fileKey({ source, path }), { source, path, hash, size, type })
     }
     void this.#nameRescued()
   }
 
-  /** A link that was in the committed text already does not count: that file was deleted knowingly. */
-  #newlyLinked(purged: readonly FileRecord[]): ReadonlySet<FileRecord> {
+  /** Finds the files to which pending edits add links. A link in the committed text does not count: that file was deleted knowingly. */
+  #findNewlyLinked(purged: readonly FileRecord[]): ReadonlySet<FileRecord> {
     const { pending, state } = this.#ports
     const byKey = new Map(purged.map((record) => [fileKey(record), record]))
     const found = new Set<FileRecord>()
@@ -105,9 +108,11 @@ export class Purges {
       const before = countLinks(
         state().purged.has(document.noteId) ? '' : document.pending.baseText,
       )
-      const brought = countLinks(broughtText(document, state().notes.get(document.noteId)))
+      const committed = countLinks(
+        textAfterCommittedParcels(document, state().notes.get(document.noteId)),
+      )
       for (const [link, count] of countLinks(document.text)) {
-        if (count <= Math.max(before.get(link) ?? 0, brought.get(link) ?? 0)) continue
+        if (count <= Math.max(before.get(link) ?? 0, committed.get(link) ?? 0)) continue
         names ??= new FileNames([
           ...purged.map((record) => ({ ...record, state: 'active' as const })),
           ...this.#files.records(),
@@ -123,49 +128,57 @@ export class Purges {
   async #nameRescued(): Promise<void> {
     const { clock, log } = this.#ports
     const { naming } = this.#files
-    if (this.#rescued.size === 0 || clock.now() < this.#rescueAt) return
-    this.#rescueAt = Number.POSITIVE_INFINITY
+    if (this.#rescued.size === 0 || clock.now() < this.#nextRescueAt) return
+    this.#nextRescueAt = Number.POSITIVE_INFINITY
     const files = [...this.#rescued.values()]
     try {
       await naming.assignAll(files.filter((file) => naming.statusOf(file) !== 'has'))
       for (const file of files) this.#rescued.delete(fileKey(file))
-      this.#rescueAt = 0
-      await this.#nameRescued() // those found meanwhile
+      this.#nextRescueAt = 0
+      await this.#nameRescued() // More files may have been rescued during the write.
     } catch (error) {
       log.warn(
         `files: cannot restore a deleted file that a note links to; will retry: ${String(error)}`,
       )
-      this.#rescueAt = clock.now() + proposeAgainMs
+      this.#nextRescueAt = clock.now() + proposeAgainMs
     }
   }
 
   /**
-   * Removes the purged contents that no committed or pending name refers to. Waits until the whole log is applied: a start replays
-   * old purges, and a later entry may name the content again. A membership beside the current one frees nothing: that one may have
-   * the same content under a name.
+   * Removes the purged contents that no committed or pending name refers to. Waits until the whole log is applied: a start replays old
+   * purges, and a later entry may name the content again. A second membership (`isBeside`) removes nothing, because the current one may
+   * still use the content.
    */
   #removeUnnamed(): void {
     const { contents, log, applied, logged, isBeside } = this.#ports
-    const { naming, here, records, removed } = this.#files
+    const { naming, here, records, onRemoved } = this.#files
     if (this.#purged.size === 0 || isBeside || here() === null || applied() < logged()) return
     if (this.#rescued.size > 0) return
     for (const { hash } of records()) this.#purged.delete(hash)
     for (const hash of this.#purged) {
-      if (naming.needs(hash)) continue
+      if (naming.needsContent(hash)) continue
       this.#purged.delete(hash)
-      contents.remove(hash).then(removed, (error: unknown) => log.warn(`files: ${String(error)}`))
+      contents.remove(hash).then(onRemoved, (error: unknown) => log.warn(`files: ${String(error)}`))
     }
   }
 }
 
-/** The text after those parcels that another holder has brought to the group. After a snapshot, the document does not know that yet. */
-function broughtText({ pending: { carried } }: Document, note: HeldNote | undefined): string {
+/**
+ * The text after the parcels (shared pending edits) that another device has already committed. Right after a snapshot, the document still
+ * lists them as pending.
+ */
+function textAfterCommittedParcels(
+  { pending: { carried } }: Document,
+  note: HeldNote | undefined,
+): string {
   if (carried === undefined || note === undefined || !isLoaded(note)) return ''
   const standingOf = standingIn(note, [])
-  const open = carried.parcels.findIndex((each) =>
+  const firstPending = carried.parcels.findIndex((each) =>
     ['waiting', 'displaced'].includes(standingOf(each)),
   )
-  return open === 0 ? '' : textAfterParcels(carried, open < 0 ? carried.parcels.length : open)
+  return firstPending === 0
+    ? ''
+    : textAfterParcels(carried, firstPending < 0 ? carried.parcels.length : firstPending)
 }
 
 function countLinks(text: string): ReadonlyMap<string, number> {

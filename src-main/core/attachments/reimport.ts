@@ -1,4 +1,7 @@
-/** Takes in a canvas or a base that is imported again, without taking back what was changed in Quire. */
+/**
+ * Imports a canvas or a base again without undoing what was changed in Quire. It is a three-way merge, whose base is the content of the
+ * previous import. Each import leaves that content in the trash for the next one.
+ */
 
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
@@ -14,7 +17,7 @@ import { copyKindOf } from '../../../src-shared/files/replacing.ts'
 import { merge, mergeCanvas } from '../../../src-shared/merging/merge.ts'
 import type { Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
-import { canvasText } from './canvases.ts'
+import { readCanvasText } from './canvases.ts'
 import { type DataFile, isDataFile } from './data-notes/data-files.ts'
 import type { DataWriter } from './data-notes/data-writer.ts'
 import { isReadableFile } from './data-notes/file-identity.ts'
@@ -30,10 +33,10 @@ interface Files extends Pick<FileWriter, 'replace'> {
   stream(hash: string, from: number, to: number): AsyncIterable<Uint8Array>
 }
 
-/** `outdated`: Quire has had this content before. `conflict`: it was put beside Quire's. */
+/** `outdated`: the file has had this content before, so nothing changes. `conflict`: the content was saved as a conflict copy. */
 export type Reimported = 'outdated' | 'replaced' | 'merged' | 'conflict'
 
-/** `present`: what this device shows under the file's name. The bytes of `file` must be stored. */
+/** `present` is what this device shows under the file's name. The bytes of `file` must be stored already. */
 export async function reimport(
   ports: Ports,
   files: Files,
@@ -42,7 +45,7 @@ export async function reimport(
 ): Result<Reimported> {
   const { naming } = files
   const all = [...ports.state().files.values(), ...naming.records, ...naming.replacements.records]
-  // A note may have been renamed since.
+  // A data note may have been renamed since, but the copies of its former contents keep the imported path.
   const { source, path } = isDataFile(present) ? file : present
   const named = { ...file, source, path }
   const kindOf = (record: FileRecord) => copyKindOf(addressOf(record), addressOf(named))
@@ -52,22 +55,22 @@ export async function reimport(
   if (versions.some(({ hash }) => hash === file.hash)) return ok('outdated')
 
   const last = versions.findLast((record) => kindOf(record) === 'imported')
-  const taken = isDataFile(present)
-    ? await intoNote(
+  const result = isDataFile(present)
+    ? await importIntoNote(
         files,
         named,
         present,
-        last?.hash ?? (await firstHashOf(files, named, present, versions)),
+        last?.hash ?? (await findFirstImportHash(files, named, present, versions)),
       )
-    : await intoAttachment(ports, files, named, present, last ?? firstOf(versions))
-  if (!taken.ok || taken.value === 'outdated') return taken
-  if (taken.value === 'conflict') await files.dataWriter.addCopy(named, 'conflict')
-  // The base of the next import.
-  await naming.broughtTrash.add([await files.dataWriter.addCopy(named, 'imported')])
-  return taken
+    : await importIntoAttachment(ports, files, named, present, last ?? oldestOf(versions))
+  if (!result.ok || result.value === 'outdated') return result
+  if (result.value === 'conflict') await files.dataWriter.addCopy(named, 'conflict')
+  // Keep the imported content as the merge base for the next import.
+  await naming.pendingTrash.add([await files.dataWriter.addCopy(named, 'imported')])
+  return result
 }
 
-async function intoNote(
+async function importIntoNote(
   { dataWriter }: Files,
   file: NamedFile,
   present: DataFile,
@@ -87,8 +90,11 @@ async function intoNote(
   return written.ok ? ok(base === ours ? 'replaced' : 'merged') : written
 }
 
-/** A note was made from the first import, unless the attachment had been replaced before. */
-async function firstHashOf(
+/**
+ * The hash of the first imported content, or null if it is unknown. That is the text that the note was created from, unless the file had
+ * been replaced while it was still an attachment.
+ */
+async function findFirstImportHash(
   { dataWriter }: Files,
   file: NamedFile,
   present: DataFile,
@@ -101,11 +107,11 @@ async function firstHashOf(
   }
   const { origin, createdAt } = dataWriter.metadataOf(present.note)
   if (earlier.length === 0) return origin?.imported.text ?? null
-  const first = firstOf(earlier)
+  const first = oldestOf(earlier)
   return first !== null && first.at < createdAt ? first.hash : null
 }
 
-async function intoAttachment(
+async function importIntoAttachment(
   ports: Ports,
   files: Files,
   file: NamedFile,
@@ -121,14 +127,14 @@ async function intoAttachment(
   return done.ok ? ok(isUnchanged ? 'replaced' : 'merged') : done
 }
 
-/** The content that the first import brought. Null: unknown, because a move to another group has given the versions new times. */
-function firstOf([first, second]: readonly FileRecord[]): FileRecord | null {
+/** The oldest of these sorted versions. Returns null if their order is unknown, because a move to another group gave them new times. */
+function oldestOf([first, second]: readonly FileRecord[]): FileRecord | null {
   if (first === undefined || second === undefined) return first ?? null
   const isOlderThanItsCopy = copyKindOf(addressOf(second), addressOf(first)) !== null
   return first.at === second.at || isOlderThanItsCopy ? null : first
 }
 
-/** Quire's side wins where both have moved a card. Null: a content is missing or no canvas. */
+/** Quire's side wins where both have moved a card. Returns null if a content is missing or is not a canvas. */
 async function mergeContents(
   { contents }: Ports,
   files: Files,
@@ -138,7 +144,7 @@ async function mergeContents(
   const [base, theirs, ours] = await Promise.all(
     versions.map(async ({ hash }) => {
       await files.fetchNow(hash)
-      return canvasText(contents, hash)
+      return readCanvasText(contents, hash)
     }),
   )
   return base && theirs && ours ? mergeCanvas(base, theirs, ours) : null

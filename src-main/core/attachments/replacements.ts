@@ -1,3 +1,12 @@
+/**
+ * Commits replacements: new contents for existing attachments. Each is saved in a durable queue, and proposed until it is applied. This
+ * device shows the newest pending content meanwhile.
+ *
+ * [P5] The replacements of one name are committed one at a time, in the order in which they were saved, and each once.
+ *
+ * If the group has changed a canvas meanwhile, the two changes are merged. The result overwrites the stored replacement before it is
+ * proposed, so that a restart cannot merge twice.
+ */
 import {
   addressOf,
   type FileRecord,
@@ -16,37 +25,32 @@ import { membersBehind } from '../../logic/replicated/format.ts'
 import { DurableQueue } from './durable-queue.ts'
 import { waitsForGroup, waitsForUpdate } from './errors.ts'
 import { pendingRecordOf } from './file-commands.ts'
-import { type BasedFile, mayMerge, withMerged } from './merged-contents.ts'
+import { type BasedFile, mayMerge, mergeAndStore } from './merged-contents.ts'
 import { proposeAgainMs, type QueuePorts } from './naming-ports.ts'
 import { replacementFiles } from './queue-formats.ts'
 
 interface Pending {
-  /** In the name of its file. */
+  /** The replacement's number in the durable queue. */
   readonly number: number
   readonly replacement: Replacement
   /** The file as this device shows it meanwhile. */
   readonly record: FileRecord
-  /** The `changedAt` of the name's record when it was last looked at. */
-  base: number | null
+  /** The `changedAt` of the committed record at the last check. When that changes, the proposal has either been applied or is stale. */
+  seenIndex: number | null
   proposedAt: number
   isMerging: boolean
-  /** A content of the name with which it cannot be merged. */
-  unmergedHash: string | null
+  /** A committed content with which the merge has failed. That content will be kept as a conflict copy. */
+  unmergeableHash: string | null
 }
 
-/**
- * New contents for existing names. Each is stored durably, and proposed until it is applied.
- *
- * [P5] The replacements of one name are committed one at a time, in the order in which they were saved, and each once.
- * A canvas that the group has changed meanwhile is merged first, and the result takes its place on the disk before it is proposed.
- */
 export class Replacements {
   readonly #ports: QueuePorts
   readonly #stored: DurableQueue<Replacement>
   /** By `fileKey`, oldest first. No queue is empty. */
   readonly #byName = new Map<string, Pending[]>()
-  #lastMs = 0
-  #reported = ''
+  #lastTimestampMs = 0
+  /** The outdated members at the last tick, to notice when `blocker` changes. */
+  #lastOutdated = ''
   #hasReplayed = false
 
   constructor(ports: QueuePorts) {
@@ -54,7 +58,7 @@ export class Replacements {
     this.#stored = new DurableQueue(ports, replacementFiles)
   }
 
-  /** Loads what an earlier run left uncommitted. `names`: the files in `names/`. */
+  /** Loads what an earlier run left uncommitted. `listing` has the names of the files in `names/`. */
   open(listing: readonly string[]): Promise<void> {
     return this.#stored.open(listing, (number, replacement) => this.#enqueue(number, replacement))
   }
@@ -63,12 +67,11 @@ export class Replacements {
     return this.#byName.size > 0
   }
 
-  /** In order for each name. */
+  /** All pending replacements, oldest first for each name. */
   get pending(): readonly Replacement[] {
     return [...this.#byName.values()].flat().map(({ replacement }) => replacement)
   }
 
-  /** Every pending content. */
   get records(): readonly FileRecord[] {
     return [...this.#byName.values()].flat().map(({ record }) => record)
   }
@@ -85,11 +88,12 @@ export class Replacements {
   /** The pending contents as files with free names of their own, for a backup. */
   get copies(): readonly NamedFile[] {
     const { files } = this.#ports.state()
-    const given = new Set<string>()
-    const isTaken = (key: string) => files.has(key) || given.has(key) || this.#ports.isUnnamed(key)
+    const assigned = new Set<string>()
+    const isTaken = (key: string) =>
+      files.has(key) || assigned.has(key) || this.#ports.isNamePending(key)
     return this.pending.map(({ file, at }) => {
       const copy = { ...file, path: pathBeside(file, `saved ${at.slice(0, 10)}`, isTaken) }
-      given.add(fileKey(copy))
+      assigned.add(fileKey(copy))
       return copy
     })
   }
@@ -100,7 +104,7 @@ export class Replacements {
     return behind.filter(({ id }) => id !== this.#ports.selfId).map(({ name }) => name)
   }
 
-  /** Asks the user for an update, if a replacement waits for one. */
+  /** The message that asks the user to update other devices, if a replacement is waiting for that. */
   get blocker(): Text | null {
     const [first] = this.latest
     return first === undefined || this.outdated.length === 0 ? null : this.reasonFor(first)
@@ -117,8 +121,8 @@ export class Replacements {
   async add(file: NamedFile, baseHash: string): Promise<void> {
     const { clock, selfId } = this.#ports
     // The time identifies a replacement, so two never get the same.
-    this.#lastMs = Math.max(Date.parse(clock.wall()), this.#lastMs + 1)
-    const at = new Date(this.#lastMs).toISOString()
+    this.#lastTimestampMs = Math.max(Date.parse(clock.wall()), this.#lastTimestampMs + 1)
+    const at = new Date(this.#lastTimestampMs).toISOString()
     const replacement = { client: selfId, at, file, baseHash }
     this.#enqueue(await this.#stored.save(replacement), replacement)
     this.tick()
@@ -126,7 +130,7 @@ export class Replacements {
 
   /** Takes over the pending replacements of this device's former membership. */
   async adopt(replacements: readonly Replacement[]): Promise<void> {
-    // Once one is pending, all later ones of its name are: what the name holds now says nothing about them.
+    // Only the first ones of a name can be committed already. A later one may merely go back to the content that the name has now.
     for (const each of replacements) {
       const isFirst = !this.#byName.has(fileKey(each.file))
       if (isFirst && isCarriedOut(this.#ports.state().files, each)) continue
@@ -134,7 +138,7 @@ export class Replacements {
     }
   }
 
-  /** Removes the first replacements of a name, because a note or another name has taken them in. */
+  /** Removes the oldest replacements of a name, after they were merged into a data note or queued under the file's new name. */
   async drop(replacements: readonly Replacement[]): Promise<void> {
     for (const { file, at } of replacements) {
       const queue = this.#byName.get(fileKey(file)) ?? []
@@ -151,24 +155,25 @@ export class Replacements {
   tick(): void {
     const { applied, savedCommit, changed } = this.#ports
     this.#stored.sweep()
-    // A start that still replays its log sees names as they were earlier. Later on, the saved commit is ahead whenever
-    // several entries are committed at once, and an applied replacement must not be listed as waiting meanwhile.
+    // Wait for the replay at start, during which the table is outdated. This is checked only once: later, the saved commit is ahead
+    // whenever several entries commit together, and an applied replacement must not be listed as pending meanwhile.
     this.#hasReplayed ||= applied() >= savedCommit()
     if (!this.hasPending || !this.#hasReplayed) return
     for (const [key, queue] of this.#byName) this.#advance(key, queue)
     const outdated = this.outdated.join('\n')
-    if (outdated === this.#reported) return
-    this.#reported = outdated
+    if (outdated === this.#lastOutdated) return
+    this.#lastOutdated = outdated
     changed()
   }
 
+  /** Retires the applied replacements of one name, and then proposes or merges the next. */
   #advance(key: string, queue: Pending[]): void {
-    const { state, clock, applied, isLed, isUnnamed, propose, changed } = this.#ports
+    const { state, clock, applied, isLed, isNamePending, propose, changed } = this.#ports
     if (queue[0]?.isMerging) return
     const { files } = state()
-    const base = files.get(key)?.changedAt ?? 0
-    for (let head = queue[0]; head !== undefined && head.base !== base; head = queue[0]) {
-      head.base = base
+    const index = files.get(key)?.changedAt ?? 0
+    for (let head = queue[0]; head !== undefined && head.seenIndex !== index; head = queue[0]) {
+      head.seenIndex = index
       head.proposedAt = Number.NEGATIVE_INFINITY
       if (!isCarriedOut(files, head.replacement)) break
       queue.shift()
@@ -178,18 +183,19 @@ export class Replacements {
     }
     const [head] = queue
     if (head === undefined || clock.now() - head.proposedAt < proposeAgainMs) return
-    if (!isLed() || membersBehind(state(), 3).length > 0 || isUnnamed(key)) return
+    if (!isLed() || membersBehind(state(), 3).length > 0 || isNamePending(key)) return
     if (this.#ports.dataFileAt?.(key)) return // `Conversion` merges it into that note.
     if (this.#ports.formerlyAt?.(key)) return // `FileRenames` gives it the new path.
     head.proposedAt = clock.now()
-    const present = files.get(key)
-    const isNews = present?.state === 'active' && present.hash !== head.unmergedHash
-    if (isNews && mayMerge(head.replacement, present)) return void this.#merge(key, queue, present)
-    propose(encodeReplace(replaceCommand(files, head.replacement))) // rejected or lost: it is proposed again
+    const committed = files.get(key)
+    const isUntried = committed?.state === 'active' && committed.hash !== head.unmergeableHash
+    if (isUntried && mayMerge(head.replacement, committed))
+      return void this.#merge(key, queue, committed)
+    propose(encodeReplace(replaceCommand(files, head.replacement))) // A later tick retries if this is lost or rejected.
   }
 
   /** Merges the head of the queue with the group's content. Whatever interrupts that, it is tried again after `proposeAgainMs`. */
-  async #merge(key: string, queue: Pending[], present: FileRecord): Promise<void> {
+  async #merge(key: string, queue: Pending[], committed: FileRecord): Promise<void> {
     const { disk, contents, log, state, catchUp, fetchNow, isClosed, changed } = this.#ports
     const head = queue[0] as Pending
     const store = async (merged: BasedFile): Promise<void> => {
@@ -202,15 +208,16 @@ export class Replacements {
     head.isMerging = true
     try {
       // After a start, the name may still have a content that is older than the writer's base.
-      if (!(await catchUp()) || state().files.get(key)?.changedAt !== present.changedAt) return
-      await fetchNow(present.hash)
-      // A note merges bases too, and lists conflicts.
-      if (await this.#ports.becomesNote?.(present)) return
-      if (isClosed() || (await withMerged(contents, head.replacement, present.hash, store))) return
-      head.unmergedHash = present.hash
+      if (!(await catchUp()) || state().files.get(key)?.changedAt !== committed.changedAt) return
+      await fetchNow(committed.hash)
+      // Leave the merge to the data note, which can also merge `.base` files and list conflicts.
+      if (await this.#ports.becomesNote?.(committed)) return
+      if (isClosed() || (await mergeAndStore(contents, head.replacement, committed.hash, store)))
+        return
+      head.unmergeableHash = committed.hash
       head.proposedAt = Number.NEGATIVE_INFINITY
     } catch (error) {
-      log.warn(`files: ${addressOf(present)} cannot be merged; will retry: ${String(error)}`)
+      log.warn(`files: ${addressOf(committed)} cannot be merged; will retry: ${String(error)}`)
     } finally {
       head.isMerging = false
     }
@@ -218,7 +225,7 @@ export class Replacements {
 
   #enqueue(number: number, replacement: Replacement): void {
     const key = fileKey(replacement.file)
-    this.#lastMs = Math.max(this.#lastMs, Date.parse(replacement.at))
+    this.#lastTimestampMs = Math.max(this.#lastTimestampMs, Date.parse(replacement.at))
     const queue = this.#byName.get(key) ?? []
     queue.push(pendingOf(number, replacement))
     this.#byName.set(key, queue)
@@ -231,9 +238,9 @@ function pendingOf(number: number, replacement: Replacement): Pending {
     number,
     replacement,
     record: pendingRecordOf(replacement, replacement.file),
-    base: null,
+    seenIndex: null,
     proposedAt: Number.NEGATIVE_INFINITY,
     isMerging: false,
-    unmergedHash: null,
+    unmergeableHash: null,
   }
 }

@@ -1,4 +1,4 @@
-/** Small attachments that the window edits as text: bases and canvases. */
+/** Reads, replaces and creates canvases and bases as text, whether they are stored as attachments or as data notes. */
 
 import {
   type DataKind,
@@ -45,7 +45,7 @@ interface NewDataFile {
 export interface NewText {
   readonly path: string
   readonly text: string
-  /** The content that the writer started from. Any other that the file has by then is merged with it, or kept beside it. */
+  /** The content that the writer started from. If the file has changed since, that change is merged, or kept as a conflict copy. */
   readonly baseHash: string
 }
 
@@ -80,7 +80,7 @@ export async function readText(
   return text.length > lengthMaxOf(path) ? { kind: 'too-large' } : { kind: 'text', hash, text }
 }
 
-/** What `rewrite` would change in the files of one type. Those in Trash, and those that cannot be read here, are left out. */
+/** Returns the texts that `rewrite` changes among the files of one type, without saving them. Skips trashed and unreadable files. */
 export async function planTexts(
   attachments: Attachments,
   isOfType: (record: FileRecord) => boolean,
@@ -119,8 +119,8 @@ export async function replaceText(
 }
 
 /**
- * Adds a canvas or a base under this name or a similar one: as a note, if the group has those. Resolves when it is durable on this
- * device.
+ * Adds a canvas or a base under this name or a similar one. It becomes a data note if the group's format allows that, and an attachment
+ * otherwise. Resolves when it is durable on this device.
  */
 export async function addText(
   { attachments, self, machine, writes }: CreatingParts,

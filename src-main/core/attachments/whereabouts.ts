@@ -1,4 +1,7 @@
-/** Which devices hold which files, for badges, lists and warnings. */
+/**
+ * Tells which devices hold a file, for badges, lists and warnings. The evidence is the peers' reports for a committed file (`Holders`),
+ * their replies to offers for a pending one (`Exchange`), and their log positions for a data note.
+ */
 import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import type { FileNames } from '../../../src-shared/files/links.ts'
@@ -14,7 +17,7 @@ import type { Holders } from './holders.ts'
 import type { Naming } from './naming.ts'
 import type { NoteLinks } from './note-links.ts'
 
-interface ShownFiles {
+interface VisibleFiles {
   readonly naming: Naming
   readonly links: NoteLinks
   readonly names: FileNames
@@ -27,23 +30,23 @@ interface Parts {
   /** Hashes of the contents on this device; null until they have been listed. */
   here(): ReadonlySet<string> | null
   /** The files without the data notes. */
-  attached(): Iterable<FileRecord>
+  attachmentRecords(): Iterable<FileRecord>
 }
 
 export class Whereabouts {
   readonly #ports: AttachmentsPorts
-  readonly #files: ShownFiles
+  readonly #files: VisibleFiles
   readonly #parts: Parts
 
-  constructor(ports: AttachmentsPorts, files: ShownFiles, parts: Parts) {
+  constructor(ports: AttachmentsPorts, files: VisibleFiles, parts: Parts) {
     this.#ports = ports
     this.#files = files
     this.#parts = parts
   }
 
   /**
-   * The number of files with changes that only this device has: new contents, and new canvases and bases. Other new files come
-   * with an edit of the note that links to them.
+   * The number of files with changes that only this device has: new contents, and new canvases and bases. Other new files are left out,
+   * because the edit of the note that links to them is counted already.
    */
   get unsentCount(): number {
     const { hasPending, unshared, carried, replacements } = this.#files.naming
@@ -69,13 +72,13 @@ export class Whereabouts {
         .every((file) => isDataFile(file) || this.#parts.holders.has(member, file))
   }
 
-  /** Those of the members that are known to hold every file that the text links to, pending ones included. */
+  /** Filters `members` to those that are known to hold every file that the text links to, pending files included. */
   withFilesOf(text: string, home: LinkHome, members: readonly DeviceId[]): DeviceId[] {
     const files = members.length === 0 ? [] : [...this.#files.names.usedBy(text, home)]
     return members.filter((id) => files.every((file) => isDataFile(file) || this.#holds(id, file)))
   }
 
-  /** This device has the file's bytes, and the member has not confirmed that it has them too. */
+  /** Whether this device has the file's bytes, and the member has not confirmed that it has them too. */
   isUnconfirmedBy(member: DeviceId, record: FileRecord): boolean {
     return (
       !isDataFile(record) &&
@@ -116,6 +119,7 @@ export class Whereabouts {
     }
   }
 
+  /** Undoes the alias under which the pending files of a removed device are committed. */
   #authorOf({ client }: FileRecord): DeviceId {
     const { members } = this.#ports.state()
     if (members.has(client)) return client
@@ -125,7 +129,7 @@ export class Whereabouts {
   /** Names of the files that this member may hold and no other member is known to hold. */
   onlyOn(member: DeviceId): readonly string[] {
     const others = this.#ports.memberIds().filter((id) => id !== member)
-    return [...this.#parts.attached()]
+    return [...this.#parts.attachmentRecords()]
       .filter((record) => this.#parts.holders.mayHave(member, record))
       .filter((record) => !others.some((id) => this.#parts.holders.has(id, record)))
       .map(({ path }) => nameOf(path))

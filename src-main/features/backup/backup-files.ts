@@ -29,7 +29,7 @@ import {
   versionOfText,
 } from '../../core/attachments/data-notes/file-versions.ts'
 import { shownFiles } from '../../core/attachments/former-paths.ts'
-import { unnamed } from '../../core/attachments/migrate-files.ts'
+import { placeholderMetadata } from '../../core/attachments/migrate-files.ts'
 import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
 import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
 import { headerBytes } from '../../storage/history-files/frames.ts'
@@ -58,7 +58,7 @@ export class BackupFiles {
     this.#backup = backup
     this.#saved = saved
     for (const file of [
-      ...additions.map((each) => ({ ...each, ...unnamed })),
+      ...additions.map((each) => ({ ...each, ...placeholderMetadata })),
       ...shownFiles(backup.state.files),
     ]) {
       this.#records.set(fileKey(file), file)

@@ -17,7 +17,11 @@ import { headOf } from '../../../src-shared/notes/title.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { DataIntake, type IntakeGroup } from '../../core/attachments/data-notes/data-intake.ts'
-import { type MigratedData, migrateFiles, nameIn } from '../../core/attachments/migrate-files.ts'
+import {
+  type MigratedData,
+  migrateFiles,
+  toNamedFile,
+} from '../../core/attachments/migrate-files.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
@@ -167,7 +171,7 @@ async function restoreData(
   const versions = () => files.versionsOf(data, intake.slice, isShared)
   const brought = { file, text, versions, ...(isNote && { origin: data.origin }) }
   const isOrdinary = isChosen && isNote && attachments.dataFiles.of(id) !== null
-  let now = isOrdinary ? null : await intake.take(brought, isChosen)
+  let now = isOrdinary ? null : await intake.migrate(brought, isChosen)
   if (now === null && isNote) {
     const { title } = intake.freeNameFor(file, (key) => files.has(key)) ?? data
     await restoreNote(member, member.writes(), id, { ...data, text, title }, hasDetails)
@@ -253,7 +257,7 @@ async function withFilesRestored(
   const { attachments, identity } = member
   const { state } = backup
   const shown = all.linkedFrom(draft)
-  const files = shown.attachments.filter(({ hash }) => !damaged.has(hash)).map(nameIn)
+  const files = shown.attachments.filter(({ hash }) => !damaged.has(hash)).map(toNamedFile)
   const records = shown.data.map(({ file }) => file).filter(isDataFile)
   const data = async (): Promise<MigratedData> => ({ records, arrived, isDone: () => false })
   const stored: string[] = []
@@ -266,7 +270,7 @@ async function withFilesRestored(
     const from = { clusterId: identity.clusterId, state, pendingFiles: files }
     return (await migrateFiles(from, member, { index: 0, notes: [] }, data))(draft)
   } finally {
-    for (const hash of stored) attachments.named(hash)
+    for (const hash of stored) attachments.unpin(hash)
   }
 }
 

@@ -4,7 +4,7 @@ import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { pathBeside } from '../../../src-shared/files/replacing.ts'
 import { formerContents } from '../../core/attachments/data-notes/file-versions.ts'
-import { unnamed } from '../../core/attachments/migrate-files.ts'
+import { placeholderMetadata } from '../../core/attachments/migrate-files.ts'
 import type { OpenedBackup } from './read.ts'
 
 export interface SavedFile {
@@ -28,7 +28,7 @@ export function splitPendingFiles(
   const additions: NamedFile[] = []
   const saved = new Map<string, SavedFile>()
   const files = [
-    ...pendingFiles.map((file) => ({ ...file, ...unnamed })),
+    ...pendingFiles.map((file) => ({ ...file, ...placeholderMetadata })),
     ...state.files.values(),
   ].filter(({ path }) => dataKindOfPath(path) !== null)
   for (const copy of pendingFiles) {

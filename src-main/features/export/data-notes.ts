@@ -3,7 +3,7 @@ import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { type FileRecord, sourceOf } from '../../../src-shared/files/file.ts'
 import { kindBytes, typeOf } from '../../../src-shared/files/media.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import {
   type ExportedNote,
   exportPaths,
@@ -11,7 +11,7 @@ import {
 } from '../../core/note-files/export-paths.ts'
 
 /** Adds the data notes that the files lack: selected ones in Trash, and those of a device that does not open. */
-export function withDataNotes(files: FilesOut, notes: readonly ExportedNote[]): FilesOut {
+export function withDataNotes(files: ExportedFiles, notes: readonly ExportedNote[]): ExportedFiles {
   const records = [...files.records].filter(({ state }) => state === 'active')
   const listed = new Set(records.map(({ note }) => note))
   const contents = new Map<FileRecord, Uint8Array>()

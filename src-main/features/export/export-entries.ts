@@ -3,7 +3,7 @@ import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import { exportFilesInSteps } from '../../core/note-files/export-files.ts'
 import { ExportLinks } from '../../core/note-files/export-links.ts'
 import { type ExportedNote, exportPathsInSteps } from '../../core/note-files/export-paths.ts'
@@ -21,7 +21,7 @@ const earliestTime = '1980-01-01T00:00:00.000Z'
 
 export interface ExportSource {
   readonly notes: Iterable<ExportedNote>
-  readonly files: FilesOut
+  readonly files: ExportedFiles
   /** Loads the note that an outline stands for. */
   whole(note: ExportedNote): Promise<ExportedNote>
   readonly slice: Slice

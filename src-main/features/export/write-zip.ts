@@ -1,11 +1,11 @@
 import { Readable } from 'node:stream'
 import { ZipFile } from 'yazl'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
-import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import type { ExportedNote } from '../../core/note-files/export-paths.ts'
 import { type ExportSource, exportEntries } from './export-entries.ts'
 
-const noFiles: FilesOut = {
+const noFiles: ExportedFiles = {
   records: [],
   isHere: async () => false,
   stream: () => Readable.from([]),
@@ -14,7 +14,7 @@ const noFiles: FilesOut = {
 /** Streams the notes and their attachments as a zip, with backpressure: only one chunk is in memory at a time. */
 export async function* zipOfNotes(
   notes: Iterable<ExportedNote>,
-  files: FilesOut = noFiles,
+  files: ExportedFiles = noFiles,
   whole: ExportSource['whole'] = async (note) => note,
   slice: Slice = () => null,
   settings: ExportSource['settings'] = new Map(),

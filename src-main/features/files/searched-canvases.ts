@@ -42,7 +42,7 @@ export async function withCanvases(
           found.set(path, matchOf(text, present, wanted))
         await query.slice()
       }
-      while (found.size > 0 && !attachments.links.settle()) await query.slice()
+      while (found.size > 0 && !attachments.links.scanChanged()) await query.slice()
       return found
     },
   }

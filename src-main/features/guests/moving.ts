@@ -131,7 +131,7 @@ async function moveDataNote(document: Document, file: DataFile, to: MovingGuest)
   // The host has brought the base along.
   const base = { ...versionOfText(pending.baseText), isShared: pending.base > 0 }
   const versions = async () => [first, base, versionOfText(text)]
-  return (await intake.take({ file, text, origin, versions })) !== null
+  return (await intake.migrate({ file, text, origin, versions })) !== null
 }
 
 /** No other device holds these parcels, so they may be sealed anew. Revisions of the former log mean nothing in this one. */

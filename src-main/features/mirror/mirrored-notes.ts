@@ -20,8 +20,8 @@ import {
   isReadableFile,
   noteIdsOf,
 } from '../../core/attachments/data-notes/file-identity.ts'
-import { broughtSave, isMarked } from '../../core/attachments/data-notes/merge-marks.ts'
-import type { FilesOut } from '../../core/attachments/exported-files.ts'
+import { externalSaveOf, isMarked } from '../../core/attachments/data-notes/merge-marks.ts'
+import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import { readText } from '../../core/attachments/text-files.ts'
 import type { NameRequest } from '../../core/link-index/name-changes.ts'
 import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
@@ -164,7 +164,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       return origin && { ...file, path: origin.path }
     },
     hadContent: async (file: DataFile, hash: string): Promise<boolean> =>
-      isMarked(attachments.dataWriter.metadataOf(file.note).fields, broughtSave({ hash })) ||
+      isMarked(attachments.dataWriter.metadataOf(file.note).fields, externalSaveOf({ hash })) ||
       (await attachments.dataWriter.findVersion(file, hash)) !== null,
     findBase: (file: DataFile, hash: string): Promise<string | null> =>
       attachments.dataWriter.findBase(file, hash),
@@ -183,7 +183,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     async trash(id: NoteId): Promise<void> {
       accepted(await writes.editMetadata(id, { kind: 'trash' }, saved))
     },
-    files: (): FilesOut => attachments.out,
+    files: (): ExportedFiles => attachments.forExport,
     /** Throws if the bytes are not text. */
     decode(bytes: Uint8Array): MarkdownText {
       const utf8 = decodedMarkdown(bytes)

@@ -31,7 +31,7 @@ export function searchedPdfs(
         for (const path of file === null ? named : paths) found.set(path, file ?? withoutText)
         await query.slice()
       }
-      while (found.size > 0 && !ports.attachments.links.settle()) await query.slice()
+      while (found.size > 0 && !ports.attachments.links.scanChanged()) await query.slice()
       return found
     },
   }

@@ -15,9 +15,9 @@ import {
   unlessBusy,
   writeAll,
 } from '../disk/durable.ts'
-import { Arriving } from './arriving.ts'
 import { chunksOf, contentsDir, damagedDir, fileOf, isSoundIn, newDir } from './content-file.ts'
-import { encodeName, NewFile, nameIn } from './new-file.ts'
+import { IncomingContent } from './incoming-content.ts'
+import { decodeName, encodeName, NewFile } from './new-file.ts'
 
 export type ByteSource = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
@@ -57,15 +57,16 @@ export class Contents {
   readonly #bytesMax: number
   /** Hashes of the stored contents, listed on first use. */
   #held: Promise<Set<string>> | null = null
-  readonly #sound = new Map<string, Promise<boolean>>()
+  /** Whether each content matches its hash, for those that have been verified or are being verified. */
+  readonly #verified = new Map<string, Promise<boolean>>()
   /** Reference counts of contents that are added but not yet named. `remove` skips them. */
-  readonly #unnamed = new Map<string, number>()
-  readonly #arriving = new Set<string>()
+  readonly #pins = new Map<string, number>()
+  readonly #receiving = new Set<string>()
   /** Partial fetches that this run has written. */
   readonly #written = new Set<string>()
   /** The last queued operation on each content's file. */
   readonly #queued = new Map<string, Promise<unknown>>()
-  #isPrepared: Promise<void> | null = null
+  #preparing: Promise<void> | null = null
   #isBroken = false
   #next = 1
 
@@ -76,11 +77,11 @@ export class Contents {
   }
 
   /** Call once, before any `add`. Deletes the files of interrupted additions and returns their names. */
-  async cutOff(): Promise<readonly string[]> {
+  async removeInterrupted(): Promise<readonly string[]> {
     const names: string[] = []
     for (const name of await this.#disk.names(newDir)) {
       if (isHash(name)) continue // a partial fetch from a peer, which will resume
-      names.push(nameIn(name))
+      names.push(decodeName(name))
       await unlessBusy(removeIfThere(this.#disk, `${newDir}/${name}`))
     }
     if (names.length > 0) await syncDirOrFail(this.#disk, newDir)
@@ -88,51 +89,51 @@ export class Contents {
     return names
   }
 
-  /** Resolves when the bytes are durable. They are protected from removal until `named` is called. */
+  /** Resolves when the bytes are durable. They are pinned against removal until `unpin` is called. */
   async add(name: string, bytes: ByteSource): Promise<Outcome<Content, AddFileError>> {
     const temporary = `${newDir}/${this.#next++}-${encodeName(name)}`
-    return this.#guarded(temporary, async () => {
+    return this.#guardAddition(temporary, async () => {
       await this.#prepare()
-      await removeIfThere(this.#disk, temporary) // `cutOff` leaves a file that is busy
+      await removeIfThere(this.#disk, temporary) // `removeInterrupted` leaves a file that is busy
       await writeAll(this.#disk, temporary, 0, new Uint8Array(0))
-      await syncDirOrFail(this.#disk, newDir) // so that `cutOff` can report the name after a power cut
+      await syncDirOrFail(this.#disk, newDir) // so that `removeInterrupted` can report the name after a power cut
       const written = await this.#write(temporary, bytes)
       if (!written.ok) return written
       const { hash } = written.value
-      this.#unnamed.set(hash, (this.#unnamed.get(hash) ?? 0) + 1)
+      this.#pins.set(hash, (this.#pins.get(hash) ?? 0) + 1)
       await this.#commitFile(temporary, hash).catch((cause: unknown) => {
-        this.named(hash) // the caller never learns the hash
+        this.unpin(hash) // the caller never learns the hash
         throw cause
       })
       return written
     })
   }
 
-  /** Ends the protection from `add`. Call when the name is durable or no name is needed. */
-  named(hash: string): void {
-    const count = (this.#unnamed.get(hash) ?? 0) - 1
-    if (count > 0) this.#unnamed.set(hash, count)
-    else this.#unnamed.delete(hash)
+  /** Releases the pin from `add`. Call when the name is durable or no name is needed. */
+  unpin(hash: string): void {
+    const count = (this.#pins.get(hash) ?? 0) - 1
+    if (count > 0) this.#pins.set(hash, count)
+    else this.#pins.delete(hash)
   }
 
   /**
    * Starts or resumes receiving a content from a peer. Null if it is already being received, or after a failed fsync. The caller
    * must call `release` on the result.
    */
-  async arriving(hash: string, size: number): Promise<Arriving | null> {
-    if (this.#isBroken || this.#arriving.has(hash)) return null
-    this.#arriving.add(hash)
+  async receive(hash: string, size: number): Promise<IncomingContent | null> {
+    if (this.#isBroken || this.#receiving.has(hash)) return null
+    this.#receiving.add(hash)
     const temporary = `${newDir}/${hash}`
-    const release = (): void => void this.#arriving.delete(hash)
+    const release = (): void => void this.#receiving.delete(hash)
     try {
       await this.#prepare()
       const found = (await this.#disk.list(newDir)).find(({ name }) => name === hash)
-      const begun = () => this.#newFile(temporary)
-      const file = begun()
-      const had = found === undefined || found.size > size ? 0 : found.size
-      if (found !== undefined && had === 0) await removeIfThere(this.#disk, temporary)
+      const createFile = () => this.#newFile(temporary)
+      const file = createFile()
+      const resumeAt = found === undefined || found.size > size ? 0 : found.size
+      if (found !== undefined && resumeAt === 0) await removeIfThere(this.#disk, temporary)
       // An earlier run's bytes are written again: after a failed fsync they are in the page cache alone (see `rewrite`).
-      for await (const chunk of chunksOf(this.#disk, temporary, 0, had)) {
+      for await (const chunk of chunksOf(this.#disk, temporary, 0, resumeAt)) {
         if (this.#written.has(hash)) file.count(chunk)
         else await file.append(chunk)
       }
@@ -141,8 +142,8 @@ export class Contents {
         await this.#commitFile(temporary, hash)
         this.#written.delete(hash)
       }
-      const ports = { disk: this.#disk, temporary, hash, size, begun, commit, release }
-      return new Arriving(ports, file)
+      const ports = { disk: this.#disk, temporary, hash, size, createFile, commit, release }
+      return new IncomingContent(ports, file)
     } catch (cause) {
       if (cause instanceof DiskFailed && cause.failure === 'full')
         await removeIfThere(this.#disk, temporary).catch(() => undefined)
@@ -174,25 +175,25 @@ export class Contents {
 
   /** Removes the content durably, unless it is about to be named. */
   async remove(hash: string): Promise<void> {
-    if (this.#unnamed.has(hash)) return
-    await this.#inTurn(hash, async () => {
+    if (this.#pins.has(hash)) return
+    await this.#runExclusive(hash, async () => {
       const held = await this.#list()
       held.delete(hash)
-      this.#sound.delete(hash)
+      this.#verified.delete(hash)
       await removeForGood(this.#disk, fileOf(hash))
     })
   }
 
   /** The next read of each content checks its hash anew. */
   verifyAgain(): void {
-    this.#sound.clear()
+    this.#verified.clear()
   }
 
   /** Resets the caches after the device was erased. */
-  erased(): void {
+  resetCaches(): void {
     this.#held = null
-    this.#isPrepared = null
-    this.#sound.clear()
+    this.#preparing = null
+    this.#verified.clear()
   }
 
   #list(): Promise<Set<string>> {
@@ -201,14 +202,14 @@ export class Contents {
   }
 
   #prepare(): Promise<void> {
-    this.#isPrepared ??= (async () => {
+    this.#preparing ??= (async () => {
       await makeDurableDir(this.#disk, contentsDir)
       await makeDurableDir(this.#disk, newDir)
     })().catch((cause: unknown) => {
-      this.#isPrepared = null
+      this.#preparing = null
       throw cause
     })
-    return this.#isPrepared
+    return this.#preparing
   }
 
   async #write(temporary: string, bytes: ByteSource): Promise<Outcome<Content, AddFileError>> {
@@ -229,23 +230,25 @@ export class Contents {
   }
 
   #newFile(temporary: string): NewFile {
-    return new NewFile(this.#disk, temporary, (name) => this.#synced(syncOrFail(this.#disk, name)))
+    return new NewFile(this.#disk, temporary, (name) =>
+      this.#awaitSync(syncOrFail(this.#disk, name)),
+    )
   }
 
   /** Turns the temporary file into a content [P1]. An existing content is replaced by the same bytes. */
   async #commitFile(temporary: string, hash: string): Promise<void> {
     const held = await this.#list()
-    await this.#synced(syncOrFail(this.#disk, temporary))
-    await this.#inTurn(hash, async () => {
+    await this.#awaitSync(syncOrFail(this.#disk, temporary))
+    await this.#runExclusive(hash, async () => {
       await this.#disk.rename(temporary, fileOf(hash))
-      await this.#synced(syncDirOrFail(this.#disk, contentsDir))
+      await this.#awaitSync(syncDirOrFail(this.#disk, contentsDir))
       held.add(hash)
-      this.#sound.set(hash, Promise.resolve(true))
+      this.#verified.set(hash, Promise.resolve(true))
     })
   }
 
   /** Placing, verifying and removing one content never overlap, or a slow removal would take the copy that came after it. */
-  async #inTurn<T>(hash: string, work: () => Promise<T>): Promise<T> {
+  async #runExclusive<T>(hash: string, work: () => Promise<T>): Promise<T> {
     const turn = this.#queued.get(hash)?.then(work, work) ?? work()
     this.#queued.set(hash, turn)
     try {
@@ -255,8 +258,8 @@ export class Contents {
     }
   }
 
-  /** [P4] */
-  async #synced(syncing: Promise<void>): Promise<void> {
+  /** Marks the store as broken if the fsync fails [P4]. */
+  async #awaitSync(syncing: Promise<void>): Promise<void> {
     try {
       await syncing
     } catch (cause) {
@@ -265,7 +268,8 @@ export class Contents {
     }
   }
 
-  async #guarded<T>(
+  /** Turns a disk failure into a result, and removes the temporary file of an addition that has failed. */
+  async #guardAddition<T>(
     temporary: string,
     work: () => Promise<Outcome<T, AddFileError>>,
   ): Promise<Outcome<T, AddFileError>> {
@@ -283,13 +287,13 @@ export class Contents {
   }
 
   #isSound(hash: string): Promise<boolean> {
-    const known = this.#sound.get(hash)
+    const known = this.#verified.get(hash)
     if (known !== undefined) return known
-    const verifying = this.#inTurn(hash, () => this.#verify(hash))
-    this.#sound.set(hash, verifying)
+    const verifying = this.#runExclusive(hash, () => this.#verify(hash))
+    this.#verified.set(hash, verifying)
     void verifying.then(
-      (isSound) => !isSound && this.#sound.delete(hash),
-      () => this.#sound.delete(hash),
+      (isSound) => !isSound && this.#verified.delete(hash),
+      () => this.#verified.delete(hash),
     )
     return verifying
   }

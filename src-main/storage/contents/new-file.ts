@@ -57,7 +57,7 @@ export function encodeName(name: string): string {
   return bytes.toString('base64url')
 }
 
-export function nameIn(temporary: string): string {
+export function decodeName(temporary: string): string {
   const name = Buffer.from(temporary.slice(temporary.indexOf('-') + 1), 'base64url').toString()
   return name.replace(/\ufffd+$/, '…')
 }

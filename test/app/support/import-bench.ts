@@ -127,7 +127,7 @@ export class ImportBench {
     await this.desk.commit(this.#log)
     await turns()
     await this.desk.commit(this.#log)
-    this.attachments.renamed()
+    this.attachments.onStateReplaced()
   }
 
   #importer(source: string, listing: Listing | null = null): NoteImporter {
@@ -196,7 +196,7 @@ export class ImportBench {
   }
 
   zip(): AsyncGenerator<Uint8Array> {
-    return zipOfNotes(this.notes(), this.attachments.out)
+    return zipOfNotes(this.notes(), this.attachments.forExport)
   }
 
   files(): Record<string, string> {

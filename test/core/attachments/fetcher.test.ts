@@ -5,9 +5,9 @@ import {
   Fetcher,
   rangeBytesMax,
   rangeRequest,
-  restMs,
   scanDebounceMs,
   throttleMs,
+  throttlePauseMs,
 } from '../../../src-main/core/attachments/fetcher.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import type { PipeIn, PipeOut } from '../../../src-main/network/transport/pipes.ts'
@@ -43,7 +43,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   const record = { hash, size, state: 'active' } as FileRecord
   const pipes = { pipeFrom: async () => null, pipeTo: () => null }
   const records = () => [record]
-  const ports = { contents, clock, log, peers, pipes, records, arrived: () => undefined }
+  const ports = { contents, clock, log, peers, pipes, records, onFetched: () => undefined }
   const fetcher = new Fetcher(ports)
   const respondToAll = async (): Promise<void> => {
     for (const response of open.splice(0)) response()
@@ -57,7 +57,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   fetcher.throttle()
   await respondToAll()
   for (let n = 0; n < 5; n++) {
-    clock.advance(restMs)
+    clock.advance(throttlePauseMs)
     await turns()
     expect(open.length).toBeLessThanOrEqual(1)
     await respondToAll()
@@ -84,8 +84,8 @@ test('a frozen peer does not hold up a file that another has', async () => {
   const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   const pipes = { pipeFrom: async () => null, pipeTo: () => null }
   const records = () => [{ hash, size, state: 'active' } as FileRecord]
-  const arriving = new Promise<string>((arrived) => {
-    new Fetcher({ contents, clock, log, peers, pipes, records, arrived }).start()
+  const arriving = new Promise<string>((onFetched) => {
+    new Fetcher({ contents, clock, log, peers, pipes, records, onFetched }).start()
   })
   clock.advance(scanDebounceMs)
   expect(await arriving).toBe(hash)
@@ -101,7 +101,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
   const here = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   const added = await there.add('film', [film])
   if (!added.ok) throw new Error(added.error.kind)
-  there.named(added.value.hash)
+  there.unpin(added.value.hash)
   const record = { ...added.value, state: 'active' } as unknown as FileRecord
   const records = [record]
   const addPicture = async (): Promise<string> => {
@@ -140,7 +140,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     log,
     peers: nobody,
     records: () => [record],
-    arrived: () => undefined,
+    onFetched: () => undefined,
     pipes: { pipeFrom: async () => null, pipeTo },
   })
   const peers = new Peers({
@@ -159,7 +159,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     log,
     peers,
     records: () => records,
-    arrived: () => seen.arrived++,
+    onFetched: () => seen.arrived++,
     pipes: { pipeFrom, pipeTo: () => null },
   })
   const isHere = async (): Promise<boolean> => {
@@ -199,7 +199,7 @@ test('deleting a file during its fetch through a pipe rejects it without a failu
   for (let n = 0; n < 5; n++) {
     await turns()
     if (n === 2) await forget()
-    clock.advance(restMs)
+    clock.advance(throttlePauseMs)
   }
   await turns()
   expect(seen).toMatchObject({ ranges: { length: 3 }, chunks: 1, arrived: 0 })
@@ -215,7 +215,7 @@ test('a pipe fetches one chunk at a time, with pauses, during typing', async () 
   expect(seen.ranges).toHaveLength(0)
   for (let n = 1; n <= 10; n++) {
     fetcher.throttle()
-    clock.advance(restMs)
+    clock.advance(throttlePauseMs)
     await turns()
     expect(seen.ranges).toHaveLength(n)
   }
@@ -228,7 +228,7 @@ test('an image requested by a window is fetched ahead of a video, which then res
   const pass = async (rests: number): Promise<void> => {
     for (let n = 0; n < rests; n++) {
       fetcher.throttle()
-      clock.advance(restMs)
+      clock.advance(throttlePauseMs)
       await turns()
     }
   }

@@ -26,7 +26,7 @@ async function withReport(lacks: readonly string[]) {
     here: () => new Set([hash]),
     changed: () => undefined,
   })
-  holders.named(5)
+  holders.onTableChanged(5)
   const poll = async (): Promise<void> => {
     clock.advance(repollMs)
     holders.tick()
@@ -41,7 +41,7 @@ test('the status sentence and the badge show a new file as pending at the same t
   expect(holders.isAnyLacking()).toBe(false)
   const added = { ...picture, path: 'b.png', changedAt: 6 }
   records.push(added)
-  holders.named(6)
+  holders.onTableChanged(6)
   expect([holders.has('2', added), holders.isAnyLacking()]).toEqual([false, true])
 })
 
@@ -66,7 +66,7 @@ test.each(['tells of a loss', 'comes back'])(
     lacks.push(hash)
     await poll()
     expect(holders.has('2', picture)).toBe(true)
-    if (reason === 'comes back') holders.doubt()
+    if (reason === 'comes back') holders.markReportsStale()
     else await peers.handle('2', 'files/lost', null)
     await poll()
     expect(holders.has('2', picture)).toBe(false)

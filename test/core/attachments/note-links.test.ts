@@ -26,13 +26,13 @@ test('a note is linked to the files it mentions, also when the first file is add
   expect(links.filesOf(noteId)).toEqual([])
   files = [file]
   expect(links.filesOf(noteId)).toEqual([file])
-  links.applied(noteWith('no picture any more'))
+  links.onApplied(noteWith('no picture any more'))
   expect(links.filesOf(noteId)).toEqual([])
-  links.applied(noteWith(`![](a.png)${' '.repeat(eagerScanLengthMax)}`))
+  links.onApplied(noteWith(`![](a.png)${' '.repeat(eagerScanLengthMax)}`))
   expect(links.filesOf(noteId), 'a long text has time').toEqual([])
-  links.settle()
+  links.scanChanged()
   expect(links.filesOf(noteId)).toEqual([file])
-  links.purged(noteId)
+  links.onPurged(noteId)
   expect(links.filesOf(noteId)).toEqual([])
 })
 

@@ -124,7 +124,7 @@ test('[P5] [F6] whatever is delayed, repeated or restarted, the saves of a canva
       const contents = {
         read: async (hash: string) => Buffer.from(texts[Number(hash)]),
         add: async (_: string, [bytes]) => ok(contentOf(Buffer.from(bytes).toString())),
-        named: () => undefined,
+        unpin: () => undefined,
       }
       const first = contentOf(canvasText([]))
       const { world, devices } = newWorld(first, { contents, fetchNow: async () => undefined })

@@ -121,7 +121,7 @@ test('a fetch resumed after a failed fsync is intact after a power cut', async (
   const disk = new LyingDisk()
   const bytes = Buffer.alloc(2_000, 7)
   const hash = createHash('sha256').update(bytes).digest('hex')
-  const arriving = () => new Contents({ disk, warn: ignore }).arriving(hash, bytes.length)
+  const arriving = () => new Contents({ disk, warn: ignore }).receive(hash, bytes.length)
   const first = await arriving()
   await first?.append(bytes)
   disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)

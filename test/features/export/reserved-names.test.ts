@@ -38,6 +38,6 @@ test('an imported folder named quire.json keeps its pictures through an export',
   const other = await ImportBench.open()
   expect(await other.importZip(Readable.from(bench.zip()))).toMatchObject({ refused: [] })
   expect(other.note('Map')).toMatchObject({ notebook: 'quire.json', body })
-  const paths = [...other.attachments.out.records].map(({ path }) => path)
+  const paths = [...other.attachments.forExport.records].map(({ path }) => path)
   expect(paths).toEqual(['quire.json/map.png'])
 })

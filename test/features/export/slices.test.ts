@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers'
 import { setImmediate as turn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import type { FilesOut } from '../../../src-main/core/attachments/exported-files.ts'
+import type { ExportedFiles } from '../../../src-main/core/attachments/exported-files.ts'
 import {
   exportedNotes,
   type NoteSource,
@@ -16,7 +16,7 @@ import { exampleNote } from '../../core/note-files/example-notes.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 const pond = { source: '', path: 'pond.png', state: 'active', hash: 'a', at: '' } as FileRecord
-const files: FilesOut = {
+const files: ExportedFiles = {
   records: [pond],
   isHere: async () => true,
   async *stream() {

@@ -59,7 +59,7 @@ function setUp(files: Buffer[], disk = new WatchedDisk(), limits = pdfLimits) {
     log: { warn: () => {} },
     changed: () => {},
     contents: { hashes: async () => here, read: async () => new Uint8Array(0), stream },
-    attachments: { records, links: { settle: () => true } },
+    attachments: { records, links: { scanChanged: () => true } },
   } as never)
   opened.push(pdfs)
   pdfs.start()

@@ -60,12 +60,12 @@ test('[P1] content is whole or absent after a power cut at any disk call; [P2] i
     const adding = await open(disk).contents.add('Отпуск.png', chunks('one ', 'two'))
     isDone = adding.ok
     const { contents } = open(disk.crash(luck(seededRandom(verbs))))
-    const cutOff = await contents.cutOff()
+    const cutOff = await contents.removeInterrupted()
     const found = text(await contents.read(hashOf('one two'), 0, 99))
     expect(isDone ? ['one two'] : ['one two', null]).toContain(found)
     expect([[], ['Отпуск.png']]).toContainEqual(cutOff)
     expect(text(await contents.read(hashOf('before'), 0, 99))).toBe('before')
-    expect(await contents.cutOff(), 'it is told once').toEqual([])
+    expect(await contents.removeInterrupted(), 'it is told once').toEqual([])
   }
 })
 
@@ -79,7 +79,7 @@ test('[P2] an addition interrupted by a kill is reported at the next start', asy
   const written = () => [...disk.files().values()].some((bytes) => bytes.length === 4)
   while (!written()) await disk.list('')
   const { contents } = open(disk.copy())
-  expect(await contents.cutOff()).toEqual(['film.mp4'])
+  expect(await contents.removeInterrupted()).toEqual(['film.mp4'])
   expect((await contents.hashes()).size).toBe(0)
 })
 
@@ -95,7 +95,7 @@ test('[P1] the file of an interrupted addition that a start could not delete doe
   const restarted = disk.copy()
   const { contents } = open(restarted)
   restarted.fault = ({ verb }) => (verb === 'remove' ? { kind: 'fail', failure: 'busy' } : null)
-  await contents.cutOff()
+  await contents.removeInterrupted()
   restarted.fault = () => null
   const { hash } = await added(contents, 'short')
   expect(text(await open(restarted).contents.read(hash, 0, 99))).toBe('short')
@@ -144,45 +144,45 @@ test('[P4] no content is accepted after a failed fsync', async () => {
   disk.fault = () => null
   expect(await contents.add('a', chunks('a'))).toMatchObject(broken)
   expect((await contents.hashes()).has(hashOf('a'))).toBe(false)
-  expect(await contents.arriving(hashOf('a'), 1)).toBeNull()
+  expect(await contents.receive(hashOf('a'), 1)).toBeNull()
   expect(await all(contents, before)).toBe('before')
 })
 
 test('[P4] no content is accepted after a failed fsync in the middle of a large file', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk)
-  const arriving = await contents.arriving(hashOf('a'), 2 * syncStepBytes)
+  const arriving = await contents.receive(hashOf('a'), 2 * syncStepBytes)
   disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
   await arriving?.append(new Uint8Array(syncStepBytes - 1))
   await expect(arriving?.append(new Uint8Array(1))).rejects.toThrow('sync')
   arriving?.release()
   disk.fault = () => null
-  expect(await contents.arriving(hashOf('a'), 2 * syncStepBytes)).toBeNull()
+  expect(await contents.receive(hashOf('a'), 2 * syncStepBytes)).toBeNull()
 })
 
 test('a fetch from another device resumes where it stopped and is verified by hash', async () => {
   const disk = new LyingDisk()
   const hash = hashOf('hello world')
-  const first = await open(disk).contents.arriving(hash, 11)
+  const first = await open(disk).contents.receive(hash, 11)
   await first?.append(chunks('hello ')[0] as Uint8Array)
   const { contents } = open(disk.copy())
-  expect(await contents.cutOff()).toEqual([])
-  const second = await contents.arriving(hash, 11)
+  expect(await contents.removeInterrupted()).toEqual([])
+  const second = await contents.receive(hash, 11)
   if (second === null) throw new Error('nobody else brings it in')
-  expect(await contents.arriving(hash, 11)).toBeNull()
+  expect(await contents.receive(hash, 11)).toBeNull()
   expect(second.at).toBe(6)
   await second.append(chunks('wOrld')[0] as Uint8Array)
   expect(await second.finish()).toBe(false)
   expect([second.at, (await contents.hashes()).has(hash)]).toEqual([0, false])
   await second.append(chunks('hello world')[0] as Uint8Array)
-  expect([second.isWhole, await second.finish()]).toEqual([true, true])
+  expect([second.isComplete, await second.finish()]).toEqual([true, true])
   expect(text(await contents.read(hash, 0, 11))).toBe('hello world')
 })
 
 test('a resumed fetch rewrites its bytes once per run, and frees their space on a full disk', async () => {
   const disk = new LyingDisk()
   const hash = hashOf('hello world')
-  await (await open(disk).contents.arriving(hash, 11))?.append(chunks('hello ')[0] as Uint8Array)
+  await (await open(disk).contents.receive(hash, 11))?.append(chunks('hello ')[0] as Uint8Array)
   const later = disk.copy()
   const full = disk.copy()
   let writes = 0
@@ -191,10 +191,10 @@ test('a resumed fetch rewrites its bytes once per run, and frees their space on 
     return null
   }
   const { contents } = open(later)
-  for (let tries = 0; tries < 3; tries++) (await contents.arriving(hash, 11))?.release()
-  expect([writes, (await contents.arriving(hash, 11))?.at]).toEqual([1, 6])
+  for (let tries = 0; tries < 3; tries++) (await contents.receive(hash, 11))?.release()
+  expect([writes, (await contents.receive(hash, 11))?.at]).toEqual([1, 6])
   full.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
-  await expect(open(full).contents.arriving(hash, 11)).rejects.toThrow()
+  await expect(open(full).contents.receive(hash, 11)).rejects.toThrow()
   expect(full.files().size).toBe(0)
 })
 
@@ -203,7 +203,7 @@ test('content is not removed while it is being named', async () => {
   const { hash } = await added(contents, 'hello')
   await contents.remove(hash)
   expect((await contents.hashes()).has(hash)).toBe(true)
-  contents.named(hash)
+  contents.unpin(hash)
   await contents.remove(hash)
   expect((await contents.hashes()).has(hash)).toBe(false)
 })
@@ -230,7 +230,7 @@ test('an addition that failed does not keep an equal content from being removed'
   const disk = new LyingDisk()
   const { contents } = open(disk)
   const { hash } = await added(contents, 'hello')
-  contents.named(hash)
+  contents.unpin(hash)
   disk.fault = ({ verb }) => (verb === 'rename' ? { kind: 'fail', failure: 'full' } : null)
   expect((await contents.add('again.txt', chunks('hello'))).ok).toBe(false)
   await contents.remove(hash)
@@ -250,7 +250,7 @@ test('seed 803815742: a slow removal does not delete the same content that was a
   const disk = new LyingDisk()
   const { contents } = open(disk)
   const { hash } = await added(contents, 'again')
-  contents.named(hash)
+  contents.unpin(hash)
   const remove = disk.remove.bind(disk)
   disk.remove = (name) => pause(20).then(() => remove(name))
   const [, content] = await Promise.all([contents.remove(hash), added(contents, 'again')])

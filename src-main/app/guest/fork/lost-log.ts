@@ -2,7 +2,7 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import { migrateFiles, nameIn, type Relink } from '../../../core/attachments/migrate-files.ts'
+import { migrateFiles, type Relink, toNamedFile } from '../../../core/attachments/migrate-files.ts'
 import type { Brought } from '../../../features/guests/guest-table.ts'
 import { moveFiles, moveParcels } from '../../../features/guests/moving.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
@@ -148,7 +148,11 @@ export class LostLog {
   /** As the pending files of a member that rejoins its group. The host may have given a name to another content. */
   #nameAgain(files: readonly FileRecord[]): Promise<Relink> {
     const { clusterId } = this.#to.identity
-    const last = { clusterId, state: this.#from.machine.state, pendingFiles: files.map(nameIn) }
+    const last = {
+      clusterId,
+      state: this.#from.machine.state,
+      pendingFiles: files.map(toNamedFile),
+    }
     const noData = { records: [], arrived: new Map(), isDone: () => false }
     return migrateFiles(last, this.#to, { index: 0, notes: [] }, async () => noData)
   }

@@ -1,4 +1,7 @@
-/** A pending file addition that several devices hold. Each of them decides from the file table alone whether it must still be proposed. */
+/**
+ * An addition is the pending name of a new attachment that its author has shared with peers, so that any of them can propose it. They do
+ * not coordinate: each decides from the file table alone whether to propose it, and under which name [P6].
+ */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import { marked, numbered, portableFileName } from '../../../../src-shared/files/choosing.ts'
 import type { FileTable } from '../../../../src-shared/files/file.ts'
@@ -12,7 +15,7 @@ import { aliasOf } from '../../../logic/edits/parcels/slots.ts'
 
 /** One file of a `files.add`. It never changes. */
 export interface Addition {
-  /** The author's, as in its own proposals. */
+  /** `client` and `at` are those of the author's command, whoever proposes it. They identify the addition in the table. */
   readonly client: DeviceId
   readonly at: string
   /** The author's applied index when it first shared the addition. The group did not have the file then. */
@@ -31,45 +34,50 @@ export function proposedNamesIn(table: FileTable): (addition: Addition) => Named
     const { file, base } = addition
     const record = table.get(fileKey(file))
     if (record === undefined) return file
-    if (settles(record, addition)) return null
+    if (provesCommitted(record, addition)) return null
     if (record.state === 'purged' && record.changedAt <= base) return file
-    // Other content has had the name. This file may have been replaced, or have its second name already.
-    byHash ??= groupedByHash(table)
-    const isKept = (each: FileRecord) => each.state === 'active' && each.changedAt > base
-    if (byHash.get(file.hash)?.some((each) => isFrom(each, addition) || isKept(each))) return null
+    // Another content has or had the name. The addition is still done if its content is elsewhere in the table: it was replaced or renamed
+    // since, or committed under its fallback name.
+    byHash ??= groupByHash(table)
+    const isActiveSinceBase = (each: FileRecord) => each.state === 'active' && each.changedAt > base
+    if (byHash.get(file.hash)?.some((each) => isFrom(each, addition) || isActiveSinceBase(each)))
+      return null
     if (record.state === 'purged') return file
-    const second = secondName(file, (key) => {
+    const fallback = fallbackNameOf(file, (key) => {
       const other = table.get(key)
       return other !== undefined && other.state !== 'purged' && other.hash !== file.hash
     })
-    const there = table.get(fileKey(second))
-    return there !== undefined && settles(there, addition) ? null : second
+    const atFallback = table.get(fileKey(fallback))
+    return atFallback !== undefined && provesCommitted(atFallback, addition) ? null : fallback
   }
 }
 
 /** The fallback name for a file whose name is taken. It includes part of the hash, so that it cannot collide in turn. */
-export function secondName(file: NamedFile, isTaken: (key: string) => boolean): NamedFile {
+export function fallbackNameOf(file: NamedFile, isTaken: (key: string) => boolean): NamedFile {
   const at = file.path.lastIndexOf('/') + 1
   const name = file.path.slice(at)
-  const within = (folder: string, like: string): NamedFile => {
-    const named = (tried: string): NamedFile => ({ ...file, path: folder + tried })
-    return named(numbered(marked(like, file.hash), (tried) => isTaken(fileKey(named(tried)))))
+  const within = (folder: string, fileName: string): NamedFile => {
+    const withName = (tried: string): NamedFile => ({ ...file, path: folder + tried })
+    return withName(
+      numbered(marked(fileName, file.hash), (tried) => isTaken(fileKey(withName(tried)))),
+    )
   }
   const beside = within(file.path.slice(0, at), name)
   return validatePath(beside.path) === null ? beside : within('', portableFileName(name))
 }
 
-/** The record has this content, or had it until a deletion that the author did not know of. */
-function settles(record: FileRecord, addition: Addition): boolean {
+/** Whether the record shows that the addition is done: it has this content, or had it until a purge that the author did not know of. */
+function provesCommitted(record: FileRecord, addition: Addition): boolean {
   if (record.hash !== addition.file.hash) return false
   return record.state !== 'purged' || record.changedAt > addition.base || isFrom(record, addition)
 }
 
+/** The additions of a removed device are proposed under its alias. */
 function isFrom(record: FileRecord, { client, at }: Addition): boolean {
   return record.at === at && (record.client === client || record.client === aliasOf(client))
 }
 
-function groupedByHash(table: FileTable): Map<string, FileRecord[]> {
+function groupByHash(table: FileTable): Map<string, FileRecord[]> {
   const groups = new Map<string, FileRecord[]>()
   for (const record of table.values()) {
     const group = groups.get(record.hash)

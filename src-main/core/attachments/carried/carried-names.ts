@@ -1,3 +1,8 @@
+/**
+ * Holds the carried names: pending additions of attachments that devices without a majority have passed to each other. They include this
+ * device's own, once it has shared them. Each is saved in a durable queue, and proposed until the file table shows that some holder has
+ * committed it [P6]. `exchange.ts` does the passing.
+ */
 import { Lock } from '../../../../src-shared/base/lock.ts'
 import {
   addressOf,
@@ -14,35 +19,31 @@ import { DurableQueue } from '../durable-queue.ts'
 import { pendingRecordOf, proposeCommand } from '../file-commands.ts'
 import { type NamingPorts, namesPerCommand, proposeAgainMs } from '../naming-ports.ts'
 import { additionsPerBatch, batchFiles } from '../queue-formats.ts'
-import { type Addition, idOf, proposedNamesIn, secondName } from './addition.ts'
+import { type Addition, fallbackNameOf, idOf, proposedNamesIn } from './addition.ts'
 
 /** Bounds the proposals of one round. */
 export const commandsPerRound = 200
 
 interface Held {
   readonly addition: Addition
-  /** The number of the file that stores it. */
+  /** The number of its batch in the durable queue. */
   readonly batch: number
-  /** Under the name that it is to get. */
+  /** The file under the name to propose, which is a fallback name after a collision. */
   record: FileRecord
   /** The record's `fileKey`. */
   key: string
 }
 
-/**
- * The pending additions that several devices hold: this device's own once it has shared them, and those of others. Each is stored
- * durably, and proposed until the file table shows that it is settled [P6].
- */
 export class CarriedNames {
   readonly #ports: NamingPorts
   /** By `idOf`. */
   readonly #held = new Map<string, Held>()
   readonly #queue: DurableQueue<readonly Addition[]>
   readonly #writeLock = new Lock()
-  #shown: readonly FileRecord[] | null = null
-  #tickedAt = 0
-  #roundAt = Number.NEGATIVE_INFINITY
-  #broken: SyncFailed | null = null
+  #visible: readonly FileRecord[] | null = null
+  #appliedAtLastTick = 0
+  #nextRoundAt = Number.NEGATIVE_INFINITY
+  #syncFailure: SyncFailed | null = null
 
   constructor(ports: NamingPorts) {
     this.#ports = ports
@@ -70,42 +71,45 @@ export class CarriedNames {
     return this.#held
   }
 
-  /** Every addition under the name that it is to get. Several may want the same. */
+  /** Every addition under the name to propose. Several may claim the same name. */
   get records(): readonly FileRecord[] {
     return Array.from(this.#held.values(), ({ record }) => record)
   }
 
-  /** One record for each name. While different contents want a name, only this device's own is shown: another might be the wrong one. */
-  get shown(): readonly FileRecord[] {
-    if (this.#shown !== null) return this.#shown
-    const rivals = new Map<string, FileRecord[]>()
+  /**
+   * At most one record for each name. If different contents claim a name, only one that was added on this device is visible, because a link
+   * might show the wrong file otherwise.
+   */
+  get visible(): readonly FileRecord[] {
+    if (this.#visible !== null) return this.#visible
+    const claims = new Map<string, FileRecord[]>()
     for (const { key, record } of this.#held.values()) {
-      rivals.set(key, [...(rivals.get(key) ?? []), record])
+      claims.set(key, [...(claims.get(key) ?? []), record])
     }
-    this.#shown = [...rivals.values()].flatMap((records) => {
-      const own = records.find(({ client }) => client === this.#ports.selfId)
-      const isAgreed = records.every(({ hash }) => hash === records[0]?.hash)
-      return own ?? (isAgreed ? records.slice(0, 1) : [])
+    this.#visible = [...claims.values()].flatMap((records) => {
+      const local = records.find(({ client }) => client === this.#ports.selfId)
+      const isSameContent = records.every(({ hash }) => hash === records[0]?.hash)
+      return local ?? (isSameContent ? records.slice(0, 1) : [])
     })
-    return this.#shown
+    return this.#visible
   }
 
-  /** `files` and the carried ones, each content with a name of its own. */
-  besides(files: readonly NamedFile[]): readonly NamedFile[] {
+  /** Returns `files` followed by the carried files. Those that collide get fallback names. */
+  combineWith(files: readonly NamedFile[]): readonly NamedFile[] {
     if (this.#held.size === 0) return files
     const all = [...files]
     const hashes = new Map(files.map((file) => [fileKey(file), file.hash]))
-    for (const { source, path, hash, size, type } of [...this.shown, ...this.records]) {
-      const wanted = { source, path, hash, size, type }
+    for (const { source, path, hash, size, type } of [...this.visible, ...this.records]) {
+      const requested = { source, path, hash, size, type }
       const isTaken = (key: string) => (hashes.get(key) ?? hash) !== hash
-      const file = isTaken(fileKey(wanted)) ? secondName(wanted, isTaken) : wanted
+      const file = isTaken(fileKey(requested)) ? fallbackNameOf(requested, isTaken) : requested
       if (!hashes.has(fileKey(file))) all.push(file)
       hashes.set(fileKey(file), hash)
     }
     return all
   }
 
-  /** Resolves when the additions are durable here, and rejects if the disk refuses. Those held already are skipped. */
+  /** Resolves when the additions are durable here, and rejects if a write fails. Those that are held already are skipped. */
   add(additions: readonly Addition[]): Promise<void> {
     return this.#writeLock.run(async () => {
       const distinct = new Map(additions.map((addition) => [idOf(addition), addition]))
@@ -123,32 +127,33 @@ export class CarriedNames {
     return this.add(additions.map((each) => ({ ...each, base: Math.min(each.base, applied) })))
   }
 
-  /** Call after each file command: a later one may erase the trace that an addition has left. */
-  applied(changed: readonly FileRecord[]): void {
+  /** Call after each file command. A check at the next tick could be too late: another command may overwrite the addition's record. */
+  onApplied(changed: readonly FileRecord[]): void {
     if (this.#held.size === 0) return
     const hashes = new Set(changed.map(({ hash }) => hash))
     const keys = new Set(changed.map(fileKey))
-    this.#judge(({ key, record }) => keys.has(key) || hashes.has(record.hash))
+    this.#reconcile(({ key, record }) => keys.has(key) || hashes.has(record.hash))
   }
 
   /** Call after the whole state was replaced. */
-  restored(): void {
-    this.#judge(() => true)
+  onStateReplaced(): void {
+    this.#reconcile(() => true)
   }
 
   /** Call once per tick. */
   tick(): void {
     const { clock, applied, isLed } = this.#ports
-    const before = this.#tickedAt
-    this.#tickedAt = applied()
-    if (before !== this.#tickedAt) this.#judge(({ addition }) => addition.base > before)
+    const before = this.#appliedAtLastTick
+    this.#appliedAtLastTick = applied()
+    if (before !== this.#appliedAtLastTick)
+      this.#reconcile(({ addition }) => addition.base > before)
     this.#queue.sweep((batch) => this.#trim(batch))
-    if (this.#held.size === 0 || !isLed() || clock.now() < this.#roundAt) return
+    if (this.#held.size === 0 || !isLed() || clock.now() < this.#nextRoundAt) return
     void this.#proposeRound()
   }
 
-  /** Drops the additions that are over, and renames those that have lost their name. */
-  #judge(isAffected: (held: Held) => boolean): void {
+  /** Compares additions with the file table. Retires the committed ones, and renames those whose name another content has taken. */
+  #reconcile(isAffected: (held: Held) => boolean): void {
     const { state, applied, log } = this.#ports
     const proposedNameOf = proposedNamesIn(state().files)
     let isChanged = false
@@ -167,31 +172,31 @@ export class CarriedNames {
         log.warn(`files: another device also added ${addressOf(addition.file)}; named ${file.path}`)
       }
     }
-    if (isChanged) this.#changed()
+    if (isChanged) this.#notifyChanged()
   }
 
-  #changed(): void {
-    this.#shown = null
+  #notifyChanged(): void {
+    this.#visible = null
     this.#ports.changed()
   }
 
-  /** Catches up first: another holder may have brought the file long ago, and the user may have deleted it since. */
+  /** Catches up first: another holder may have committed the file long ago, and the user may have deleted it since. */
   async #proposeRound(): Promise<void> {
     const { clock, catchUp, isLed, state } = this.#ports
-    this.#roundAt = Number.POSITIVE_INFINITY
+    this.#nextRoundAt = Number.POSITIVE_INFINITY
     const isCurrent = await catchUp()
-    this.#roundAt = clock.now() + proposeAgainMs
+    this.#nextRoundAt = clock.now() + proposeAgainMs
     if (!isCurrent || !isLed()) return
-    this.#judge(() => true)
-    for (const files of this.#commands().slice(0, commandsPerRound)) {
+    this.#reconcile(() => true)
+    for (const files of this.#groupIntoCommands().slice(0, commandsPerRound)) {
       const [{ client: author, at }] = files
       const client = isTombstoned(state().members, author) ? aliasOf(author) : author
       proposeCommand(this.#ports, { kind: 'files.add', client, at, files })
     }
   }
 
-  /** The records, in runs that can share a command. */
-  #commands(): readonly (readonly [FileRecord, ...FileRecord[]])[] {
+  /** Groups consecutive records of one author and time, which can share a command. */
+  #groupIntoCommands(): readonly (readonly [FileRecord, ...FileRecord[]])[] {
     const runs: [FileRecord, ...FileRecord[]][] = []
     for (const record of this.records) {
       const run = runs.at(-1)
@@ -205,16 +210,16 @@ export class CarriedNames {
   #hold(additions: readonly Addition[], batch: number): void {
     for (const addition of additions) {
       const record = pendingRecordOf(addition, addition.file)
-      // After a crash two files may have it. The later one keeps it.
+      // After a crash, two batches may have the same addition. It is removed from the earlier one.
       const before = this.#held.get(idOf(addition))
       if (before !== undefined) this.#queue.retire(before.batch)
       this.#held.set(idOf(addition), { addition, batch, record, key: fileKey(record) })
     }
-    this.#judge((held) => held.batch === batch)
-    this.#changed()
+    this.#reconcile((held) => held.batch === batch)
+    this.#notifyChanged()
   }
 
-  /** Leaves only the open additions in the file. */
+  /** Rewrites a batch with only its pending additions, or removes it if there are none. */
   #trim(number: number): Promise<void> {
     const { disk, isClosed } = this.#ports
     const rest = [...this.#held.values()].flatMap((held) =>
@@ -227,12 +232,13 @@ export class CarriedNames {
     })
   }
 
+  /** Refuses all writes after a failed fsync, because a later one might report success for data that was dropped. */
   async #write<T>(write: () => Promise<T>): Promise<T> {
-    if (this.#broken !== null) throw this.#broken
+    if (this.#syncFailure !== null) throw this.#syncFailure
     try {
       return await write()
     } catch (error) {
-      if (error instanceof SyncFailed) this.#broken = error
+      if (error instanceof SyncFailed) this.#syncFailure = error
       throw error
     }
   }

@@ -1,4 +1,8 @@
-/** The standing rule by which canvases and bases pass from the table of attachments into notes. See README.md. */
+/**
+ * Converts canvases and bases from attachments into data notes, in background rounds. The leader creates a note for each such file, or
+ * merges the file into its existing note, and purges the attachment once that is committed [P7]. Every device also merges its own pending
+ * replacements into the notes. README.md lists the cases.
+ */
 
 import { pushTo } from '../../../../src-shared/base/collections.ts'
 import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
@@ -40,13 +44,13 @@ const noteWaitMs = 10_000
 export class Conversion {
   readonly #ports: AttachmentsPorts
   readonly #parts: Parts
-  /** The committed canvases and bases, with their former contents; null: the table has changed. */
+  /** Caches the committed canvases and bases, including the copies of their former contents. */
   #records: readonly FileRecord[] | null = null
   readonly #unreadable = new WeakSet<FileRecord>()
-  /** Notes that this run has seen, by each `fileKey` that they had. Not every note's id follows from its path. */
-  readonly #seen = new Map<string, NoteId>()
+  /** The notes that were purged in this run, by each `fileKey` that they had. Not every note's id can be derived from its path. */
+  readonly #purgedNotes = new Map<string, NoteId>()
   #isRunning = false
-  #nextAt = 0
+  #nextRoundAt = 0
 
   constructor(ports: AttachmentsPorts, parts: Parts) {
     this.#ports = ports
@@ -54,33 +58,36 @@ export class Conversion {
   }
 
   /** Call after the table, or the bytes on this device, have changed. */
-  filesChanged(): void {
+  onFilesChanged(): void {
     this.#records = null
-    this.#nextAt = 0
+    this.#nextRoundAt = 0
   }
 
-  /** Call before a data note leaves the files. */
-  removing(id: NoteId, addresses: readonly Pick<NamedFile, 'source' | 'path'>[]): void {
-    for (const address of addresses) this.#seen.set(fileKey(address), id)
-    this.#nextAt = 0
+  /** Call when a data note is purged, so that the copies of its former contents are purged too. */
+  onPurging(id: NoteId, addresses: readonly Pick<NamedFile, 'source' | 'path'>[]): void {
+    for (const address of addresses) this.#purgedNotes.set(fileKey(address), id)
+    this.#nextRoundAt = 0
   }
 
-  /** Whether the leader will convert this file: also if the group only waits to hear that this device is updated. */
-  async isExpectedOf(record: FileRecord): Promise<boolean> {
+  /** Whether the leader will convert this file. That includes a group that has yet to learn that this last device is updated. */
+  async willConvert(record: FileRecord): Promise<boolean> {
     const { state, selfId, reads } = this.#ports
     const isLast =
       reads() >= dataNotesFormat &&
       membersBehind(state(), dataNotesFormat).every(({ id }) => id === selfId)
     if (!(isLast || usesDataNotes(state())) || originalPathOf(record.path) !== null) return false
-    return (await this.#readableText(record)) !== null
+    return (await this.#readValidText(record)) !== null
   }
 
-  /** The note's creation may be in flight, and would outlive a deletion of the file. Null: the file stays an attachment for now. */
+  /**
+   * Waits for the file's note, if it is about to get one: a creation that is in flight would survive a deletion of the attachment. Returns
+   * null if the file stays an attachment for now.
+   */
   async awaitNoteOf(record: FileRecord): Promise<DataFile | null> {
     const { conditions, isLed } = this.#ports
     const note = (): DataFile | null => this.#parts.dataFiles.at(fileKey(record))
     if (dataKindOfPath(record.path) === null) return null
-    if (isLed() && (await this.isExpectedOf(record)))
+    if (isLed() && (await this.willConvert(record)))
       await conditions.until(() => note() !== null, noteWaitMs)
     return note()
   }
@@ -91,18 +98,18 @@ export class Conversion {
     const { replacements } = this.#parts.naming
     const keys: string[] = []
     for (const record of isLed() ? [...state().files.values()].filter(isOfType) : []) {
-      if (record.state === 'active' && (await this.isExpectedOf(record))) keys.push(fileKey(record))
+      if (record.state === 'active' && (await this.willConvert(record))) keys.push(fileKey(record))
     }
     const isDone = (key: string): boolean =>
       state().files.get(key)?.state === 'purged' && replacements.latestAt(key) === null
     if (keys.length > 0) await conditions.until(() => keys.every(isDone), noteWaitMs)
   }
 
-  /** Whatever interrupts a round, the next one finds what is left to do. */
+  /** Starts a round if one is due. Each round reads its work from the state, so it also finishes an interrupted one. */
   tick(): void {
     const { clock, log } = this.#ports
-    if (this.#isRunning || clock.now() < this.#nextAt || !this.#mayWrite) return
-    this.#nextAt = clock.now() + proposeAgainMs
+    if (this.#isRunning || clock.now() < this.#nextRoundAt || !this.#mayWrite) return
+    this.#nextRoundAt = clock.now() + proposeAgainMs
     this.#isRunning = true
     void this.#runRound()
       .catch((error: unknown) => log.warn(`files: converting; will retry: ${String(error)}`))
@@ -121,23 +128,25 @@ export class Conversion {
     await this.#mergeReplacements()
     if (!isLeader() || !usesDataNotes(state())) return
     if (this.#parts.dataFiles.size > 0) await this.#switchFormat()
-    // They are about to be purged, and would become second notes.
+    // Wait until the old records of renamed files are purged, or they would become duplicate notes.
     if (this.#parts.renames.paths.leftovers.length > 0) return
     this.#records ??= [...state().files.values()].filter(
       (record) => record.state !== 'purged' && dataKindOfPath(record.path) !== null,
     )
-    const due = await this.#dueAmong(this.#records)
+    const due = await this.#selectDue(this.#records)
     if (due.length === 0 || !(await catchUp())) return
     for (let at = 0; at < due.length && isLeader(); at += namesPerCommand) {
       await Promise.all(due.slice(at, at + namesPerCommand).map((record) => this.#convert(record)))
     }
   }
 
-  async #dueAmong(records: readonly FileRecord[]): Promise<readonly FileRecord[]> {
+  /** Selects the files to convert, and the former contents whose note has been purged. */
+  async #selectDue(records: readonly FileRecord[]): Promise<readonly FileRecord[]> {
     const here = await this.#ports.contents.hashes()
     return records.filter((record) => {
       const original = originalPathOf(record.path)
-      if (original !== null) return isFormerContent(record) && this.#isDeletedWith(record, original)
+      if (original !== null)
+        return isFormerContent(record) && this.#isNotePurgedSince(record, original)
       return (
         here.has(record.hash) &&
         (!this.#unreadable.has(record) || this.#liveNoteAt(record) !== null)
@@ -145,16 +154,16 @@ export class Conversion {
     })
   }
 
-  /** Whether the note of this path was deleted for good, after the record last changed. */
-  #isDeletedWith({ source, changedAt }: FileRecord, path: string): boolean {
+  /** Whether the note at this path was purged after the record last changed. */
+  #isNotePurgedSince({ source, changedAt }: FileRecord, path: string): boolean {
     const { purged } = this.#ports.state()
     const key = fileKey({ source, path })
     if (purged.size === 0 || this.#parts.dataFiles.at(key) !== null) return false
-    const ids = [...this.#idsOf({ source, path }), this.#seen.get(key) ?? '']
+    const ids = [...this.#idsOf({ source, path }), this.#purgedNotes.get(key) ?? '']
     return ids.some((id) => (purged.get(id)?.index ?? 0) > changedAt)
   }
 
-  /** From this entry on, no device of an earlier release can join. */
+  /** Commits the switch to the format with data notes. From that entry on, no device of an earlier release can join. */
   async #switchFormat(): Promise<boolean> {
     const { state, conditions, propose } = this.#ports
     const isSwitched = (): boolean => state().format >= dataNotesFormat
@@ -164,19 +173,19 @@ export class Conversion {
 
   async #convert(record: FileRecord): Promise<void> {
     const isDeleted =
-      originalPathOf(record.path) !== null || this.#isDeletedWith(record, record.path)
-    const text = isDeleted ? null : await this.#readableText(record)
-    const isSafe =
+      originalPathOf(record.path) !== null || this.#isNotePurgedSince(record, record.path)
+    const text = isDeleted ? null : await this.#readValidText(record)
+    const mayPurge =
       isDeleted ||
-      (await (text === null ? this.#setAside(record) : this.#moveIntoNote(record, text)))
-    if (isSafe && this.#isCurrent(record)) await this.#parts.naming.mark(record, 'purged')
+      (await (text === null ? this.#moveToConflictCopy(record) : this.#moveIntoNote(record, text)))
+    if (mayPurge && this.#isCurrent(record)) await this.#parts.naming.mark(record, 'purged')
   }
 
   #isCurrent(record: FileRecord): boolean {
     return this.#mayWrite && this.#ports.state().files.get(fileKey(record)) === record
   }
 
-  /** True once the group has committed a note with all that the file holds [P7]. */
+  /** Creates the file's note or merges into it. Returns true once the group has committed a note with all that the file holds [P7]. */
   async #moveIntoNote(record: FileRecord, text: string): Promise<boolean> {
     const { state, conditions } = this.#ports
     const { dataWriter, dataFiles } = this.#parts
@@ -190,7 +199,7 @@ export class Conversion {
       const displaced = this.#copiesOf(record).find(
         ({ changedAt }) => changedAt === record.changedAt,
       )
-      if (latest !== null && displaced === undefined && (await this.#hasHad(latest, record)))
+      if (latest !== null && displaced === undefined && (await this.#hasHadContent(latest, record)))
         return this.#ports.documents.pending(latest.note) === null
       await this.#write(record, text, displaced)
     }
@@ -199,7 +208,10 @@ export class Conversion {
     return conditions.until(() => candidates().some(isCommitted), proposeAgainMs)
   }
 
-  /** `displaced`: the content that this one has replaced, after the note was made from an earlier one. An addition has no base. */
+  /**
+   * If the record is a replacement that raced with the conversion, `displaced` is the content that it replaced, and gives the merge base. A
+   * newly added file is merged without a base.
+   */
   async #write(record: FileRecord, text: string, displaced: FileRecord | undefined): Promise<void> {
     const { dataWriter } = this.#parts
     const kind = dataKindOfPath(record.path)
@@ -216,8 +228,10 @@ export class Conversion {
     else throwIfFailed(await dataWriter.merge(file, base, text, [record]))
   }
 
-  /** An addition that comes again, from a backup or a device that was away, must not bring back what was deleted since. */
-  async #hasHad(file: DataFile, record: FileRecord): Promise<boolean> {
+  /**
+   * Whether the note has had this content. Merging it again, from a backup or a returning device, would bring back what was deleted since.
+   */
+  async #hasHadContent(file: DataFile, record: FileRecord): Promise<boolean> {
     const isFormer = (copy: FileRecord): boolean =>
       copy.hash === record.hash &&
       copy.changedAt < record.changedAt &&
@@ -228,8 +242,8 @@ export class Conversion {
     return (await dataWriter.findVersion(file, record.hash)) !== null
   }
 
-  /** An unreadable file stays an attachment, but leaves its name to a note. True once the group has it under another name. */
-  async #setAside(record: FileRecord): Promise<boolean> {
+  /** An invalid file stays an attachment. If a note has its path, it is copied to a conflict name. Returns true once that is committed. */
+  async #moveToConflictCopy(record: FileRecord): Promise<boolean> {
     // Damaged bytes are fetched again.
     if (!(await this.#ports.contents.hashes()).has(record.hash)) return false
     this.#unreadable.add(record)
@@ -249,7 +263,7 @@ export class Conversion {
     if (!isKept) await dataWriter.addCopy(file, 'conflict')
   }
 
-  /** Only their writer knows the base of this device's pending replacements, so it merges them itself. */
+  /** Merges this device's pending replacements into their notes. The leader cannot, because only this device knows their bases. */
   async #mergeReplacements(): Promise<void> {
     const { naming, dataFiles, dataWriter } = this.#parts
     const queues = new Map<string, Replacement[]>()
@@ -258,7 +272,7 @@ export class Conversion {
       const { files } = this.#ports.state()
       const file = dataFiles.at(key)
       if (file === null || isCarriedOut(files, queue[0] as Replacement)) continue
-      if (dataWriter.awaitsMerge(file, key)) continue
+      if (dataWriter.hasUnmergedSave(file, key)) continue
       const { fields } = dataWriter.metadataOf(file.note)
       const mergedCount = queue.findLastIndex((each) => isMarked(fields, saveOf(each))) + 1
       const done =
@@ -270,15 +284,17 @@ export class Conversion {
     }
   }
 
-  /** Merges saves that each continue the one before as one edit, up to the last readable one. Returns those that are done. */
+  /**
+   * In a run, each save is based on the one before. Merges it as one edit, up to the last valid save, and returns the saves that are done.
+   */
   async #mergeRun(file: DataFile, run: readonly Replacement[]): Promise<readonly Replacement[]> {
     const { dataWriter } = this.#parts
     const first = run[0] as Replacement
     for (const [at, last] of [...run.entries()].reverse()) {
-      const text = await this.#readableText(last.file)
+      const text = await this.#readValidText(last.file)
       if (text === null) continue
       const base = await dataWriter.findBase(file, first.baseHash)
-      // The first may have been proposed, and may still reach the table.
+      // Mark the first save too: it may be in flight, and could still reach the table.
       throwIfFailed(await dataWriter.merge(file, base, text, [saveOf(first), saveOf(last)]))
       return run.slice(0, at + 1)
     }
@@ -286,7 +302,7 @@ export class Conversion {
     return run
   }
 
-  async #readableText(file: NamedFile): Promise<string | null> {
+  async #readValidText(file: NamedFile): Promise<string | null> {
     const text = await this.#parts.dataWriter.readText(file)
     return isReadableFile(file.path, text) ? text : null
   }
@@ -300,7 +316,7 @@ export class Conversion {
     return noteIdsOf(file, (id) => this.#ports.documents.isGiven(id)).given
   }
 
-  /** Also their tombstones. */
+  /** The copies that replacements, imports and conflicts have left of this file, including purged ones. */
   #copiesOf(file: NamedFile): readonly FileRecord[] {
     return [...this.#ports.state().files.values()].filter(
       (copy) => copy.path.includes(' (') && copyKindOf(addressOf(copy), addressOf(file)) !== null,

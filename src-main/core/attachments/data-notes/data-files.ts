@@ -1,4 +1,7 @@
-/** Shows each data note as a file, for links, views, exports and scripts. */
+/**
+ * Presents each data note (a canvas or a base that is stored as a note) as a file with a path and a hash, so that links, views, exports and
+ * scripts find it like an attachment. The files include pending edits, and their texts stay in memory.
+ */
 
 import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
 import { dataKindOf, splitDataEnding } from '../../../../src-shared/base/data-kind.ts'
@@ -21,12 +24,12 @@ export interface DataFilesPorts {
   readonly documents: Pick<Documents, 'pending' | 'uncreated'>
   state(): Pick<NotesState, 'notes'>
   wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
-  /** Whether an attachment has this `fileKey`. A note in Trash leaves it that name. */
+  /** Whether an attachment has this `fileKey`. A trashed note with the same path then gets a numbered one. */
   isAttachment(key: string, note: Pick<Note, 'fields'>): boolean
   /** The former paths of the attachment that had this `fileKey`. */
   pathsBefore(key: string): readonly string[]
-  /** Called when a note is deleted for good, with all addresses that it has had. */
-  removing(id: NoteId, addresses: readonly Pick<FileRecord, 'source' | 'path'>[]): void
+  /** Called when a note is purged, with all addresses that it has had. */
+  onPurging(id: NoteId, addresses: readonly Pick<FileRecord, 'source' | 'path'>[]): void
   changed(): void
 }
 
@@ -41,6 +44,7 @@ export interface DataFile extends FileRecord {
   readonly note: NoteId
 }
 
+/** The files of all data notes, each with a unique path. It is rebuilt lazily after a change. */
 interface Layout {
   readonly byKey: ReadonlyMap<string, DataFile>
   readonly byFormerKey: ReadonlyMap<string, DataFile>
@@ -51,16 +55,16 @@ export function isDataFile(record: FileRecord | null): record is DataFile {
   return record?.note !== undefined
 }
 
-/** Of the former texts that stay readable by their hash, in UTF-16 units. */
+/** The total length, in UTF-16 units, of the former texts that stay readable by their hash. */
 export const recentTextsLengthMax = 8_000_000
 
-const detached: DataFilesPorts = {
+const detachedPorts: DataFilesPorts = {
   documents: { pending: () => null, uncreated: () => [] },
   state: () => ({ notes: new Map() }),
   wholeEach: async function* () {},
   isAttachment: () => false,
   pathsBefore: () => [],
-  removing: () => undefined,
+  onPurging: () => undefined,
   changed: () => undefined,
 }
 
@@ -68,7 +72,7 @@ export class DataFiles implements NoteObserver {
   readonly #ports: DataFilesPorts
   readonly #entries = new Map<NoteId, Entry>()
   readonly #texts = new WeakMap<FileRecord, string>()
-  /** By hash, oldest first. A reader may be in the middle of one, and a writer may name one as its base. */
+  /** Former texts by hash, oldest first. A reader may be in the middle of one, and a writer may name one as its merge base. */
   readonly #recent = new Map<string, { readonly id: NoteId; readonly text: string }>()
   #recentLength = 0
   #layout: Layout | null = null
@@ -77,9 +81,9 @@ export class DataFiles implements NoteObserver {
     this.#ports = ports
   }
 
-  /** For notes that are in no running membership. Those that are Markdown are left out. */
+  /** Builds the files for notes outside a running membership, such as those of a backup. Markdown notes are left out. */
   static from(notes: Iterable<Omit<Entry, 'content'>>): DataFiles {
-    const files = new DataFiles(detached)
+    const files = new DataFiles(detachedPorts)
     for (const note of notes) {
       if (dataKindOf(note.fields) !== null) files.#set(note.id, note, note.text)
     }
@@ -120,7 +124,7 @@ export class DataFiles implements NoteObserver {
   purged(id: NoteId): void {
     const file = this.of(id)
     if (file === null) return
-    this.#ports.removing(id, [file, ...this.formerAddressesOf(id)])
+    this.#ports.onPurging(id, [file, ...this.formerAddressesOf(id)])
     this.#entries.delete(id)
     for (const [hash, recent] of this.#recent) if (recent.id === id) this.#forget(hash)
     this.#layout = null
@@ -128,7 +132,7 @@ export class DataFiles implements NoteObserver {
   }
 
   /** Call after the attachments have changed. */
-  rearrange(): void {
+  invalidateLayout(): void {
     this.#layout = null
   }
 
@@ -137,22 +141,22 @@ export class DataFiles implements NoteObserver {
   }
 
   records(): Iterable<DataFile> {
-    return this.#arranged().byId.values()
+    return this.#currentLayout().byId.values()
   }
 
-  /** As they would be if these notes had these names. */
+  /** The records as they would be after these renames. */
   recordsWith(renamed: readonly NoteNames[]): Iterable<DataFile> {
-    return this.#arrange(new Map(renamed.map((names) => [names.id, names]))).byId.values()
+    return this.#buildLayout(new Map(renamed.map((names) => [names.id, names]))).byId.values()
   }
 
   of(id: NoteId): DataFile | null {
-    return this.#entries.has(id) ? (this.#arranged().byId.get(id) ?? null) : null
+    return this.#entries.has(id) ? (this.#currentLayout().byId.get(id) ?? null) : null
   }
 
-  /** By `fileKey`. A note also answers to the paths that it had, unless another note has them now. */
+  /** Looks a file up by its `fileKey`. A former path finds it too, unless another note has that path now. */
   at(key: string): DataFile | null {
     if (this.size === 0) return null
-    const { byKey, byFormerKey } = this.#arranged()
+    const { byKey, byFormerKey } = this.#currentLayout()
     return byKey.get(key) ?? byFormerKey.get(key) ?? null
   }
 
@@ -169,7 +173,7 @@ export class DataFiles implements NoteObserver {
     return this.#texts.get(file) ?? null
   }
 
-  /** A present or recent text. */
+  /** Finds the present or a recent text of any data note. */
   textWithHash(hash: string): string | null {
     for (const file of this.records()) if (file.hash === hash) return this.textOf(file)
     return this.#recent.get(hash)?.text ?? null
@@ -212,13 +216,13 @@ export class DataFiles implements NoteObserver {
     this.#ports.changed()
   }
 
-  #arranged(): Layout {
-    this.#layout ??= this.#arrange(new Map())
+  #currentLayout(): Layout {
+    this.#layout ??= this.#buildLayout(new Map())
     return this.#layout
   }
 
   /** Of two notes with one path, the one that had it first keeps it, and the other gets a number, as in an export. */
-  #arrange(renamed: ReadonlyMap<NoteId, NoteNames>): Layout {
+  #buildLayout(renamed: ReadonlyMap<NoteId, NoteNames>): Layout {
     const byKey = new Map<string, DataFile>()
     const byFormerKey = new Map<string, DataFile>()
     const byId = new Map<NoteId, DataFile>()
@@ -235,7 +239,11 @@ export class DataFiles implements NoteObserver {
       const keyOf = (path: string): string => fileKey({ source: names.source, path })
       const isTaken = (path: string): boolean =>
         byKey.has(keyOf(path)) || (entry.trashed && this.#ports.isAttachment(keyOf(path), entry))
-      const file = this.#recordOf(entry, names, freePath(preferredPathOf(entry, names), isTaken))
+      const file = this.#recordOf(
+        entry,
+        names,
+        findFreePath(preferredPathOf(entry, names), isTaken),
+      )
       byKey.set(fileKey(file), file)
       byId.set(entry.id, file)
       for (const path of formerPathsOf(entry, names)) {
@@ -297,7 +305,7 @@ function filePathOf({ folder, name }: NotePath, ending: string): string {
   return titles.map((title) => fileNameOf({ title, body: '' })).join('/') + ending
 }
 
-function freePath(preferred: string, isTaken: (path: string) => boolean): string {
+function findFreePath(preferred: string, isTaken: (path: string) => boolean): string {
   const { stem, ending } = splitDataEnding(preferred)
   let path = preferred
   for (let number = 2; isTaken(path); number++) path = `${stem} (${number})${ending}`

@@ -1,4 +1,8 @@
-/** Takes in the canvases and bases of another group or of a backup, each as an attachment or a note. See README.md. */
+/**
+ * Migrates the canvases and bases of another group or of a backup into this group. Either side may hold a file as an attachment or as a
+ * data note. If the group has a counterpart of an incoming file, the two are merged from their last common version [P9]. "Ours" is the
+ * incoming side, and "theirs" the group's. README.md lists the cases.
+ */
 
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import {
@@ -30,7 +34,7 @@ import type { NoteHistory } from '../../../storage/history-files/note-history.ts
 import type { Documents } from '../../notes/documents/documents.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import type { Attachments } from '../attachments.ts'
-import { nameIn } from '../migrate-files.ts'
+import { toNamedFile } from '../migrate-files.ts'
 import { isDataFile } from './data-files.ts'
 import { creationOf, isReadableFile, noteIdsOf, titleOfName } from './file-identity.ts'
 import {
@@ -40,7 +44,7 @@ import {
   noteVersions,
   type VersionSources,
 } from './file-versions.ts'
-import { broughtSave, isMarked, marking } from './merge-marks.ts'
+import { addMarks, externalSaveOf, isMarked } from './merge-marks.ts'
 
 export interface IntakeGroup {
   readonly selfId: DeviceId
@@ -49,25 +53,25 @@ export interface IntakeGroup {
   readonly documents: Pick<Documents, 'isGiven' | 'migrate'>
   readonly attachments: Pick<
     Attachments,
-    'naming' | 'records' | 'at' | 'store' | 'named' | 'dataFiles' | 'dataWriter'
+    'naming' | 'records' | 'at' | 'store' | 'unpin' | 'dataFiles' | 'dataWriter'
   >
 }
 
 export interface IntakeRules {
-  /** That of a note of the group. */
+  /** Reads the history of one of the group's notes. */
   history(id: NoteId): Promise<NoteHistory | null>
-  /** Whether the other side has this note itself. No other file is merged into it then. */
+  /** Whether the incoming side has a note with this id too. No other file is merged into it then. */
   isBrought(id: NoteId): boolean
-  /** A file comes out of Trash even if it brings nothing new. */
+  /** Whether an incoming active file restores its counterpart from Trash even if it has no new content. */
   readonly revives: boolean
 }
 
-export interface BroughtFile {
-  /** With its latest content. */
+export interface IncomingFile {
+  /** The file's record, with its latest content. */
   readonly file: FileRecord
-  /** Null: it is not on this device, or is no text. */
+  /** Null if the content is not on this device, or is not text. */
   readonly text: string | null
-  /** Of a note. */
+  /** Where a data note was imported from. It is null for a note that was made in Quire, and absent for an attachment. */
   readonly origin?: Origin | null
   /** Oldest first. */
   versions(): Promise<readonly FileVersion[]>
@@ -80,7 +84,7 @@ interface Counterpart {
 
 /** Other work gets a turn this often while a history is read. */
 const sliceMs = 8
-/** As the base of a replacement, it lets nothing count as deleted. */
+/** The merge base when there is no common version. Nothing counts as deleted from it. */
 const emptyBase = '{}\n'
 
 export class DataIntake {
@@ -97,20 +101,20 @@ export class DataIntake {
   }
 
   /**
-   * Resolves to the group's file, once all is durable here. With `overwrites`, the text becomes its next version without a merge.
-   * Null: the group lacks the file and can take it in its present form, which is left to the caller.
+   * Merges or adds one file, and resolves to the group's file once that is durable here. With `overwrites`, the text becomes the next
+   * version without a merge. Returns null if the caller must migrate it like any other note or attachment.
    */
-  async take(brought: BroughtFile, overwrites = false): Promise<NamedFile | null> {
-    const { file, text } = brought
+  async migrate(incoming: IncomingFile, overwrites = false): Promise<NamedFile | null> {
+    const { file, text } = incoming
     const { machine, attachments } = this.#group
-    const found = await this.#counterpartOf(brought)
+    const found = await this.#findCounterpart(incoming)
     const isUsable = text !== null && (isDataFile(file) || isReadableFile(file.path, text))
     if (found !== null) {
-      const hasIt = (overwrites ? found.file : found.common.at(-1))?.hash === file.hash
-      if (hasIt) await this.#revive(file, found.file)
+      const isUpToDate = (overwrites ? found.file : found.common.at(-1))?.hash === file.hash
+      if (isUpToDate) await this.#restoreFromTrash(file, found.file)
       else if (!isUsable) return null
       else {
-        const base = await (overwrites ? this.#textOf(found.file) : newestText(found.common))
+        const base = await (overwrites ? this.#textOf(found.file) : readNewestText(found.common))
         await this.#merge(found.file, base, text, file)
       }
       return attachments.dataFiles.of(found.file.note ?? '') ?? found.file
@@ -121,7 +125,7 @@ export class DataIntake {
     return isIdFree || this.#isAttachment(file) ? null : this.#create(file, text)
   }
 
-  /** For a note that `take` has left: another name, if an unrelated note has its path. */
+  /** For a note that `migrate` has left to the caller: returns a numbered name if an unrelated file has its path, and otherwise null. */
   freeNameFor(
     file: FileRecord,
     isBroughtName: (key: string) => boolean,
@@ -144,47 +148,48 @@ export class DataIntake {
   }
 
   /** The group's file that shares a version with this one, or else has its address. */
-  async #counterpartOf(brought: BroughtFile): Promise<Counterpart | null> {
+  async #findCounterpart(incoming: IncomingFile): Promise<Counterpart | null> {
     const { attachments, documents } = this.#group
     const { dataFiles, dataWriter } = attachments
-    const { file, origin } = brought
+    const { file, origin } = incoming
     const first = origin ? { source: sourceOf(origin.imported.source), path: origin.path } : file
-    const same = dataFiles.of(file.note ?? '')
-    const namesake = attachments.at(addressOf(file))
+    const sameId = dataFiles.of(file.note ?? '')
+    const sameAddress = attachments.at(addressOf(file))
     const converted = noteIdsOf(first, (id) => documents.isGiven(id) || this.#rules.isBrought(id))
     const others = [
-      namesake,
+      sameAddress,
       attachments.at(addressOf(first)),
       ...converted.given.map((id) => dataFiles.of(id)),
       ...this.#twins.candidatesFor(first).map((twin) => attachments.at(addressOf(twin))),
-    ].filter((other) => other !== null && !this.#mustStayApart(brought, other))
+    ].filter((other) => other !== null && !this.#mustStayApart(incoming, other))
     let ours: readonly FileVersion[] | undefined
-    for (const other of new Set([same, ...others])) {
+    for (const other of new Set([sameId, ...others])) {
       if (other === null) continue
       if (other.hash === file.hash)
-        return { file: other, common: [{ hash: file.hash, text: async () => brought.text }] }
-      ours ??= await brought.versions()
+        return { file: other, common: [{ hash: file.hash, text: async () => incoming.text }] }
+      ours ??= await incoming.versions()
       const { fields } = dataWriter.metadataOf(other.note ?? '')
       const marked = ours.map((each) => {
         const isShared =
-          (each.isShared && other === (same ?? namesake)) || isMarked(fields, broughtSave(each))
+          (each.isShared && other === (sameId ?? sameAddress)) ||
+          isMarked(fields, externalSaveOf(each))
         return { ...each, isShared }
       })
       const common = commonVersions(marked, await this.#versionsOf(other))
       if (common.length === 0) continue
-      // Unrelated canvases begin alike: empty, and under the default name.
-      const isEmpty = readCanvas((await newestText(common)) ?? '')?.nodes.length === 0
-      if (!isEmpty || other === namesake || common.at(-1)?.hash === file.hash)
+      // An empty common version proves little, because all new canvases start empty and under the default name.
+      const isEmpty = readCanvas((await readNewestText(common)) ?? '')?.nodes.length === 0
+      if (!isEmpty || other === sameAddress || common.at(-1)?.hash === file.hash)
         return { file: other, common }
     }
-    if (same !== null && origin === null) return { file: same, common: [] }
-    const other = [same, ...others].includes(namesake) ? namesake : null
+    if (sameId !== null && origin === null) return { file: sameId, common: [] }
+    const other = [sameId, ...others].includes(sameAddress) ? sameAddress : null
     const areActive = file.state === 'active' && other?.state === 'active'
     return areActive ? { file: other, common: [] } : null
   }
 
   /** Two notes that were made in Quire stay two, like any notes with one title. */
-  #mustStayApart({ origin }: BroughtFile, other: FileRecord): boolean {
+  #mustStayApart({ origin }: IncomingFile, other: FileRecord): boolean {
     if (!isDataFile(other)) return false
     if (this.#rules.isBrought(other.note)) return true
     return (
@@ -222,10 +227,10 @@ export class DataIntake {
     return dataFiles.textOf(file) ?? dataWriter.readText(file)
   }
 
-  async #revive(ours: FileRecord, theirs: FileRecord): Promise<void> {
+  async #restoreFromTrash(ours: FileRecord, theirs: FileRecord): Promise<void> {
     const { naming, dataFiles, dataWriter } = this.#group.attachments
     if (!this.#rules.revives || ours.state !== 'active' || theirs.state === 'active') return
-    if (!isDataFile(theirs)) return naming.replacements.add(nameIn(theirs), theirs.hash)
+    if (!isDataFile(theirs)) return naming.replacements.add(toNamedFile(theirs), theirs.hash)
     const text = dataFiles.textOf(theirs) ?? ''
     unwrap(await dataWriter.merge(theirs, text, text))
   }
@@ -239,14 +244,14 @@ export class DataIntake {
   ): Promise<void> {
     const { naming, dataWriter } = this.#group.attachments
     if (isDataFile(into)) {
-      unwrap(await dataWriter.merge(into, base, text, [broughtSave(ours)]))
+      unwrap(await dataWriter.merge(into, base, text, [externalSaveOf(ours)]))
       return
     }
     await this.#withStored(into, base ?? emptyBase, ({ hash }) =>
       this.#withStored(into, text, async (file) => {
         await naming.replacements.add(file, hash)
         if (hash !== into.hash)
-          await naming.broughtTrash.add([await dataWriter.addCopy(file, 'replaced')])
+          await naming.pendingTrash.add([await dataWriter.addCopy(file, 'replaced')])
       }),
     )
   }
@@ -258,16 +263,16 @@ export class DataIntake {
       const isFree = naming.statusOf(file) === 'free'
       if (isFree) await naming.assignAll([file])
       const named = isFree ? file : await naming.name(file)
-      if (note.state === 'trashed') await naming.broughtTrash.add([named])
+      if (note.state === 'trashed') await naming.pendingTrash.add([named])
       return named
     })
   }
 
-  /** Not by way of the table, where the leader would convert a deleted file before it is back in Trash. */
+  /** Creates the note directly. If it were added as an attachment, the leader could convert a trashed file before it is back in Trash. */
   async #create(file: FileRecord, text: string): Promise<NamedFile> {
     const { documents, attachments, clock, selfId } = this.#group
     const note = creationOf(dataKindOfPath(file.path) as DataKind, file, text)
-    const fields = withField(note.fields, marking({}, selfId, [broughtSave(file)]))
+    const fields = withField(note.fields, addMarks({}, selfId, [externalSaveOf(file)]))
     const at = file.at || clock.wall()
     const { next } = noteIdsOf(file, (id) => documents.isGiven(id) || this.#rules.isBrought(id))
     await documents.migrate(next, { ...note, fields, at }, file.state === 'trashed')
@@ -284,12 +289,12 @@ export class DataIntake {
     try {
       return await use({ source, path, ...content })
     } finally {
-      attachments.named(content.hash)
+      attachments.unpin(content.hash)
     }
   }
 }
 
-async function newestText(versions: readonly FileVersion[]): Promise<string | null> {
+async function readNewestText(versions: readonly FileVersion[]): Promise<string | null> {
   for (const version of versions.toReversed()) {
     const text = await version.text()
     if (text !== null) return text

@@ -1,4 +1,7 @@
-/** Turns what is done to a file into writes of its data note. */
+/**
+ * Translates file operations (replace, trash, restore, purge) into writes of a data note, which is a canvas or a base that is stored as a
+ * note. It also finds the earlier texts that those writes need as merge bases.
+ */
 
 import { type DataKind, dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
@@ -22,7 +25,7 @@ import { addError, notCommitted } from '../errors.ts'
 import type { Naming } from '../naming.ts'
 import type { DataFile, DataFiles } from './data-files.ts'
 import { creationOf, dataBytesMax, decodeData, noteIdsOf } from './file-identity.ts'
-import { isMarked, marking, type Save } from './merge-marks.ts'
+import { addMarks, isMarked, type Save } from './merge-marks.ts'
 
 export interface DataWriterParts {
   readonly naming: Naming
@@ -44,7 +47,7 @@ export class DataWriter {
     this.#parts = parts
   }
 
-  /** With its pending edits. */
+  /** The note's metadata, including pending edits. It is empty if there is no such note. */
   metadataOf(id: NoteId): Pick<Note, 'fields' | 'origin' | 'createdAt'> {
     const document = this.#ports.documents.pending(id)
     const note = document === null ? this.#ports.state().notes.get(id) : draftOfDocument(document)
@@ -52,7 +55,7 @@ export class DataWriter {
   }
 
   /** Whether the table holds an earlier save for the note, which must be merged before any that continues it [P10]. */
-  awaitsMerge(file: DataFile, key = fileKey(file)): boolean {
+  hasUnmergedSave(file: DataFile, key = fileKey(file)): boolean {
     const record = this.#ports.state().files.get(key)
     return (
       record !== undefined &&
@@ -61,7 +64,7 @@ export class DataWriter {
     )
   }
 
-  /** A stored content as the text of a note. Null: it is none, or is not on this device. */
+  /** Reads a stored canvas or base. Returns null if it is not on this device, is too large, or is not UTF-8. */
   async readText({
     path,
     hash,
@@ -73,37 +76,37 @@ export class DataWriter {
     return bytes && decodeData(kind, bytes)
   }
 
-  /** A text that the note has had, as far as this device holds its history. */
+  /** Finds the note's text with this hash, in as much of its history as this device holds. */
   async findVersion({ note, ...file }: DataFile, hash: string): Promise<string | null> {
     if (file.hash === hash) return this.#parts.dataFiles.textWithHash(hash)
     for await (const text of this.#ports.versions(note)) if (textHash(text) === hash) return text
     return null
   }
 
-  /** The text that a writer started from: a version of the note, or a content of its file. Null: it is unknown here. */
+  /** Finds the text that a writer started from, among the note's versions, the stored contents and those of peers. Null if none has it. */
   async findBase(file: DataFile, hash: string): Promise<string | null> {
     const { path } = file
-    const stored = () =>
+    const readStored = () =>
       this.readText({ path, hash, size: dataBytesMax(dataKindOfPath(path) ?? 'canvas') })
     const found =
       this.#parts.dataFiles.textWithHash(hash) ??
-      (await stored()) ??
+      (await readStored()) ??
       (await this.findVersion(file, hash))
     if (found !== null) return found
     await this.#parts.fetchNow(hash)
-    return stored()
+    return readStored()
   }
 
   /**
-   * Proposes the file's next note. The table keeps the text meanwhile. From the outbox, the creation could arrive long after
-   * another leader's, with an outdated text.
+   * Proposes a new note for the file, bypassing the outbox. From there, the creation could arrive long after another leader's, with an
+   * outdated text. A lost proposal does no harm, because the attachment stays until the note is committed.
    */
   proposeNote(kind: DataKind, record: FileRecord, text: string): void {
     const { documents, clock, selfId, applied, propose } = this.#ports
     const note = creationOf(kind, record, text)
     const noteId = noteIdsOf(record, (id) => documents.isGiven(id)).next
     const header = { noteId, client: selfId, at: clock.wall() }
-    const fields = withField(note.fields, marking({}, selfId, [record]))
+    const fields = withField(note.fields, addMarks({}, selfId, [record]))
     const dates = { createdAt: record.at, updatedAt: record.at }
     const commands: NoteCommand[] = [
       { kind: 'note.create', ...header, seq: 1, ...note, ...dates, fields },
@@ -116,7 +119,7 @@ export class DataWriter {
   }
 
   /**
-   * Merges a new content into the note, and takes that out of Trash, as a replacement does. Without a base, nothing counts as
+   * Merges a new content into the note, and restores the note from Trash, as replacing a file does. Without a base, nothing counts as
    * deleted. `saves` are marked as merged. Resolves when that is durable here.
    */
   async merge(
@@ -130,14 +133,14 @@ export class DataWriter {
       const restored = await writes().editMetadata(file.note, { kind: 'restore' }, noWait)
       if (!restored.ok) return restored
     }
-    // The writer's next save starts from this text, which no version has if it is merged.
+    // The writer's next save names this text as its base, but the note's history will have only the result of the merge.
     this.#parts.dataFiles.remember(file.note, textHash(body), body)
     const settings =
-      saves.length === 0 ? [] : [marking(this.metadataOf(file.note).fields, selfId, saves)]
+      saves.length === 0 ? [] : [addMarks(this.metadataOf(file.note).fields, selfId, saves)]
     return writes().mergeText(file.note, { base: base ?? '', body, settings }, noWait)
   }
 
-  /** Like a file's, the change fails without a majority. */
+  /** Trashes, restores or purges the note. As for an attachment, that fails without a majority. */
   async mark(file: DataFile, as: FileRecord['state']): Result<null> {
     const { conditions, isLed, writes } = this.#ports
     if (file.state === as) return ok(null)
@@ -148,8 +151,8 @@ export class DataWriter {
   }
 
   /**
-   * For an unreadable content whose writer has seen the note: a script reads back what it wrote, and the history has the text before.
-   * If the content is no `text`, it takes the path as an attachment, and the note goes to Trash.
+   * Writes a content that is not a valid canvas or base, so that a script reads back what it wrote. The writer must have seen the note's
+   * present text, which stays in the history. If `text` is null, the content becomes an attachment, and the note goes to Trash.
    */
   async overwrite({ note }: DataFile, content: NamedFile, text: string | null): Result<Written> {
     const writes = this.#ports.writes()
@@ -168,7 +171,7 @@ export class DataWriter {
     return marked
   }
 
-  /** Leaves the text of this record among the deleted files. Resolves to that copy's `fileKey`. */
+  /** Saves the text of this record as a trashed copy. Resolves to that copy's `fileKey`. */
   async keepFormer(file: DataFile): Result<string> {
     const { contents } = this.#ports
     const { source, path } = file
@@ -176,10 +179,10 @@ export class DataWriter {
     if (!added.ok) return fail(addError(path, added.error))
     try {
       const copy = await this.addCopy({ source, path, ...added.value }, 'replaced')
-      await this.#parts.naming.broughtTrash.add([copy])
+      await this.#parts.naming.pendingTrash.add([copy])
       return ok(fileKey(copy))
     } finally {
-      contents.named(added.value.hash)
+      contents.unpin(added.value.hash)
     }
   }
 

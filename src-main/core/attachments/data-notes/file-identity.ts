@@ -1,4 +1,4 @@
-/** Which files become data notes, and which note a file becomes. */
+/** Decides which canvases and bases can become data notes (notes whose text is the file), and which id and metadata such a note gets. */
 
 import {
   type DataKind,
@@ -34,21 +34,21 @@ export function dataBytesMax(kind: DataKind): number {
   return 3 * dataLengthMax[kind]
 }
 
-/** Null: the bytes are not UTF-8, or too many. A byte order mark stays in the text. */
+/** Returns null if the bytes are not UTF-8, or the text is too long. A byte order mark stays in the text. */
 export function decodeData(kind: DataKind, bytes: Uint8Array): string | null {
   const text = bytes.length > dataBytesMax(kind) ? null : fromUtf8(bytes)
   return text !== null && text.length <= dataLengthMax[kind] ? text : null
 }
 
-/** Whether the text is valid for the kind that the path's ending names. */
+/** Whether the text is a valid canvas or base, according to the path's extension. */
 export function isReadableFile(path: string, text: string | null): text is string {
   const kind = dataKindOfPath(path)
   return kind !== null && text !== null && isReadableData(kind, text)
 }
 
 /**
- * The ids that the notes of one file have had, and the next one. Each follows from the file's address alone, so devices that convert
- * apart get one note. The formula must never change.
+ * The ids that earlier notes of this file have used (`given`), and the first unused one. They depend only on the file's address, so devices
+ * that convert it independently create the same note. The formula must never change.
  */
 export function noteIdsOf(
   file: Address,
@@ -62,7 +62,7 @@ export function noteIdsOf(
   }
 }
 
-/** The note for a file that has the ending of this kind. */
+/** The title, text and metadata with which the file's note is created. */
 export function creationOf(
   kind: DataKind,
   { source, path }: Address,

@@ -1,4 +1,7 @@
-/** The contents that a canvas or a base has had, first as an attachment and then as a note. */
+/**
+ * Lists the contents that a canvas or a base has had, first as an attachment and then as a note. A join or a restore compares the lists of
+ * both sides to find a merge base.
+ */
 
 import { pushTo } from '../../../../src-shared/base/collections.ts'
 import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
@@ -19,12 +22,12 @@ export interface FileVersion {
   readonly hash: string
   /** Both sides are known to have had it, whatever their histories still hold. */
   readonly isShared?: boolean
-  /** Null: it is not on this device, or is no text. */
+  /** Returns null if the content is not on this device, or is not text. */
   text(): Promise<string | null>
 }
 
 export interface VersionSources {
-  /** With tombstones, which keep their hashes. */
+  /** All records of the file table, including the tombstones of purged files, which keep their hashes. */
   records(): Iterable<FileRecord>
   readText(file: NamedFile): Promise<string | null>
   readonly slice: Slice
@@ -32,9 +35,9 @@ export interface VersionSources {
 
 export interface VersionedNote {
   readonly origin: Origin | null
-  /** With its pending edits. */
+  /** The note's text, including pending edits. */
   readonly text: string
-  /** Null: its creation is pending. */
+  /** Null while the note's creation is pending. */
   readonly history: NoteHistory | null
 }
 
@@ -84,12 +87,12 @@ export function commonVersions(
   ours: readonly FileVersion[],
   theirs: readonly FileVersion[],
 ): FileVersion[] {
-  const places = new Map<string, number[]>()
-  for (const [at, { hash }] of theirs.entries()) pushTo(places, hash, at)
+  const positions = new Map<string, number[]>()
+  for (const [at, { hash }] of theirs.entries()) pushTo(positions, hash, at)
   const common: FileVersion[] = []
   let reached = 0
   for (const own of ours) {
-    const at = places.get(own.hash)?.find((place) => place >= reached)
+    const at = positions.get(own.hash)?.find((position) => position >= reached)
     const other = at === undefined ? undefined : theirs[at]
     if (other === undefined && !own.isShared) continue
     reached = at ?? reached
@@ -98,7 +101,7 @@ export function commonVersions(
   return common
 }
 
-/** Oldest first. */
+/** The copies that replacements, imports and conflicts have left of this file, oldest first. */
 export function formerContents(
   { records }: Pick<VersionSources, 'records'>,
   file: Pick<NamedFile, 'source' | 'path'>,
@@ -109,11 +112,11 @@ export function formerContents(
       originalPathOf(copy.path) !== null &&
       copyKindOf(addressOf(copy), addressOf(file)) !== null,
   )
-  return copies.sort((a, b) => compareCodeUnits(orderOf(a), orderOf(b)))
+  return copies.sort((a, b) => compareCodeUnits(sortKeyOf(a), sortKeyOf(b)))
 }
 
-/** A move to another group gives all copies one time. Their names still have a date and a number. */
-function orderOf({ at, path }: FileRecord): string {
+/** A move to another group gives all copies the same time, so the date and number in their names break ties. */
+function sortKeyOf({ at, path }: FileRecord): string {
   const [, date, number = '1'] = /([\d-]{10})\)(?:-(\d+))?\.\w+$/.exec(path) ?? []
   return `${at} ${date} ${number.padStart(9, '0')}`
 }

@@ -1,19 +1,22 @@
-/** A data note records which files were merged into it, in the same write as the merge. So none is merged twice [P8]. */
+/**
+ * A merge mark records that one save of a file has been merged into a data note. It is a short hash in one of the note's fields, and is
+ * written together with the merge, so that a retry after a crash does not merge the save twice [P8].
+ */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 
-/** A pending replacement and its committed record agree in these. */
+/** Identifies one save of a file. These fields are the same in a pending replacement and in its committed record. */
 export type Save = Pick<FileRecord, 'client' | 'at' | 'hash'>
 
 const prefix = 'merged'
 const version = '1'
-/** For each device. A mark is needed only until its file has left the table or the disk. */
+/** The most marks that a note keeps for each device. A mark is needed only until its save has left the file table or the queue. */
 export const mergeMarksMax = 16
 
-/** The same for every device that brings this content. */
-export function broughtSave({ hash }: { readonly hash: string }): Save {
+/** Identifies a content from outside the group, such as an import or a backup, by its hash alone, so that all devices agree on it. */
+export function externalSaveOf({ hash }: { readonly hash: string }): Save {
   return { client: '', at: '', hash }
 }
 
@@ -24,13 +27,13 @@ export function isMarked(fields: FieldMap, save: Save): boolean {
   )
 }
 
-/** Whether the note has taken in any file. */
+/** Whether any file has been merged into the note. */
 export function hasMarks(fields: FieldMap): boolean {
   return Object.keys(fields).some((field) => field.startsWith(prefix))
 }
 
-/** Each device has a field of its own, so that none overwrites another's marks. */
-export function marking(fields: FieldMap, device: DeviceId, saves: readonly Save[]): FieldSetting {
+/** Returns the field change that marks these saves. Each device has a field of its own, so that none overwrites another's marks. */
+export function addMarks(fields: FieldMap, device: DeviceId, saves: readonly Save[]): FieldSetting {
   // Field names hold letters only.
   const letters = textHash(device)
     .slice(0, 8)

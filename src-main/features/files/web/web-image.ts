@@ -47,11 +47,11 @@ async function imageIn(url: URL, response: IncomingMessage): Result<WebImage> {
   }
   const written = fileNameOf(url.pathname)
   const name = (percentDecodedOrNull(written) ?? written) || url.hostname
-  const bytes = bounded(head, { [Symbol.asyncIterator]: () => chunks }, response)
+  const bytes = limitSize(head, { [Symbol.asyncIterator]: () => chunks }, response)
   return ok({ type, name, bytes })
 }
 
-async function* bounded(
+async function* limitSize(
   head: Buffer,
   rest: AsyncIterable<Buffer>,
   response: IncomingMessage,

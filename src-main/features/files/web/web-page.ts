@@ -36,7 +36,7 @@ export async function webPage(address: string, options: Partial<WebOptions>): Re
       )
     const chunks: Buffer[] = []
     let size = 0
-    for await (const chunk of unpacked(response)) {
+    for await (const chunk of decompress(response)) {
       size += chunk.length
       if (size > pageBytesMax) return failWith('too-large', pageTooLarge)
       chunks.push(chunk)
@@ -57,7 +57,7 @@ const unpackers = new Map<string, () => Transform>([
 ])
 
 /** Some servers compress a page although the request does not ask for it. */
-function unpacked(response: IncomingMessage): Readable {
+function decompress(response: IncomingMessage): Readable {
   const unpacker = unpackers.get(response.headers['content-encoding']?.toLowerCase() ?? '')
   // An error also reaches whoever reads the result.
   return unpacker === undefined ? response : pipeline(response, unpacker(), () => undefined)

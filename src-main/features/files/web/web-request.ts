@@ -71,7 +71,7 @@ export async function requestFromWeb(
     if (url === null || !/^https?:$/.test(url.protocol) || url.username + url.password !== '')
       return fail(message('web-image.not-web', 'This link isn’t a web address.'))
     const { host } = url
-    const checkAddress = addressCheck(options, isPublic)
+    const checkAddress = createAddressCheck(options, isPublic)
     const request: WebRequest = { url, headers, limits, checkAddress }
     const proxied = await proxyRoute(url, options)
     const sending =
@@ -113,7 +113,7 @@ function deadlineAfter(ms: number, early: AbortSignal | undefined): AbortSignal 
 /** Gives the reason why an IP address must not be contacted. */
 type AddressCheck = (ip: string) => Message | null
 
-function addressCheck(options: WebOptions, isAfterPublic: boolean): AddressCheck {
+function createAddressCheck(options: WebOptions, isAfterPublic: boolean): AddressCheck {
   return (ip) => {
     const scope = options.scopeOf(ip)
     if (scope === 'own') return message('web-image.own-address', 'it points to this computer')

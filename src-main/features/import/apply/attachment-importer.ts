@@ -16,7 +16,7 @@ import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import { type DataFile, isDataFile } from '../../../core/attachments/data-notes/data-files.ts'
 import { isReadableFile } from '../../../core/attachments/data-notes/file-identity.ts'
-import { broughtSave, isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
+import { externalSaveOf, isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
 import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
 import type { Reimported } from '../../../core/attachments/reimport.ts'
 import type { ListedFile } from '../../../core/note-files/manifest.ts'
@@ -56,7 +56,7 @@ export class AttachmentImporter {
   }
 
   drop({ hash }: Content): void {
-    this.#attachments.named(hash)
+    this.#attachments.unpin(hash)
   }
 
   /** Null: it is no canvas or base, or an attachment has its name. */
@@ -142,7 +142,7 @@ export class AttachmentImporter {
     const files = [...this.#waiting.values()]
     this.#waiting.clear()
     await this.#attachments.nameAll(files)
-    for (const { hash } of files) this.#attachments.named(hash)
+    for (const { hash } of files) this.#attachments.unpin(hash)
   }
 
   /** The vault's files that this import lacks, and whose content it has brought under a new name. */
@@ -173,7 +173,7 @@ export class AttachmentImporter {
     base: string,
   ): Promise<Outcome<Reason, Reason>> {
     const { dataWriter } = this.#attachments
-    const save = broughtSave(file)
+    const save = externalSaveOf(file)
     if (isMarked(dataWriter.metadataOf(into.note).fields, save)) return ok(outdated)
     const text = await dataWriter.readText(file)
     if (!isReadableFile(file.path, text)) return fail(nameTakenReason)

@@ -13,7 +13,7 @@ import {
   type VersionSources,
 } from '../../../core/attachments/data-notes/file-versions.ts'
 import { isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
-import { type MigratedData, unnamed } from '../../../core/attachments/migrate-files.ts'
+import { type MigratedData, placeholderMetadata } from '../../../core/attachments/migrate-files.ts'
 import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { historyOf } from '../../../storage/history-files/note-history.ts'
@@ -92,7 +92,7 @@ export class DataMigration {
       const history = note === undefined ? null : historyOf(note, await from.frames(id))
       return noteVersions(this.#sources, { origin, text, history })
     }
-    const arrived = await this.#intake.take({ file, text, origin, versions })
+    const arrived = await this.#intake.migrate({ file, text, origin, versions })
     if (arrived === null) return this.#avoidNamesake(file, draft)
     this.#left.set(id, null)
     this.#arrived.set(addressOf(file), arrived)
@@ -127,7 +127,7 @@ export class DataMigration {
   async #migrateAttachment(named: NamedFile): Promise<boolean> {
     const record = this.#sides.from.state.files.get(fileKey(named))
     const isCommitted = record?.hash === named.hash && record.state !== 'purged'
-    const file = isCommitted ? record : { ...named, ...unnamed }
+    const file = isCommitted ? record : { ...named, ...placeholderMetadata }
     const note = this.#drafts.get(this.#files.at(fileKey(file))?.note ?? '')
     // Its conversion was under way.
     if (note !== undefined && isMarked(note.fields, file)) return true
@@ -140,7 +140,7 @@ export class DataMigration {
     // An addition does not continue the contents that its name has had.
     const sources = isCommitted ? this.#sources : { ...this.#sources, records: () => [] }
     const versions = async () => attachmentVersions(sources, [file])
-    const arrived = await this.#intake.take({ file, text, versions })
+    const arrived = await this.#intake.migrate({ file, text, versions })
     if (arrived !== null) this.#arrived.set(addressOf(file), arrived)
     return arrived !== null
   }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { checkUp } from '../../../../src-main/app/doctor/inspect.ts'
-import { secondName } from '../../../../src-main/core/attachments/carried/addition.ts'
+import { fallbackNameOf } from '../../../../src-main/core/attachments/carried/addition.ts'
 import { commandsPerRound } from '../../../../src-main/core/attachments/carried/carried-names.ts'
 import { carriedMax, offerRequest } from '../../../../src-main/core/attachments/carried/exchange.ts'
 import {
@@ -108,7 +108,10 @@ test('a device takes no more than `carriedMax` additions', async () => {
 test('a batch of the longest names fits into a file and a frame, and each has a valid second name', () => {
   const path = `${`${'語'.repeat(85)}/`.repeat(11)}${'語'.repeat(filePathLengthMax - 11 * 86)}`
   const file = { ...fileOf(path, 'x'), source: '語'.repeat(85) }
-  expect([validateFile(file), validateFile(secondName(file, () => false))]).toEqual([null, null])
+  expect([validateFile(file), validateFile(fallbackNameOf(file, () => false))]).toEqual([
+    null,
+    null,
+  ])
   const bytes = encodeJsonFile(
     batchFiles,
     additions(additionsPerBatch).map((each) => ({ ...each, file })),

@@ -208,11 +208,11 @@ export class CarryingDevice {
     for (const entry of this.#world.log.slice(this.index)) {
       const applied = apply(this.state, entry, ++this.index)
       if (applied?.kind === 'files' && this.catchUpBy === 'entries')
-        this.attachments.applied(applied.result)
+        this.attachments.onFilesApplied(applied.result)
     }
     if (this.catchUpBy === 'entries') return
     this.attachments.rescueAll()
-    this.attachments.renamed()
+    this.attachments.onStateReplaced()
   }
 
   /** As the window does. Returns the name. */
@@ -224,7 +224,7 @@ export class CarryingDevice {
   async import(path: string, text: string): Promise<void> {
     const content = (await this.attachments.store(path, [Buffer.from(text)])).value
     await this.attachments.nameAll([{ source: '', path, ...content }])
-    this.attachments.named(content.hash)
+    this.attachments.unpin(content.hash)
   }
 
   get paths(): readonly string[] {

@@ -7,8 +7,8 @@ import {
   noteIdsOf,
 } from '../../../../src-main/core/attachments/data-notes/file-identity.ts'
 import {
+  addMarks,
   isMarked,
-  marking,
   mergeMarksMax,
 } from '../../../../src-main/core/attachments/data-notes/merge-marks.ts'
 import { addText, replaceText } from '../../../../src-main/core/attachments/text-files.ts'
@@ -270,14 +270,14 @@ test('the marks have their stored form, and only a device’s own oldest are dro
     at: '2026-01-01T00:00:00.000Z',
     hash: `${count}`,
   })
-  let fields = withField({}, marking({}, '8', [saveAt(-1)]))
+  let fields = withField({}, addMarks({}, '8', [saveAt(-1)]))
   expect(fields).toMatchInlineSnapshot(`
     {
       "mergedCcGCECDC": "1 adb27fbf21d90f98",
     }
   `)
   for (let count = 0; count <= mergeMarksMax; count++)
-    fields = withField(fields, marking(fields, '7', [saveAt(count)]))
+    fields = withField(fields, addMarks(fields, '7', [saveAt(count)]))
   expect([-1, 0, 1].map((count) => isMarked(fields, saveAt(count)))).toEqual([true, false, true])
 })
 

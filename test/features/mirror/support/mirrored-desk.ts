@@ -215,7 +215,7 @@ export class MirroredDesk {
         pending: (id: string) => documents.get(id)?.pending,
       },
       view: { metadata: (id: string) => this.note(id) },
-      attachments: { out: { records: [] } },
+      attachments: { forExport: { records: [] } },
       historyView: {
         revisionOf,
         version: async (id: string, rev: number) => {

@@ -2,22 +2,22 @@ import type { Disk } from '../disk/disk.ts'
 import { removeIfThere, writeAll } from '../disk/durable.ts'
 import type { NewFile } from './new-file.ts'
 
-interface ArrivingPorts {
+interface IncomingPorts {
   readonly disk: Disk
   readonly temporary: string
   readonly hash: string
   readonly size: number
-  begun(): NewFile
+  createFile(): NewFile
   commit(): Promise<void>
   release(): void
 }
 
 /** A content that is being fetched from another device. The partial file survives a crash. */
-export class Arriving {
-  readonly #ports: ArrivingPorts
+export class IncomingContent {
+  readonly #ports: IncomingPorts
   #file: NewFile
 
-  constructor(ports: ArrivingPorts, file: NewFile) {
+  constructor(ports: IncomingPorts, file: NewFile) {
     this.#ports = ports
     this.#file = file
   }
@@ -27,7 +27,7 @@ export class Arriving {
     return this.#file.size
   }
 
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return this.at >= this.#ports.size
   }
 
@@ -40,7 +40,7 @@ export class Arriving {
     const { disk, temporary, hash, size, commit } = this.#ports
     if (size === 0) await writeAll(disk, temporary, 0, new Uint8Array(0))
     if (this.at !== size || this.#file.hash() !== hash) {
-      await this.forget()
+      await this.discard()
       return false
     }
     await commit()
@@ -48,9 +48,9 @@ export class Arriving {
   }
 
   /** Deletes the partial file. The transfer may then restart from zero. */
-  async forget(): Promise<void> {
-    const { disk, temporary, begun } = this.#ports
-    this.#file = begun()
+  async discard(): Promise<void> {
+    const { disk, temporary, createFile } = this.#ports
+    this.#file = createFile()
     await removeIfThere(disk, temporary)
   }
 

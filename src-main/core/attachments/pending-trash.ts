@@ -1,3 +1,7 @@
+/**
+ * Moves files to the trash as soon as their names are committed, since `files.add` can only add active files. It serves trashed files that
+ * come from another group or a backup, and copies that keep a former content. The list survives a restart.
+ */
 import { z } from 'zod'
 import { fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { listFile, StoredList } from '../notes/stored-list.ts'
@@ -10,24 +14,23 @@ type Item = z.infer<typeof itemSchema>
 /** Bounds the proposals of one round. */
 const marksPerRound = 100
 
-export const broughtTrashFile = listFile('brought-trash.json', itemSchema)
+export const pendingTrashFile = listFile('brought-trash.json', itemSchema)
 
-/** Files that were in the trash when this device joined. The group adds every file as active, so they are trashed afterwards. */
-export class BroughtTrash {
+export class PendingTrash {
   readonly #ports: QueuePorts
   readonly #list: StoredList<Item>
-  #roundAt = Number.NEGATIVE_INFINITY
+  #lastRoundAt = Number.NEGATIVE_INFINITY
 
   constructor(ports: QueuePorts) {
     this.#ports = ports
-    this.#list = new StoredList(ports, broughtTrashFile)
+    this.#list = new StoredList(ports, pendingTrashFile)
   }
 
   open(): Promise<void> {
     return this.#list.open()
   }
 
-  /** Call once their additions are durable. */
+  /** Call once the pending names of these files are durable. */
   async add(files: readonly NamedFile[]): Promise<void> {
     const added = files.map(({ source, path, hash }) => ({ source, path, hash }))
     if (added.length > 0) await this.#list.update((items) => [...items, ...added])
@@ -40,20 +43,21 @@ export class BroughtTrash {
   }
 
   /** Call after files have been added, so that they need not wait for the next round. */
-  hurry(): void {
-    this.#roundAt = Number.NEGATIVE_INFINITY
+  skipRetryDelay(): void {
+    this.#lastRoundAt = Number.NEGATIVE_INFINITY
   }
 
   /** Call once per tick. */
   tick(): void {
-    const { clock, selfId, state, applied, savedCommit, isLed, isUnnamed } = this.#ports
+    const { clock, selfId, state, applied, savedCommit, isLed, isNamePending } = this.#ports
     if (this.#list.items.length === 0 || !isLed() || applied() < savedCommit()) return
-    if (clock.now() - this.#roundAt < proposeAgainMs) return
-    this.#roundAt = clock.now()
+    if (clock.now() - this.#lastRoundAt < proposeAgainMs) return
+    this.#lastRoundAt = clock.now()
     const done = new Set<Item>()
     for (const item of this.#list.items.slice(0, marksPerRound)) {
-      if (isUnnamed(fileKey(item))) continue
+      if (isNamePending(fileKey(item))) continue
       const record = state().files.get(fileKey(item))
+      // The file is trashed already, or the record is not the one that this device has added.
       if (record?.state !== 'active' || record.hash !== item.hash || record.client !== selfId) {
         done.add(item)
         continue
@@ -66,9 +70,9 @@ export class BroughtTrash {
   }
 
   /** Call after a file has been trashed, so that restoring it at once is not undone. */
-  trashed(file: NamedFile): void {
-    const isIt = (item: Item) => item.hash === file.hash && fileKey(item) === fileKey(file)
-    if (this.#list.items.some(isIt))
-      void this.#list.update((items) => items.filter((item) => !isIt(item)))
+  onTrashed(file: NamedFile): void {
+    const matches = (item: Item) => item.hash === file.hash && fileKey(item) === fileKey(file)
+    if (this.#list.items.some(matches))
+      void this.#list.update((items) => items.filter((item) => !matches(item)))
   }
 }
