@@ -1,6 +1,6 @@
 import { expect, type Locator } from '@playwright/test'
 import { appVersion } from '../../src-main/app/version.ts'
-import { leftBehind } from '../../src-main/features/pairing/inviting.ts'
+import { historyWarning } from '../../src-main/features/pairing/inviting.ts'
 import { upgradeMessage } from '../../src-main/features/upgrade/upgrade-notice.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
 import { test } from './support/device-fixture.ts'
@@ -232,7 +232,7 @@ test('a converted device shows its notice until it is dismissed, and the dialog 
 }) => {
   const upgrade = upgradeMessage({ others: ['Desktop', 'Pi'], isDamaged: false }).text
   const warning =
-    leftBehind({ id: '44', name: 'Pi', addresses: [], pin: '', hasNotes: true })?.text ?? ''
+    historyWarning({ id: '44', name: 'Pi', addresses: [], pin: '', hasNotes: true })?.text ?? ''
   await device.proxy.setStatus({ ...groups.allHere, upgrade })
   device.proxy.responses['devices/nearby'] = () => [nearbyPi]
   device.proxy.responses['devices/add'] = async () => ({

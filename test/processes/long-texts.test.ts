@@ -23,8 +23,8 @@ test('a long note that both changed in every line is merged in a thread of its o
 test('a long note is compared, merged, encoded, applied and stored in a thread', async () => {
   const { logs } = await longNote(700_000, here, runUnmeasured)
   const works = [
-    'rebased',
-    'rebasedFile',
+    'rebaseEdit',
+    'rebaseFile',
     'writeJson',
     'encodeCommand',
     'assemble',

@@ -221,7 +221,7 @@ export class DeviceParts {
       member: current,
       mayJoin: () => mayJoin(current()),
       expectsPeers: () => this.pairing.expectsPeers,
-      announced: () => this.pairing.announced(),
+      announced: () => this.pairing.announcement(),
       changed,
     })
     const discovery = this.discovery
@@ -231,12 +231,12 @@ export class DeviceParts {
       join: (joining) => joinGroup(memberships, joining),
       discovery,
       name,
-      portChanged: () => {
+      onPortChange: () => {
         settings.save({ peerPort: listener.port })
         this.events.emit({ name: 'device', event: { id: this.id } })
       },
       isGuessedAt: () => settings.current.isGuessedAt,
-      guessedAt: (isGuessedAt) => {
+      setGuessedAt: (isGuessedAt) => {
         if (settings.current.isGuessedAt !== isGuessedAt) settings.save({ isGuessedAt })
       },
       emit: (event) => {

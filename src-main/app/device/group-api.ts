@@ -9,7 +9,11 @@ import type { DiscoveryState } from '../../core/cluster/discovery/discovery-stat
 import { diagnose } from '../../core/cluster/discovery/network-diagnosis.ts'
 import { consequences } from '../../core/cluster/removal.ts'
 import { type ApiError, failWith, type Result } from '../../core/requests/errors.ts'
-import { erasing, ifConfirmed, recovering } from '../../features/pairing/recovery.ts'
+import {
+  describeErasure,
+  describeRecovery,
+  runIfConfirmed,
+} from '../../features/pairing/recovery.ts'
 import { cleanName } from '../../network/identity/name.ts'
 import type { CurrentMembership } from '../membership/current-membership.ts'
 import type { Membership } from '../membership/membership.ts'
@@ -71,7 +75,7 @@ export class GroupApi {
     }
     const view = this.#view(member)
     // In a dispute a leader is of no use: no member accepts anything.
-    return recovering(
+    return describeRecovery(
       member.self.failure?.kind === 'disputed' ? { ...view, leaderId: null } : view,
       name,
     )
@@ -88,17 +92,17 @@ export class GroupApi {
     }
     const would = await this.recovering()
     const { memberships, dataDir } = this.#ports
-    const recovered = await ifConfirmed(would, confirm, () => recoverGroup(memberships))
+    const recovered = await runIfConfirmed(would, confirm, () => recoverGroup(memberships))
     return recovered.ok ? ok({ backup: join(dataDir, recovered.value.backup) }) : recovered
   }
 
   async erasing(): Promise<DestructiveAction> {
-    return erasing(this.#view(await this.#ports.memberships.settled()), this.#ports.name())
+    return describeErasure(this.#view(await this.#ports.memberships.settled()), this.#ports.name())
   }
 
   async erase(confirm: string): Result<null> {
     const would = await this.erasing()
-    return ifConfirmed(would, confirm, () => eraseDevice(this.#ports.memberships))
+    return runIfConfirmed(would, confirm, () => eraseDevice(this.#ports.memberships))
   }
 
   #view(member: Membership) {

@@ -8,7 +8,7 @@ import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.
 import { type Parent, readParent } from '../../core/data-dir/parent-file.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import type { GuestHost } from '../../features/guests/guest-host.ts'
-import type { Entering } from '../../features/pairing/pairing-member.ts'
+import type { ActiveJoin } from '../../features/pairing/pairing-member.ts'
 import { type MemberListener, shareListener } from '../../features/pairing/shared-listener.ts'
 import {
   readUpgradeNotice,
@@ -57,7 +57,7 @@ export interface MembershipsPorts
   }
 }
 
-export interface EnteringMembership extends Entering {
+export interface EnteringMembership extends ActiveJoin {
   readonly member: Membership
 }
 

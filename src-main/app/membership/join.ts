@@ -14,7 +14,7 @@ import {
 import { noResponseMessage, revokedMessage } from '../../features/pairing/join-messages.ts'
 import { joinProgressOf, reportJoinProgress } from '../../features/pairing/join-progress.ts'
 import { migrateNotes } from '../../features/pairing/migration/migrate-notes.ts'
-import type { Joining } from '../../features/pairing/pairing-member.ts'
+import type { JoinRequest } from '../../features/pairing/pairing-member.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
 import { createIdentity, openIdentity } from '../../network/identity/identity.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
@@ -32,7 +32,7 @@ const joinPollMs = 60_000
  */
 export async function joinGroup(
   memberships: CurrentMembership,
-  { idleMs, progressed: emit, ...joining }: Joining,
+  { idleMs, onProgress: emit, ...joining }: JoinRequest,
 ): Promise<Outcome<null, Text>> {
   const { disk, clock } = memberships.ports
   // A new join empties the directory from which the takeover is just moving its files.
@@ -53,7 +53,7 @@ export async function joinGroup(
 
 async function begin(
   memberships: CurrentMembership,
-  { invitation, host, credential }: Omit<Joining, 'idleMs' | 'progressed'>,
+  { invitation, host, credential }: Omit<JoinRequest, 'idleMs' | 'onProgress'>,
 ): Promise<EnteringMembership> {
   const { disk, name, vault, clock } = memberships.ports
   const joiningDisk = await memberships.emptyJoiningDisk()

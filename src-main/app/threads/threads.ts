@@ -7,7 +7,7 @@ import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
 import { remerge } from '../../features/history/remerge.ts'
 import { advance } from '../../logic/edits/advance.ts'
 import { receive } from '../../logic/edits/parcels/carrying.ts'
-import { rebased, rebasedFile } from '../../logic/edits/rebase.ts'
+import { rebaseEdit, rebaseFile } from '../../logic/edits/rebase.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { type Packed, packed, unpacked } from './packing.ts'
 import type { Job } from './worker.ts'
@@ -17,7 +17,7 @@ export const offloadLengthMin = 512 * 1024
 /** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
 const lingerMs = 2_000
 
-const merging: readonly unknown[] = [advance, receive, rebased, rebasedFile, remerge, remergeData]
+const merging: readonly unknown[] = [advance, receive, rebaseEdit, rebaseFile, remerge, remergeData]
 
 type ThreadLog = Pick<Log, 'debug' | 'warn'>
 

@@ -14,7 +14,7 @@ import { remerge } from '../../features/history/remerge.ts'
 import { revertChange } from '../../features/history/revert-change.ts'
 import { advance } from '../../logic/edits/advance.ts'
 import { receive, replayAll } from '../../logic/edits/parcels/carrying.ts'
-import { rebased, rebasedFile } from '../../logic/edits/rebase.ts'
+import { rebaseEdit, rebaseFile } from '../../logic/edits/rebase.ts'
 import { returnedPassages } from '../../logic/edits/removal.ts'
 import { assemble } from '../../logic/replicated/apply-entry.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
@@ -41,8 +41,8 @@ export const works: readonly ((...args: never) => unknown)[] = [
   encodeRecord,
   linksOf,
   mentionsIn,
-  rebased,
-  rebasedFile,
+  rebaseEdit,
+  rebaseFile,
   reinsertPassage,
   remerge,
   remergeData,

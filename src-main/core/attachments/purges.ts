@@ -10,7 +10,7 @@ import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.
 import type { Log } from '../../consensus/replica/ports.ts'
 import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
 import { textAfterParcels } from '../../logic/edits/parcels/parcel-list.ts'
-import { standingIn } from '../../logic/edits/parcels/slots.ts'
+import { createStatusReader } from '../../logic/edits/parcels/slots.ts'
 import { hasText } from '../../logic/edits/queue.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
@@ -172,7 +172,7 @@ function textAfterCommittedParcels(
   note: HeldNote | undefined,
 ): string {
   if (carried === undefined || note === undefined || !isLoaded(note)) return ''
-  const standingOf = standingIn(note, [])
+  const standingOf = createStatusReader(note, [])
   const firstPending = carried.parcels.findIndex((each) =>
     ['waiting', 'displaced'].includes(standingOf(each)),
   )

@@ -4,8 +4,8 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { pendingCreation } from '../../logic/edits/creation.ts'
-import { inherited } from '../../logic/edits/inherit.ts'
-import { withoutParcels, withParcelsUnder } from '../../logic/edits/parcels/handover.ts'
+import { inheritPending } from '../../logic/edits/inherit.ts'
+import { handOverParcels, withoutParcels } from '../../logic/edits/parcels/handover.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { raisesRev, textOf, withCommands } from '../../logic/edits/queue.ts'
 import { loadedNote, type NotesState } from '../../logic/replicated/state.ts'
@@ -25,10 +25,10 @@ export function pendingUnder(
     const note = loadedNote(old.state, noteId)
     const before = (left.commands[0] as NoteCommand).client
     if (note !== undefined && note.rev >= base) {
-      return inherited(left, note, { before, now: client })
+      return inheritPending(left, note, { before, now: client })
     }
     const needsNoBase = base === 0 || old.state.purged.has(noteId)
-    if (needsNoBase && left.carried !== undefined) return withParcelsUnder(client, left, null)
+    if (needsNoBase && left.carried !== undefined) return handOverParcels(client, left, null)
     const pending = withoutParcels(left)
     const commands = pending.commands.map((command) => ({ ...command, client }))
     if (needsNoBase) {

@@ -1,6 +1,6 @@
 /** For commands that are repeated in another log: by a device that changes its group, or by a phone after a fork. */
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { resolvedBy } from '../../logic/edits/resolving.ts'
+import { resolvedConflictOf } from '../../logic/edits/resolving.ts'
 import { authorField } from '../../storage/history-files/authors.ts'
 
 /** The part of a command that needs no revision of the text. */
@@ -17,7 +17,7 @@ export function metadataCommands(
     case 'note.set':
       return command.field === authorField ? [] : [command]
     default: {
-      const receipt = resolvedBy(command)
+      const receipt = resolvedConflictOf(command)
       if (receipt === null || !isOpenThere(receipt)) return []
       const { noteId, client, seq, at } = command
       const as = command.kind === 'note.resolve' ? command.as : 'done'

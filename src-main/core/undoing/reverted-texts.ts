@@ -6,7 +6,7 @@ import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { followingRewrites, type Texts } from '../../logic/edits/rewrites/follow.ts'
+import { followRewrites, type Texts } from '../../logic/edits/rewrites/follow.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
 
 export interface RevertedText {
@@ -30,7 +30,7 @@ export function revertByMerge(
   const edited = withConcurrentEdits(change, now, kind)
   const { before, after } = isShared ? edited : change
   const { text, conflicts } = merge(
-    ...followingRewrites(
+    ...followRewrites(
       winner === 'now' ? [after, before, now] : [after, now, before],
       rewrites,
       kind,
@@ -52,7 +52,7 @@ export function revertInTurn(
   let text = now
   let hasConflict = false
   for (const change of made.toReversed()) {
-    const texts = followingRewrites([change.after, change.before, text], rewrites, kind)
+    const texts = followRewrites([change.after, change.before, text], rewrites, kind)
     const [after, before, later] = texts
     const reverted = revertByMerge({ before, after }, later, [], true, kind, 'now')
     text = splice(later, reverted.changes)

@@ -19,11 +19,11 @@ import { type RevertedText, revertInTurn } from '../../core/undoing/reverted-tex
 import {
   type Document,
   dataKindOfDocument,
-  neverMapped,
+  requireMerge,
   rewritesOf,
 } from '../../logic/edits/document.ts'
-import { revAfter, withoutSides } from '../../logic/edits/queue.ts'
-import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
+import { conflictWithoutSides, revAfter } from '../../logic/edits/queue.ts'
+import { followRewrites } from '../../logic/edits/rewrites/follow.ts'
 import { stepRecord } from '../../logic/edits/rewrites/records.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
@@ -115,7 +115,7 @@ export function withoutRuns(
 /** A link that Quire has repaired in a new note is nobody's edit. */
 function resultOf(document: Document, content: Content, created: Content | undefined): UndoResult {
   if (created === undefined) return 'undone'
-  const [text] = followingRewrites(
+  const [text] = followRewrites(
     [created.text, content.text, ''],
     rewritesOf(document),
     dataKindOfDocument(document),
@@ -135,9 +135,9 @@ function withText(
   const leaving = target.trashed ? [] : withTrashRecord(document, { kind: 'restore' }, true)
   const outside = withMetadataEdits(document, leaving, at)
   if (!outside.ok) return outside
-  const merged = hasConflict ? withoutSides(revAfter(document.pending)) : undefined
+  const merged = hasConflict ? conflictWithoutSides(revAfter(document.pending)) : undefined
   const edited = pushRestoration(outside.value, { changes, merged }, at)
-  return edited.ok ? ok(neverMapped(edited.value)) : edited
+  return edited.ok ? ok(requireMerge(edited.value)) : edited
 }
 
 function markOf({ token }: NoteRecord, result: UndoResult): string {

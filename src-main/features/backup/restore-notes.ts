@@ -30,7 +30,7 @@ import type { ApiError } from '../../core/requests/errors.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
-import { backupField, markOf } from '../../logic/edits/restorations/records.ts'
+import { backupField, shortHash } from '../../logic/edits/restorations/records.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { History } from '../../storage/history-files/history.ts'
 import { type BackedUpData, BackupFiles } from './backup-files.ts'
@@ -207,7 +207,7 @@ async function restoreNote(
 ): Promise<NoteId> {
   const { title, text: body, tags, fields, origin, createdAt } = draft
   if (member.view.summary(id) === null) {
-    const marked = withField(fields, { field: backupField, value: markOf(body) })
+    const marked = withField(fields, { field: backupField, value: shortHash(body) })
     const note = { title, body, tags, fields: marked, origin, createdAt }
     return idOf(await writes.create(note, saved, id))
   }

@@ -14,9 +14,9 @@ import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
 import { openDocument } from '../../logic/edits/opening.ts'
-import { receive, sealedQueue } from '../../logic/edits/parcels/carrying.ts'
+import { receive, sealQueue } from '../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../logic/edits/parcels/parcel.ts'
-import { filtered } from '../../logic/edits/parcels/parcel-list.ts'
+import { filterParcels } from '../../logic/edits/parcels/parcel-list.ts'
 import { writesText } from '../../logic/edits/queue.ts'
 import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { loadedNote } from '../../logic/replicated/state.ts'
@@ -84,9 +84,9 @@ async function moveNote(
   broughtSeq: number,
 ): Promise<void> {
   const { client, pending } = document
-  const { carried } = sealedQueue(pending)
+  const { carried } = sealQueue(pending)
   if (carried === undefined) return
-  const rest = filtered(
+  const rest = filterParcels(
     carried,
     ({ command }) => command.client === client && command.seq > broughtSeq,
   )

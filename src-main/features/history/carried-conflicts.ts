@@ -7,7 +7,7 @@ import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { replayConflicts, sealedMerges } from '../../logic/edits/carried-conflicts.ts'
+import { replayConflicts, sealedConflictRecords } from '../../logic/edits/carried-conflicts.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../logic/edits/document.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { type NoteHistory, textAt } from '../../storage/history-files/note-history.ts'
@@ -28,7 +28,7 @@ export async function carriedConflictsOf(
 ): Promise<readonly ConflictExcerpt[]> {
   const spans = [...replayConflicts(document)]
   if (history === null) return excerptsOf(spans, document)
-  for (const record of sealedMerges(document)) {
+  for (const record of sealedConflictRecords(document)) {
     spans.push(...(await spansOf(record, history, document, offload)))
   }
   const committed = reviewsOf(history, document).flatMap(conflictSpansOf)

@@ -10,7 +10,7 @@ import { merge } from '../../../src-shared/merging/merge.ts'
 import { withSettledTasks } from '../../../src-shared/merging/repeating/merge-repeating.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../logic/edits/map-range.ts'
-import { followingRewrites } from '../../logic/edits/rewrites/follow.ts'
+import { followRewrites } from '../../logic/edits/rewrites/follow.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
 import { splitText } from './choices/passages.ts'
 import { type Swap, swapsFor } from './choices/swaps.ts'
@@ -41,7 +41,7 @@ export function remerge(
   result: string,
   rewrites: readonly Rewrite[],
 ): Remerged {
-  const given = followingRewrites([base, committedText, splice(base, changes)], rewrites, null)
+  const given = followRewrites([base, committedText, splice(base, changes)], rewrites, null)
   const texts = withSettledTasks(given)
   const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts, null)

@@ -31,7 +31,7 @@ import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import { mapRange } from '../../logic/edits/map-range.ts'
-import { between } from '../../logic/edits/merge-offline.ts'
+import { boundedDiff } from '../../logic/edits/merge-offline.ts'
 import { isRemoval } from '../../logic/edits/removal.ts'
 import { resolve } from '../../logic/edits/resolving.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
@@ -229,7 +229,7 @@ function changesOfChoice(
     merged.kind === 'canvas'
       ? withCardChoices(merged.conflicts, text, choices)
       : withBaseChoices(merged, text, choices)
-  return after === null ? fail(unreadableData) : ok(between(text, after))
+  return after === null ? fail(unreadableData) : ok(boundedDiff(text, after))
 }
 
 /** Whether the changes would make a drawing unreadable. The conflict may lie in a damaged scene that has been replaced since. */

@@ -1,4 +1,4 @@
-/** What the two classes that show a code, `Joiner` and `Hosting`, have in common. */
+/** The dependencies and the published state of the two classes that show a pairing code, `Joiner` and `Hosting`. */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
@@ -14,17 +14,17 @@ export interface CodePorts {
   readonly log: Log
   readonly listener: PeerListener
   name(): string
-  /** "HOST:PORT" where a neighbor can reach this device, best first. */
+  /** The "HOST:PORT" addresses at which other devices can reach this one, best first. */
   addresses(): readonly string[]
   /** The current membership. */
   member(): PairingMember
-  /** Whether wrong guesses used up the last code of either kind. Persists across restarts. */
+  /** Whether wrong guesses used up the last code, so that the next must be longer. Persists across restarts. */
   isGuessedAt(): boolean
-  guessedAt(isGuessedAt: boolean): void
+  setGuessedAt(isGuessedAt: boolean): void
   /** Publishes the pairing state. */
   emit(state: PairingState): void
   /** Called when the listener or the announcement may need an update. */
-  changed(): void
+  onChange(): void
 }
 
 /** A state without a code, an address or progress. */

@@ -1,3 +1,7 @@
+/**
+ * The member's side of reverse pairing, for a joiner whose firewall blocks incoming connections: the member shows the code and the
+ * joiner types it. Knowing the code is not enough; the user must approve on the member before any group data is sent.
+ */
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
@@ -13,25 +17,28 @@ import {
 } from '../../network/identity/pairing.ts'
 import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
-import { type InvitingPorts, isLost, leftBehind, letIn, tooOld } from './inviting.ts'
-import { burnt } from './join-messages.ts'
+import {
+  admitJoiner,
+  checkJoinerFormat,
+  historyWarning,
+  type InvitingPorts,
+  isDisconnectedMember,
+} from './inviting.ts'
+import { burntMessage } from './join-messages.ts'
 
 export interface HostingPorts extends CodePorts {
-  inviting(): InvitingPorts
-  /** Runs `work` unless this device is joining another one, and keeps it from joining one meanwhile. */
-  asAdding<T>(work: () => Promise<Outcome<T, ApiError>>): Promise<Outcome<T, ApiError>>
+  invitingPorts(): InvitingPorts
+  /** Runs `work` unless this device is joining another group, and keeps it from joining one meanwhile. */
+  runAddition<T>(work: () => Promise<Outcome<T, ApiError>>): Promise<Outcome<T, ApiError>>
 }
 
-/**
- * Reverse pairing, for a joiner whose firewall blocks incoming connections: a member shows the code and the joiner types it.
- * Knowing the code is not enough; the user must approve on the member before any group data is sent.
- */
 export class Hosting {
   readonly #ports: HostingPorts
+  /** The period in which one code is valid, and the protocol that checks it. It is not a window on the screen. */
   #window: PairingWindow | null = null
   #state: PairingState = { ...pairingState('closed'), isHost: true }
   #stopRejectingSpentCode: (() => void) | null = null
-  #resolveDecision: (isWelcome: boolean) => void = () => undefined
+  #resolveDecision: (isApproved: boolean) => void = () => undefined
 
   constructor(ports: HostingPorts) {
     this.#ports = ports
@@ -45,7 +52,7 @@ export class Hosting {
     return this.#state.state === 'waiting'
   }
 
-  /** A device that tries a burnt code learns why it fails. */
+  /** The port also stays open for a while after wrong guesses have used up ("burnt") the code, to tell other devices why it fails. */
   get needsPort(): boolean {
     return (
       this.#stopRejectingSpentCode !== null ||
@@ -79,35 +86,35 @@ export class Hosting {
       join: async () => fail('This device is adding a device and can’t join another group.'),
       admit: (request) => this.#onJoinRequest(request),
       changed: (state) => {
-        if (this.#window === window) this.#changed(state)
+        if (this.#window === window) this.#onWindowChange(state)
       },
     })
     this.#window = window
     listener.admitPairing((link) => window.accept(link))
-    this.#changed(window.state)
+    this.#onWindowChange(window.state)
     return ok(this.#state)
   }
 
   /** Takes the user's decision about the joiner. */
-  respond(isWelcome: boolean): PairingState {
-    this.#resolveDecision(isWelcome)
+  respond(isApproved: boolean): PairingState {
+    this.#resolveDecision(isApproved)
     return this.#state
   }
 
   /** Dismisses the code or the result. A join in progress continues. */
   close(): PairingState {
-    if (this.#stopRejectingSpentCode !== null) this.#shut()
+    if (this.#stopRejectingSpentCode !== null) this.#stopAccepting()
     this.#window?.close()
     this.#resolveDecision(false)
-    if (this.#state.state !== 'joining' && this.#state.state !== 'closed') this.#show('closed')
+    if (this.#state.state !== 'joining' && this.#state.state !== 'closed') this.#setState('closed')
     return this.#state
   }
 
-  #shut(): void {
+  #stopAccepting(): void {
     this.#stopRejectingSpentCode?.()
     this.#stopRejectingSpentCode = null
     this.#ports.listener.admitPairing(null)
-    this.#ports.changed()
+    this.#ports.onChange()
   }
 
   /** Describes only this device, not the group, because the user has not approved the joiner yet. */
@@ -119,86 +126,89 @@ export class Hosting {
   }
 
   async #onJoinRequest(request: PendingJoin): Promise<void> {
-    const { name, member, inviting, asAdding } = this.#ports
+    const { name, member, invitingPorts, runAddition } = this.#ports
     const { joiner, bring } = request
     const { present } = joiner
     const params = { name: joiner.name }
     const host = { id: member().selfId, name: name(), bring: false }
-    // A device of another group asks only if it has no leader there, as after a Recover that left it behind.
+    // `present` is the joiner's current group. If that is ours, at most a reconnection is needed. A device of another group is added
+    // like a new one: it asks only if it has no leader there, as after a recovery that left it out.
     if (present?.clusterId === member().identity.clusterId) {
-      if (!isLost(member(), present)) {
+      if (!isDisconnectedMember(member(), present)) {
         request.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
-        return this.#show('closed')
+        return this.#setState('closed')
       }
       request.linked(host)
       void member().memberAddresses.link(present.id, joiner.addresses)
-      return this.#show(
+      return this.#setState(
         'joined',
         message('pairing.reconnected', '{name} is connected again.', params),
       )
     }
-    const outdated = tooOld(member(), joiner)
+    const outdated = checkJoinerFormat(member(), joiner)
     if (outdated !== null) {
       request.reject(outdated.message)
-      return this.#show('failed', causeOf(outdated))
+      return this.#setState('failed', causeOf(outdated))
     }
-    if (!(await this.#isWelcome(joiner))) {
+    if (!(await this.#requestApproval(joiner))) {
       request.reject(`${name()} declined to add this device.`)
-      return this.#show('closed')
+      return this.#setState('closed')
     }
-    this.#show('joining', message('pairing.adding', 'Adding {name}…', params))
-    let isHandledByLetIn = false
-    const admitted = await asAdding(async () => {
+    this.#setState('joining', message('pairing.adding', 'Adding {name}…', params))
+    let isAdmissionStarted = false
+    const admitted = await runAddition(async () => {
       const can = await member().group.canChange()
-      isHandledByLetIn = can.ok
-      return can.ok ? letIn(inviting(), request, bring) : can
+      isAdmissionStarted = can.ok
+      return can.ok ? admitJoiner(invitingPorts(), request, bring) : can
     })
     if (admitted.ok)
-      return this.#show('joined', message('pairing.added', '{name} was added.', params))
-    if (!isHandledByLetIn) request.reject(admitted.error.message)
-    this.#show('failed', causeOf(admitted.error))
+      return this.#setState('joined', message('pairing.added', '{name} was added.', params))
+    if (!isAdmissionStarted) request.reject(admitted.error.message)
+    this.#setState('failed', causeOf(admitted.error))
   }
 
   /** Asks the user. A timeout counts as a no. */
-  #isWelcome(joiner: JoinerInfo): Promise<boolean> {
+  #requestApproval(joiner: JoinerInfo): Promise<boolean> {
     return new Promise((settle) => {
-      const stopClock = this.#ports.clock.after(windowMs, () => this.#resolveDecision(false))
-      this.#resolveDecision = (isWelcome) => {
+      const stopTimer = this.#ports.clock.after(windowMs, () => this.#resolveDecision(false))
+      this.#resolveDecision = (isApproved) => {
         this.#resolveDecision = () => undefined
-        stopClock()
-        settle(isWelcome)
+        stopTimer()
+        settle(isApproved)
       }
       const question = sentences(
         message('pairing.confirm', 'Add {name} to your devices?', { name: joiner.name }),
-        leftBehind(joiner),
+        historyWarning(joiner),
       )
-      this.#show('asking', question)
+      this.#setState('asking', question)
     })
   }
 
-  #changed(state: PairingWindowState): void {
-    if (state.kind !== 'waiting') this.#ports.guessedAt(this.#window?.isGuessedAt ?? false)
-    // A device that tries a burnt code learns why it fails.
+  #onWindowChange(state: PairingWindowState): void {
+    if (state.kind !== 'waiting') this.#ports.setGuessedAt(this.#window?.isGuessedAt ?? false)
+    // Keep accepting connections for a burnt code, so that a device that tries it learns why it fails.
     if (state.kind !== 'waiting' && state.kind !== 'burnt') this.#ports.listener.admitPairing(null)
     if (state.kind === 'waiting') {
       const { code, expiresAt, outdated } = state
       const detail = outdated === undefined ? null : updateFirst(outdated)
       const [address = null, ...otherAddresses] = this.#ports.addresses()
-      this.#show('waiting', detail, { code, expiresAt, address, otherAddresses })
+      this.#setState('waiting', detail, { code, expiresAt, address, otherAddresses })
     } else if (state.kind === 'burnt') {
-      this.#stopRejectingSpentCode ??= this.#ports.clock.after(windowMs, () => this.#shut())
-      this.#show('burnt', burnt(state.hosts))
-    } else if (state.kind === 'expired') this.#show('expired')
+      this.#stopRejectingSpentCode ??= this.#ports.clock.after(windowMs, () =>
+        this.#stopAccepting(),
+      )
+      this.#setState('burnt', burntMessage(state.hosts))
+    } else if (state.kind === 'expired') this.#setState('expired')
     // `#onJoinRequest` reports the later states.
   }
 
-  #show(
+  #setState(
     state: PairingState['state'],
     detail: Text | null = null,
     more?: Partial<PairingState>,
   ): void {
     this.#state = { ...pairingState(state, detail), isHost: true, ...more }
     this.#ports.emit(this.#state)
-    this.#ports.changed()
+    this.#ports.onChange()
   }
 }

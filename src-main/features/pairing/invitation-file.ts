@@ -1,3 +1,4 @@
+/** Stores the invitation of a device that is joining a group, so that the join can continue after a restart. */
 import { z } from 'zod'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { invitationFile } from '../../core/data-dir/layout.ts'
@@ -5,11 +6,7 @@ import { deviceNameSchema, membersSchema } from '../../network/identity/schemas.
 import type { Disk } from '../../storage/disk/disk.ts'
 import { type JsonFile, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 
-/**
- * What a device that is joining needs to go on after a restart, beside the identity and the log of the new membership.
- *
- * {"version": 1, "host": NAME, "members": [as in a hello], "isHeard": BOOLEAN}
- */
+/** The new membership's identity and log are stored separately. On disk, `isCommitted` has its released name `isHeard`. */
 export interface StoredInvitation {
   /** Name of the device that added this one. */
   readonly host: string

@@ -1,3 +1,7 @@
+/**
+ * Pairing on the device where the user types the code. Normally this is a member, which connects to the joiner, proves the code, adds
+ * the joiner to the group and sends it an invitation. If the code turns out to be a member's, this device joins instead.
+ */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, sentences, textField, userError } from '../../../src-shared/i18n/fields.ts'
@@ -22,7 +26,7 @@ import type { CodePorts } from './code-ports.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
 
-export type Added = Outcome<{ readonly deviceId: DeviceId }, ApiError>
+export type AddResult = Outcome<{ readonly deviceId: DeviceId }, ApiError>
 
 export interface InvitingPorts extends Pick<CodePorts, 'clock' | 'random' | 'log'> {
   readonly channel: ChannelOf
@@ -33,21 +37,24 @@ export interface InvitingPorts extends Pick<CodePorts, 'clock' | 'random' | 'log
   /** The group that ours was recovered from. */
   readonly parent: Parent | null
   /** Called if the dialed device is hosting (reverse pairing), which makes this device the joiner. */
-  enter(entry: EntryByCode): Promise<Added>
+  joinByCode(entry: JoinByCode): Promise<AddResult>
 }
 
-export interface EntryByCode {
+/** What this device needs to join the group of the member whose code was typed here. */
+export interface JoinByCode {
   readonly paired: PairedJoiner
   /** The key used for pairing. It becomes this device's key as a member. */
   readonly credential: Credential
   readonly addresses: readonly string[]
+  /** The user has agreed to migrate this device's notes into the group. */
   readonly bring: boolean
 }
 
-export interface Inviting {
+export interface InviteRequest {
   /** The joiner's addresses, the most likely first. */
   readonly addresses: readonly string[]
   readonly code: string
+  /** The user has agreed to migrate the joiner's notes into the group. */
   readonly bring: boolean
   /** The joiner's name, if discovery currently sees it. */
   readonly discoveredName: string | null
@@ -56,13 +63,13 @@ export interface Inviting {
 /** Without a leader a join cannot progress; the user is told so after this time. */
 const leaderlessMs = 10_000
 /** How long to wait for the joiner to switch memberships, so that it is ready when the user sees success. */
-const movedInMs = 60_000
+const takeoverMs = 60_000
 
 /**
  * Adds a joiner; runs on any member. Checks the code, then the consent to bring the joiner's notes, then that the group can
  * commit. Only then is the code consumed and the leader asked for the change.
  */
-export async function invite(ports: InvitingPorts, request: Inviting): Promise<Added> {
+export async function invite(ports: InvitingPorts, request: InviteRequest): Promise<AddResult> {
   const { random, clock, member } = ports
   // This device may turn out to be the joiner, and a new membership needs a new key.
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
@@ -74,17 +81,17 @@ export async function invite(ports: InvitingPorts, request: Inviting): Promise<A
   const paired = await pairWith({ address, code, pin, dial, check: codeCheck(random), clock })
   if (!paired.ok) {
     const isBlocked = request.discoveredName !== null && paired.error.kind === 'unreachable'
-    return fail(isBlocked ? blockedByFirewall(request.discoveredName) : toApiError(paired.error))
+    return fail(isBlocked ? firewallError(request.discoveredName) : toApiError(paired.error))
   }
   const { joiner } = paired.value
   const { present } = joiner
-  if (joiner.isHost) return ports.enter({ paired: paired.value, credential, addresses, bring })
-  const rejected = member.self.writeBlocker()
-  if (rejected !== null) {
+  if (joiner.isHost) return ports.joinByCode({ paired: paired.value, credential, addresses, bring })
+  const blocker = member.self.writeBlocker()
+  if (blocker !== null) {
     paired.value.abandon()
-    return fail(rejected)
+    return fail(blocker)
   }
-  if (present !== undefined && isLost(member, present)) {
+  if (present !== undefined && isDisconnectedMember(member, present)) {
     paired.value.linked({ id: member.selfId, name: ports.name, bring: false })
     if (await member.memberAddresses.link(present.id, addresses))
       return ok({ deviceId: present.id })
@@ -105,7 +112,7 @@ export async function invite(ports: InvitingPorts, request: Inviting): Promise<A
   const confirmed = await paired.value.confirm({ id: member.selfId, name: ports.name, bring })
   if (!confirmed.ok) return fail(toApiError(confirmed.error))
   const { abandon } = paired.value
-  return letIn(ports, { ...paired.value, reject: abandon }, bring)
+  return admitJoiner(ports, { ...paired.value, reject: abandon }, bring)
 }
 
 /** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader that could remove it. */
@@ -115,15 +122,15 @@ export function mayJoin({ roster, self }: PairingMember): boolean {
 }
 
 /** Adds an approved joiner, sends it the invitation, and waits until it has joined. */
-export async function letIn(
+export async function admitJoiner(
   ports: InvitingPorts,
   paired: Pick<PendingJoin, 'joiner' | 'complete' | 'reject'>,
   bring: boolean,
-): Promise<Added> {
+): Promise<AddResult> {
   const { member } = ports
   const { id, name, addresses, pin } = paired.joiner
   // The group may have switched its format while the user was asked.
-  const outdated = tooOld(member, paired.joiner)
+  const outdated = checkJoinerFormat(member, paired.joiner)
   const added =
     outdated !== null
       ? fail(outdated)
@@ -137,7 +144,7 @@ export async function letIn(
   return reply.ok ? ok({ deviceId: id }) : reply
 }
 
-function blockedByFirewall(name: string): ApiError {
+function firewallError(name: string): ApiError {
   return userError(
     'unreachable',
     message(
@@ -152,14 +159,19 @@ function blockedByFirewall(name: string): ApiError {
  * True if the device is a current member that only lost contact. It must keep its id, or the group would lose its vote. It is a
  * clone instead if that member is online, or if it does not know this device.
  */
-export function isLost(member: PairingMember, { clusterId, id, others }: PresentGroup): boolean {
+export function isDisconnectedMember(
+  member: PairingMember,
+  { clusterId, id, others }: PresentGroup,
+): boolean {
   const { identity, selfId, roster, network, outdatedMembers } = member
   if (clusterId !== identity.clusterId || !others.includes(selfId)) return false
   return roster.memberIds().includes(id) && !network.isOnline(id) && !outdatedMembers.has(id)
 }
 
-/** A warning that the joiner's notes would arrive without their history; null if nothing would be lost. */
-export function leftBehind({ name, hasNotes, reads }: JoinerInfo): Message | null {
+/**
+ * A warning that the joiner's notes would arrive without their history, or null. Only old releases omit `reads`, and they migrate none.
+ */
+export function historyWarning({ name, hasNotes, reads }: JoinerInfo): Message | null {
   if (!hasNotes || reads !== undefined) return null
   return message(
     'pairing.history-left',
@@ -169,11 +181,11 @@ export function leftBehind({ name, hasNotes, reads }: JoinerInfo): Message | nul
 }
 
 /** Why the joiner must be updated before it can join; null if it reads the format that the group uses. */
-export function tooOld(
+export function checkJoinerFormat(
   { machine, attachments }: PairingMember,
   { name, reads = 1, outdatedPhone }: JoinerInfo,
 ): ApiError | null {
-  // The first data note comes before the entry that switches the format.
+  // A group may hold a canvas or a base as a note before the entry that raises its format is applied.
   const format = Math.max(
     machine.state.format,
     attachments.dataFiles.size > 0 ? dataNotesFormat : 1,
@@ -181,12 +193,13 @@ export function tooOld(
   return reads >= format ? null : userError('not-now', updateFirst(outdatedPhone ?? name))
 }
 
+/** Why the joiner cannot be added now; null if it can. These checks do not consume the code. */
 async function invitationBlocker(
   member: PairingMember,
   { joiner }: PairedJoiner,
   bring: boolean,
 ): Promise<ApiError | null> {
-  const outdated = tooOld(member, joiner)
+  const outdated = checkJoinerFormat(member, joiner)
   if (outdated !== null) return outdated
   if (joiner.hasNotes && !bring) {
     const text = message(
@@ -194,7 +207,7 @@ async function invitationBlocker(
       '{name} already has notes. To add it, include its notes; the code is still valid.',
       { name: joiner.name },
     )
-    const warning = leftBehind(joiner)
+    const warning = historyWarning(joiner)
     const error = userError('newcomer-has-notes', sentences(text, warning))
     return warning === null ? error : { ...error, ...textField('warning', warning) }
   }
@@ -228,18 +241,18 @@ function sendInvitation(
   const members = member.roster
     .addressBook()
     .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
-  const revoked = async (): Promise<void> => {
+  const completeOrRemove = async (): Promise<void> => {
     const joined = await paired.complete({ clusterId, id, members, bring, parent })
     if (joined.ok) return
     response.error = joined.error.message
     log.warn(`app: ${id} was added to the group but failed to join: ${response.error}`)
     await member.group.remove(id, null)
   }
-  void revoked()
+  void completeOrRemove()
   return response
 }
 
-/** Resolves when the joiner has answered as a member, or the group has taken its addition back. */
+/** Resolves when the joiner has responded as a member. Fails if it was removed again, or if this device can no longer commit. */
 async function waitForJoiner(
   member: PairingMember,
   { id, name }: PairedJoiner['joiner'],
@@ -247,7 +260,7 @@ async function waitForJoiner(
 ): Promise<Outcome<null, ApiError>> {
   const record = () => member.machine.state.members.get(id)
   const isRemoved = () => record() === undefined || record()?.removedAt !== null
-  // Nobody can add this device while it waits here, and that may be its only way back.
+  // Stop waiting if this device can no longer write. It may have to be added again itself, which is blocked while it adds another.
   const isStopped = () => member.self.writeBlocker() !== null
   while (!(await member.conditions.until(() => hasSpoken(record()) || isRemoved(), leaderlessMs))) {
     if (member.self.isRemoved) {
@@ -284,6 +297,6 @@ async function waitForJoiner(
     return failWith('not-now', text)
   }
   const hasSwitched = () => member.roster.joined(id) === 'complete'
-  await member.conditions.until(() => hasSwitched() || isStopped(), movedInMs)
+  await member.conditions.until(() => hasSwitched() || isStopped(), takeoverMs)
   return ok(null)
 }

@@ -20,7 +20,7 @@ export function revokedMessage(host: string): Message {
 }
 
 /** `hosts`: the addresses from which the wrong codes came. */
-export function burnt(hosts: readonly string[]): Message {
+export function burntMessage(hosts: readonly string[]): Message {
   return message(
     'pairing.guessed',
     'A wrong code was entered three times from {hosts}. If that wasn’t you, someone on this network may be guessing; the next code will have ten digits.',
@@ -28,11 +28,11 @@ export function burnt(hosts: readonly string[]): Message {
   )
 }
 
-export function joinedWith(host: string): Message {
+export function joinedMessage(host: string): Message {
   return message('joining.joined', 'This device is now in a group with {host}.', { host })
 }
 
-export function linkedWith(host: string): Message {
+export function reconnectedMessage(host: string): Message {
   return message(
     'joining.reconnected',
     'This device was already in a group with {host}. They are connected again.',
@@ -40,7 +40,7 @@ export function linkedWith(host: string): Message {
   )
 }
 
-export function alreadyWith(host: string): Message {
+export function alreadyMemberMessage(host: string): Message {
   return message(
     'joining.already',
     'This device is already in a group with {host}. Keep both online for a moment and they will reconnect.',
@@ -48,7 +48,7 @@ export function alreadyWith(host: string): Message {
   )
 }
 
-export function addedBy(host: string): Message {
+export function addingMessage(host: string): Message {
   return message('joining.adding', '{host} is adding this device.', { host })
 }
 

@@ -1,10 +1,11 @@
+/** Reports how far a joining device has caught up with its new group, and detects a stalled transfer. */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { JoiningProgress } from '../../../src-shared/ipc/devices.ts'
 import type { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 
-/** What shows how far a new membership has caught up. */
+/** The parts of the new membership from which progress is read. */
 export interface JoiningMember {
   readonly network: Pick<PeerNetwork, 'incoming'>
   readonly replication: Pick<ReplicationStatus, 'commit'>
@@ -16,7 +17,7 @@ export const progressIntervalMs = 250
 
 export interface JoinProgressPorts {
   readonly clock: Clock
-  /** Settles when there is nothing more to wait for. */
+  /** Resolves when the join has succeeded or failed. */
   readonly over: Promise<unknown>
   /** Timeout without progress. There is no overall timeout, so that a slow link can finish. */
   readonly idleMs: number
@@ -31,18 +32,18 @@ export function reportJoinProgress(ports: JoinProgressPorts): Promise<boolean> {
     let seen = ''
     const end = (isOver: boolean): void => {
       stopPolling()
-      stopWaiting()
+      stopIdleTimer()
       resolve(isOver)
     }
-    const waitAgain = () => clock.after(idleMs, () => end(false))
-    let stopWaiting = waitAgain()
+    const startIdleTimer = () => clock.after(idleMs, () => end(false))
+    let stopIdleTimer = startIdleTimer()
     const stopPolling = clock.every(progressIntervalMs, () => {
       const progress = ports.progress()
       const now = JSON.stringify(progress)
       if (progress === null || now === seen) return
       seen = now
-      stopWaiting()
-      stopWaiting = waitAgain()
+      stopIdleTimer()
+      stopIdleTimer = startIdleTimer()
       emit(progress)
     })
     void over.then(() => end(true))

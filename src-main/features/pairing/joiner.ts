@@ -1,4 +1,8 @@
-/** The joining side of pairing, with a code shown either by this device or by a member. */
+/**
+ * The joining side of pairing. Normally this device shows a code, and the user types it on a member (`open`). In reverse pairing the
+ * member shows the code, and the user types it here (`joinByCode`). Either way that member, the host, sends an invitation, and this
+ * device joins with a new id and key. A code is "burnt" when wrong guesses have used it up.
+ */
 
 import { type DeviceId, newDeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -21,35 +25,39 @@ import {
 } from '../../network/identity/pairing.ts'
 import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
-import { type Added, type EntryByCode, mayJoin } from './inviting.ts'
+import { type AddResult, type JoinByCode, mayJoin } from './inviting.ts'
 import * as messages from './join-messages.ts'
 import { toApiError } from './pairing-errors.ts'
-import type { Entering, Joining } from './pairing-member.ts'
+import type { ActiveJoin, JoinRequest } from './pairing-member.ts'
 
 export interface JoinerPorts extends CodePorts {
-  /** The command that lets others in through the firewall of this machine; null: none is known to be on. */
+  /** The shell command that opens this machine's firewall for Quire; null if no firewall is known to be on. */
   firewallCommand(): string | null
   hasNotes(): boolean
   /** True while this device is adding another device. */
   isAdding(): boolean
-  /** Another code is being tried here, besides the one that turned out to be a member's. */
-  addsAnother(): boolean
+  /**
+   * Like `isAdding`, for use within `joinByCode`. Every typed code counts as an addition in progress, including the one that led to
+   * that call, so this is true only if there is a second one.
+   */
+  hasSecondAddition(): boolean
   /**
    * Starts the new membership beside the old one. Resolves once the addition is committed and the new membership has taken over,
    * or with an error message.
    */
-  join(joining: Joining): Promise<Outcome<null, Text>>
+  join(joining: JoinRequest): Promise<Outcome<null, Text>>
   /** The join that continues in the background, if any. */
-  entering(): Entering | null
+  activeJoin(): ActiveJoin | null
 }
 
 /** Shows a pairing code. Any device that knows the code may add this device to its group. */
 export class Joiner {
   readonly #ports: JoinerPorts
+  /** The period in which one code is valid, and the protocol that checks it. It is not a window on the screen. */
   #window: PairingWindow | null = null
   #credential: Credential | null = null
   #state = pairingState('closed')
-  #stopClock: () => void = () => undefined
+  #stopTimer: () => void = () => undefined
 
   constructor(ports: JoinerPorts) {
     this.#ports = ports
@@ -86,31 +94,32 @@ export class Joiner {
       pairingBlocker: () => this.#joinBlocker()?.text ?? null,
       describe: () => this.#describeSelf(id, credential.pin),
       join: async (invitation, { id: hostId, name: host }) => {
-        if (this.#isMemberOf(invitation, hostId)) return fail(messages.alreadyWith(host))
+        if (this.#isMemberOf(invitation, hostId)) return fail(messages.alreadyMemberMessage(host))
         const joined = await this.#join(invitation, host, credential)
-        if (!joined.ok) void this.#follow()
+        if (!joined.ok) void this.#showJoinResult()
         return joined
       },
       changed: (state) => {
-        if (this.#window === window) this.#changed(state)
+        if (this.#window === window) this.#onWindowChange(state)
       },
     })
     this.#window = window
     this.#credential = credential
     listener.admitPairing((link) => window.accept(link))
-    this.#stopClock()
-    this.#stopClock = clock.after(windowMs, () => {
-      if (this.#state.state === 'burnt') this.#shut()
+    this.#stopTimer()
+    this.#stopTimer = clock.after(windowMs, () => {
+      if (this.#state.state === 'burnt') this.#stopAccepting()
     })
-    this.#changed(window.state)
+    this.#onWindowChange(window.state)
     return ok(this.#state)
   }
 
   /** Reverse pairing: the user typed a member's code on this device, which now asks to join. */
-  async enter(entry: EntryByCode): Promise<Added> {
+  async joinByCode(entry: JoinByCode): Promise<AddResult> {
     const { paired, credential, addresses, bring } = entry
+    // The protocol calls the device that shows the code `joiner`. Here that is the host.
     const { id: hostId, name: host } = paired.joiner
-    const error = this.#ports.addsAnother() ? messages.alsoAdding : this.#pairingBlocker()
+    const error = this.#ports.hasSecondAddition() ? messages.alsoAdding : this.#pairingBlocker()
     const info = this.#describeSelf(newDeviceId(this.#ports.random), credential.pin)
     const isRelinking = info.present?.others.includes(hostId) ?? false
     if (error !== null || (info.hasNotes && !bring && !isRelinking)) {
@@ -118,75 +127,76 @@ export class Joiner {
       if (error !== null) return failWith('not-now', error)
       return failWith('newcomer-has-notes', messages.hasLocalNotes)
     }
-    this.close() // A code of its own would keep the port on that code's key.
+    // While this device shows a code, the port listens with that code's key instead of the new membership's.
+    this.close()
     const waiting = message('joining.waiting', 'Waiting for you to confirm on {host}.', { host })
-    this.#show(pairingState('joining', waiting))
+    this.#setState(pairingState('joining', waiting))
     const response = await paired.requestJoin({ joiner: info, bring })
     if (!response.ok) {
-      this.#show(pairingState('failed', causeOf(response.error)))
+      this.#setState(pairingState('failed', causeOf(response.error)))
       return fail(toApiError(response.error))
     }
     if (response.value.kind === 'linked') {
       await this.#ports.member().memberAddresses.link(hostId, addresses)
-      this.#show(pairingState('joined', messages.linkedWith(host)))
+      this.#setState(pairingState('joined', messages.reconnectedMessage(host)))
       return ok({ deviceId: this.#ports.member().selfId })
     }
     const { invitation } = response.value
     const joined = await this.#join(invitation, host, credential)
     paired.joined(joined.ok ? null : englishOf(joined.error))
     if (joined.ok) {
-      this.#show(pairingState('joined', messages.joinedWith(host)))
+      this.#setState(pairingState('joined', messages.joinedMessage(host)))
       return ok({ deviceId: invitation.id })
     }
-    this.#show(pairingState('failed', joined.error))
-    void this.#follow()
+    this.#setState(pairingState('failed', joined.error))
+    void this.#showJoinResult()
     return failWith('not-now', joined.error)
   }
 
   #join(
-    invitation: Joining['invitation'],
+    invitation: JoinRequest['invitation'],
     host: string,
     credential: Credential,
   ): Promise<Outcome<null, Text>> {
-    const progressed = (progress: JoiningProgress) => this.#show({ ...this.#state, progress })
-    return this.#ports.join({ invitation, host, credential, idleMs: joiningMs, progressed })
+    const onProgress = (progress: JoiningProgress) => this.#setState({ ...this.#state, progress })
+    return this.#ports.join({ invitation, host, credential, idleMs: joiningMs, onProgress })
   }
 
   /** Call at startup: shows the state of a join that an earlier run left unfinished. */
   resume(): void {
-    const entering = this.#ports.entering()
-    if (entering === null) return
-    this.#show(pairingState('failed', messages.noResponseMessage(entering.host)))
-    void this.#follow()
+    const activeJoin = this.#ports.activeJoin()
+    if (activeJoin === null) return
+    this.#setState(pairingState('failed', messages.noResponseMessage(activeJoin.host)))
+    void this.#showJoinResult()
   }
 
   /** Shows the result of a join that continues in the background. */
-  async #follow(): Promise<void> {
-    const entering = this.#ports.entering()
-    if (entering === null) return
-    const joined = await entering.ended
+  async #showJoinResult(): Promise<void> {
+    const activeJoin = this.#ports.activeJoin()
+    if (activeJoin === null) return
+    const joined = await activeJoin.ended
     // Do not overwrite a newer state, such as a new code.
     if (this.#state.state !== 'failed') return
-    if (joined.ok) this.#show(pairingState('joined', messages.joinedWith(entering.host)))
-    else this.#show(pairingState('failed', joined.error))
+    if (joined.ok) this.#setState(pairingState('joined', messages.joinedMessage(activeJoin.host)))
+    else this.#setState(pairingState('failed', joined.error))
   }
 
   /** Dismisses the code or the result. A confirmed join continues. */
   close(): PairingState {
     this.#window?.close()
     const { state } = this.#state
-    if (state === 'burnt') this.#shut()
-    if (state !== 'joining' && state !== 'closed') this.#show(pairingState('closed'))
+    if (state === 'burnt') this.#stopAccepting()
+    if (state !== 'joining' && state !== 'closed') this.#setState(pairingState('closed'))
     return this.#state
   }
 
-  #shut(): void {
-    this.#stopClock()
+  #stopAccepting(): void {
+    this.#stopTimer()
     this.#credential = null
     this.#ports.listener.admitPairing(null)
   }
 
-  /** Two devices that add each other at the same time would swap groups. */
+  /** Why a member may not add this device right now, or null. Two devices that add each other at the same time would swap groups. */
   #joinBlocker(): Message | null {
     const { isAdding, name } = this.#ports
     if (!isAdding()) return this.#pairingBlocker()
@@ -197,6 +207,7 @@ export class Joiner {
     )
   }
 
+  /** Why this device may not start to join a group, or null. */
   #pairingBlocker(): Message | null {
     if (this.#state.state === 'joining')
       return message('joining.in-progress', 'This device is already being added.')
@@ -223,7 +234,7 @@ export class Joiner {
   }
 
   /** Warns the user that joining means leaving the current group. */
-  #warning(): Message | null {
+  #leaveWarning(): Message | null {
     const member = this.#ports.member()
     const others = member.roster.members().filter(({ isSelf }) => !isSelf)
     if (member.self.isRemoved || others.length === 0) return null
@@ -250,18 +261,18 @@ export class Joiner {
     return { ...info, present: { clusterId: identity.clusterId, id: selfId, others } }
   }
 
-  #changed(state: PairingWindowState): void {
+  #onWindowChange(state: PairingWindowState): void {
     // Keep listening until a burnt code would have expired, so that a device that tries it learns why it fails.
     const isOpen = state.kind === 'waiting' || state.kind === 'joining' || state.kind === 'burnt'
-    if (!isOpen) this.#shut()
+    if (!isOpen) this.#stopAccepting()
     const isOver = !isOpen || state.kind === 'burnt'
-    if (isOver) this.#ports.guessedAt(this.#window?.isGuessedAt ?? false)
+    if (isOver) this.#ports.setGuessedAt(this.#window?.isGuessedAt ?? false)
     this.#ports.log.info(`app: pairing ${state.kind}`)
-    this.#show(this.#toPairingState(state))
-    this.#ports.changed()
+    this.#setState(this.#toPairingState(state))
+    this.#ports.onChange()
   }
 
-  #show(state: PairingState): void {
+  #setState(state: PairingState): void {
     this.#state = state
     this.#ports.emit(state)
   }
@@ -276,20 +287,20 @@ export class Joiner {
       case 'waiting': {
         const { code, expiresAt, triesLeft, outdated } = state
         const isUntried = triesLeft === null || triesLeft === triesMax
-        const usual = isUntried ? this.#warning() : wrongCode(triesLeft)
+        const usual = isUntried ? this.#leaveWarning() : wrongCode(triesLeft)
         const detail = outdated === undefined ? usual : updateFirst(outdated)
         const command = this.#ports.firewallCommand()
         const more = command === null ? { otherAddresses } : { otherAddresses, opening: command }
         return { ...withAddress('waiting', detail), code, expiresAt, ...more }
       }
       case 'joining':
-        return withAddress('joining', messages.addedBy(state.host.name))
+        return withAddress('joining', messages.addingMessage(state.host.name))
       case 'joined':
-        return withAddress('joined', messages.joinedWith(state.host.name))
+        return withAddress('joined', messages.joinedMessage(state.host.name))
       case 'linked':
-        return withAddress('joined', messages.linkedWith(state.host.name))
+        return withAddress('joined', messages.reconnectedMessage(state.host.name))
       case 'burnt':
-        return withAddress('burnt', messages.burnt(state.hosts))
+        return withAddress('burnt', messages.burntMessage(state.hosts))
       case 'expired':
         return withAddress('expired', messages.expired)
       case 'failed':

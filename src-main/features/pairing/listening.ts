@@ -1,3 +1,4 @@
+/** Opens and closes the port for other devices, and reopens it when the TLS key to listen with changes. */
 import type { Credential } from '../../network/identity/credential.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
 import type { CodePorts } from './code-ports.ts'
@@ -7,7 +8,7 @@ export interface ListeningPorts extends Pick<CodePorts, 'clock' | 'log' | 'liste
   /** The key to listen with; null if the port should be closed. */
   credential(): Credential | null
   /** Called after the port has opened or closed. */
-  moved(): void
+  onChange(): void
 }
 
 /** Delay before closing the port, so that a member that was just removed can still learn of its removal. */
@@ -19,7 +20,8 @@ export const retryMs = 5_000
 export class Listening {
   readonly #ports: ListeningPorts
   #openWith: Credential | null = null
-  #moving: Promise<void> | null = null
+  /** The closing or reopening in progress. Only one runs at a time. */
+  #transition: Promise<void> | null = null
   #stopTimer: (() => void) | null = null
   #isClosed = false
 
@@ -33,28 +35,28 @@ export class Listening {
 
   /** Call when `credential` may have changed. Does not wait for a delayed close or retry. */
   refresh(): Promise<void> {
-    if (this.#moving !== null) return this.#moving
+    if (this.#transition !== null) return this.#transition
     if (this.#isClosed || this.#stopTimer !== null || !this.#needsChange()) return Promise.resolve()
     if (this.#ports.credential() === null) {
-      this.#later(lingerMs)
+      this.#scheduleTransition(lingerMs)
       return Promise.resolve()
     }
-    return this.#move()
+    return this.#startTransition()
   }
 
   /** Like `refresh`, but skips the retry delay, because the user is waiting. True if the port is open with the wanted key. */
-  async hurry(): Promise<boolean> {
+  async refreshNow(): Promise<boolean> {
     this.#stopTimer?.()
     this.#stopTimer = null
     await this.refresh()
-    while (this.#moving !== null) await this.#moving
+    while (this.#transition !== null) await this.#transition
     return this.isOpen && !this.#needsChange()
   }
 
   async close(): Promise<void> {
     this.#isClosed = true
     this.#stopTimer?.()
-    await this.#moving
+    await this.#transition
     this.#openWith = null
     await this.#ports.listener.close()
   }
@@ -63,18 +65,18 @@ export class Listening {
     return this.#ports.credential()?.pin !== this.#openWith?.pin
   }
 
-  #move(): Promise<void> {
-    this.#moving = this.#step().finally(() => {
-      this.#moving = null
-      this.#ports.moved()
+  #startTransition(): Promise<void> {
+    this.#transition = this.#reopen().finally(() => {
+      this.#transition = null
+      this.#ports.onChange()
       if (this.#isClosed || !this.#needsChange() || this.#stopTimer !== null) return
-      if (this.#ports.credential() === null) this.#later(lingerMs)
-      else void this.#move()
+      if (this.#ports.credential() === null) this.#scheduleTransition(lingerMs)
+      else void this.#startTransition()
     })
-    return this.#moving
+    return this.#transition
   }
 
-  async #step(): Promise<void> {
+  async #reopen(): Promise<void> {
     const { listener, channel, log } = this.#ports
     this.#openWith = null
     await listener.close()
@@ -86,13 +88,13 @@ export class Listening {
       return
     }
     log.warn(`app: cannot open the peer port: ${started.error.message}`)
-    this.#later(retryMs)
+    this.#scheduleTransition(retryMs)
   }
 
-  #later(ms: number): void {
+  #scheduleTransition(ms: number): void {
     this.#stopTimer = this.#ports.clock.after(ms, () => {
       this.#stopTimer = null
-      if (!this.#isClosed && this.#needsChange()) void this.#move()
+      if (!this.#isClosed && this.#needsChange()) void this.#startTransition()
     })
   }
 }

@@ -12,12 +12,12 @@ import type { Announcement } from '../../network/mdns/discovery.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
 import type { CodePorts } from './code-ports.ts'
 import { Hosting } from './hosting.ts'
-import { type Added, type InvitingPorts, invite } from './inviting.ts'
+import { type AddResult, type InvitingPorts, invite } from './inviting.ts'
 import { Joiner } from './joiner.ts'
 import { Listening } from './listening.ts'
 import { hasNotes } from './migration/migrate-notes.ts'
 import type { NewGroup } from './migration/new-group.ts'
-import type { Entering, Joining, PairingMember } from './pairing-member.ts'
+import type { ActiveJoin, JoinRequest, PairingMember } from './pairing-member.ts'
 
 export interface AddDevice {
   /** Give either `ref` (from `nearby`) or `address` ("HOST:PORT"). */
@@ -32,19 +32,20 @@ type Member = PairingMember &
 
 interface Memberships extends Pick<InvitingPorts, 'parent'> {
   readonly current: Member
-  readonly entering: (Entering & { readonly member: Member }) | null
-  /** Waits while another membership takes over. */
+  /** The membership that is catching up with a new group beside the current one; null if no join is in progress. */
+  readonly entering: (ActiveJoin & { readonly member: Member }) | null
+  /** Resolves to the current membership, after any switch to another has finished. */
   settled(): Promise<Member>
   abandonJoin(): Promise<void>
 }
 
-export interface PairingPorts extends Omit<CodePorts, 'addresses' | 'member' | 'changed'> {
-  /** The user has named no peer port. */
+export interface PairingPorts extends Omit<CodePorts, 'addresses' | 'member' | 'onChange'> {
+  /** The user has not configured a peer port, so any free one may be used. */
   readonly isPortAutomatic: boolean
-  portChanged(): void
+  onPortChange(): void
   readonly channel: ChannelOf
   readonly memberships: Memberships
-  join(joining: Joining): Promise<Outcome<null, Text>>
+  join(joining: JoinRequest): Promise<Outcome<null, Text>>
   readonly discovery: DiscoveryState
 }
 
@@ -56,14 +57,14 @@ const beingAdded: ApiError = userError(
   ),
 )
 
-/** The API for both sides of pairing. Also decides when the peer port is open. */
+/** Also decides when the peer port is open, and with which key. */
 export class PairingApi {
   readonly #ports: PairingPorts
   readonly #joiner: Joiner
   readonly #hosting: Hosting
   readonly #listening: Listening
   /** The number of typed codes and admissions in progress. */
-  #adding = 0
+  #additionCount = 0
 
   constructor(ports: PairingPorts) {
     this.#ports = ports
@@ -73,7 +74,7 @@ export class PairingApi {
       ...ports,
       member,
       addresses: () => discovery.localAddresses(),
-      changed: () => {
+      onChange: () => {
         this.refresh()
         discovery.announce()
       },
@@ -82,20 +83,20 @@ export class PairingApi {
       ...shared,
       firewallCommand: () => discovery.firewall()?.command ?? null,
       hasNotes: () => hasNotes(member()),
-      isAdding: () => this.#adding > 0,
-      addsAnother: () => this.#adding > 1,
+      isAdding: () => this.#additionCount > 0,
+      hasSecondAddition: () => this.#additionCount > 1,
       join: ports.join,
-      entering: () => memberships.entering,
+      activeJoin: () => memberships.entering,
     })
     this.#hosting = new Hosting({
       ...shared,
-      inviting: () => this.#inviting(member()),
-      asAdding: (work) => this.#asAdding(work),
+      invitingPorts: () => this.#invitingPorts(member()),
+      runAddition: (work) => this.#runAddition(work),
     })
     this.#listening = new Listening({
       ...ports,
       credential: () => this.#listenCredential(),
-      moved: () => discovery.announce(),
+      onChange: () => discovery.announce(),
     })
   }
 
@@ -103,16 +104,16 @@ export class PairingApi {
   async start(): Promise<void> {
     this.#joiner.resume()
     await this.#listening.refresh()
-    // The test at startup sees only loopback, so another program may hold the port on the network after all.
+    // The port was probed only on loopback at startup, so another program may still hold it on the network.
     if (this.expectsPeers && !this.#listening.isOpen && this.#ports.isPortAutomatic)
-      await this.#movePort()
+      await this.#switchPort()
   }
 
-  /** False if no port can be opened. */
-  async #movePort(): Promise<boolean> {
+  /** Switches to another free port. Returns false if none can be opened. */
+  async #switchPort(): Promise<boolean> {
     this.#ports.listener.forgetPort()
-    if (!(await this.#listening.hurry())) return false
-    this.#ports.portChanged()
+    if (!(await this.#listening.refreshNow())) return false
+    this.#ports.onPortChange()
     return true
   }
 
@@ -143,7 +144,7 @@ export class PairingApi {
   }
 
   /** This device's discovery announcement; null while it is not listening. */
-  announced(): Pick<Announcement, 'name' | 'state'> | null {
+  announcement(): Pick<Announcement, 'name' | 'state'> | null {
     if (!this.#listening.isOpen) return null
     const isHost = this.#hosting.isWaiting
     const state = this.#joiner.isWaiting ? 'waiting' : isHost ? 'host' : 'other'
@@ -172,20 +173,20 @@ export class PairingApi {
     return this.#listenFor(() => this.#joiner.open())
   }
 
-  /** Opens the port for a code that is shown, or withdraws the code. */
+  /** Shows a code with `open`, and opens the peer port for it. Withdraws the code if no port can be opened. */
   async #listenFor(open: () => Outcome<PairingState, ApiError>): Result<PairingState> {
     const opened = open()
     if (!opened.ok) return opened
-    const isListening = await this.#listening.hurry()
+    const isListening = await this.#listening.refreshNow()
     // The code was on the screen meanwhile, and may have been hidden or replaced.
     const now = await this.state()
     if (isListening || now.code !== opened.value.code) return ok(now)
-    // The port was free at the start, but was not held since. Nobody looks for a device that is alone, so any other will do.
+    // Another program has taken the port since startup. A device without peers can switch ports, because nobody relies on its address.
     if (this.#ports.isPortAutomatic && this.#ports.memberships.current.isAlone()) {
-      if (await this.#movePort()) {
-        // A code is shown with its address, and has a key of its own.
+      if (await this.#switchPort()) {
+        // The address that is shown with the code has changed, so show a new code. Its new key needs the port to be reopened.
         const reopened = open()
-        if (!reopened.ok || (await this.#listening.hurry())) return reopened
+        if (!reopened.ok || (await this.#listening.refreshNow())) return reopened
       }
     }
     this.stop()
@@ -213,43 +214,46 @@ export class PairingApi {
     return this.#listenFor(() => this.#hosting.open())
   }
 
-  async respond(isWelcome: boolean): Promise<PairingState> {
-    return this.#hosting.respond(isWelcome)
+  async respond(isApproved: boolean): Promise<PairingState> {
+    return this.#hosting.respond(isApproved)
   }
 
   /**
    * Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. If that device shows
    * its code as a member (see `host`), this one joins it instead.
    */
-  async add({ ref, address, code, bring }: AddDevice): Promise<Added> {
+  async add({ ref, address, code, bring }: AddDevice): Promise<AddResult> {
     const { discovery } = this.#ports
     if (discovery.isDiscovering) await discovery.search()
     const member = await this.#ports.memberships.settled()
-    // A device that its group rejects may still type a member's code; `invite` refuses it any other.
+    // A removed or fenced device may still type a member's code to join again. `invite` keeps it from adding a device.
     const isRejected = (member.self.isRemoved || member.self.isFenced) && !member.self.isLeaving
     const error = isRejected ? null : member.self.writeBlocker()
     if (error !== null) return fail(error)
     const found = discovery.addressesOf(ref, address)
     if (!found.ok) return found
     const addresses = found.value
-    return this.#asAdding(() => {
+    return this.#runAddition(() => {
       const discoveredName = discovery.nameAt(addresses)
-      return invite(this.#inviting(member), { addresses, code, bring, discoveredName })
+      return invite(this.#invitingPorts(member), { addresses, code, bring, discoveredName })
     })
   }
 
   /** While `work` runs, nobody else can add this device. */
-  async #asAdding<T>(work: () => Result<T>): Result<T> {
-    this.#adding += 1
+  async #runAddition<T>(work: () => Result<T>): Result<T> {
+    this.#additionCount += 1
     try {
       const busy = await this.#addBlocker()
       return busy === null ? await work() : fail(busy)
     } finally {
-      this.#adding -= 1
+      this.#additionCount -= 1
     }
   }
 
-  /** A device that is joining another group would leave the new member behind. An unanswered join is abandoned instead. */
+  /**
+   * Why this device may not add another, or null. If it is joining another group, it would leave the new member behind. A join in which
+   * no leader has responded is abandoned instead.
+   */
   async #addBlocker(): Promise<ApiError | null> {
     const { memberships } = this.#ports
     const { entering } = memberships
@@ -259,7 +263,7 @@ export class PairingApi {
     return null
   }
 
-  #inviting(member: Member): InvitingPorts {
+  #invitingPorts(member: Member): InvitingPorts {
     const { listener, memberships, name } = this.#ports
     return {
       ...this.#ports,
@@ -267,9 +271,9 @@ export class PairingApi {
       name: name(),
       addresses: listener.addresses,
       parent: memberships.parent,
-      enter: (entry) => {
+      joinByCode: (entry) => {
         this.#hosting.close()
-        return this.#joiner.enter(entry)
+        return this.#joiner.joinByCode(entry)
       },
     }
   }

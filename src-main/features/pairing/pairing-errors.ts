@@ -1,4 +1,4 @@
-/** Errors of the pairing protocol as errors of the API. */
+/** Converts errors of the pairing protocol into errors of the API. */
 import { causeOf, userError } from '../../../src-shared/i18n/fields.ts'
 import type { ApiError, ApiErrorKind } from '../../core/requests/errors.ts'
 import { pairingErrorMessages, wrongCode } from '../../network/identity/error-messages.ts'

@@ -1,3 +1,4 @@
+/** The interfaces between pairing and the device's memberships, which app/membership implements. */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
@@ -32,7 +33,8 @@ export interface PairingMember {
   outdatedGuests(): readonly OutdatedGuest[]
 }
 
-export interface Joining {
+/** The parameters for joining a group, once the code is proven. */
+export interface JoinRequest {
   readonly invitation: Invitation
   /** Name of the device that adds this one. */
   readonly host: string
@@ -40,11 +42,11 @@ export interface Joining {
   readonly credential: Credential
   /** `join` returns after this long without progress; the join continues in the background. */
   readonly idleMs: number
-  progressed(progress: JoiningProgress): void
+  onProgress(progress: JoiningProgress): void
 }
 
-/** A join that is under way. */
-export interface Entering {
+/** A join in progress: the new membership runs beside the old one until it takes over. */
+export interface ActiveJoin {
   /** Name of the device that adds this one. */
   readonly host: string
   /** Resolves when the new membership has taken over or was abandoned. The error is a message for the user. */

@@ -1,3 +1,7 @@
+/**
+ * The checks and confirmation texts for two irreversible actions. Recovering starts a new group from this device's copy when the
+ * majority is lost. Erasing deletes all data on a device that was removed. The caller carries them out.
+ */
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
@@ -9,18 +13,18 @@ import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { cleanName } from '../../network/identity/name.ts'
 
-function disallowed(name: string, reason: Message): DestructiveAction {
+function disallow(name: string, reason: Message): DestructiveAction {
   return { ...consequences(false, [reason]), confirm: name }
 }
 
 /** Whether "Recover with this copy" is allowed, and its consequences. */
-export function recovering(
+export function describeRecovery(
   { members, leaderId, pending, removed }: GroupView,
   name: string,
 ): DestructiveAction {
   const others = members.filter(({ isSelf }) => !isSelf)
   if (removed !== null) {
-    return disallowed(
+    return disallow(
       name,
       message(
         'recover.removed',
@@ -29,13 +33,13 @@ export function recovering(
     )
   }
   if (others.length === 0) {
-    return disallowed(
+    return disallow(
       name,
       message('recover.only-device', 'This is the only device, so there is nothing to recover.'),
     )
   }
   if (leaderId !== null) {
-    return disallowed(
+    return disallow(
       name,
       message(
         'recover.not-needed',
@@ -65,11 +69,12 @@ export function recovering(
   return { ...consequences(true, lines), confirm: name }
 }
 
-export function erasing(group: GroupView, name: string): DestructiveAction {
+/** Whether erasing this device is allowed, and its consequences. */
+export function describeErasure(group: GroupView, name: string): DestructiveAction {
   const { removed } = group
   const pending = onlyHere(group)
   if (removed === null)
-    return disallowed(
+    return disallow(
       name,
       message('erase.leave-first', 'Leave the group before you erase this device.'),
     )
@@ -93,7 +98,7 @@ export function erasing(group: GroupView, name: string): DestructiveAction {
 }
 
 /** Runs an irreversible action if it is allowed, and the user has confirmed it by typing this device's name. */
-export async function ifConfirmed<T>(
+export async function runIfConfirmed<T>(
   { allowed, lines, linesI18n, confirm: name }: DestructiveAction,
   typed: string,
   run: () => Promise<Outcome<T, Text>>,
@@ -109,8 +114,8 @@ export async function ifConfirmed<T>(
   return result.ok ? result : failWith('not-now', result.error)
 }
 
-/** Notes with edits that the group has not committed. */
-export function unsentOf(view: Pick<NotesView, 'all'>, members: MemberTable) {
+/** Lists the notes with uncommitted edits. `alsoOn` names the other devices that hold those edits too. */
+export function listUnsent(view: Pick<NotesView, 'all'>, members: MemberTable) {
   return view
     .all()
     .filter(({ pending }) => pending > 0)

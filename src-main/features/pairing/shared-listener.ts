@@ -1,11 +1,12 @@
+/** A device has one peer port, but two memberships while it joins another group. This file lets them share the port's listener. */
 import type { MemberGate, PeerListener } from '../../network/transport/listener.ts'
 
 /** The part of the listener through which a membership accepts connections from members. */
 export type MemberListener = Pick<PeerListener, 'addresses' | 'admitMembers' | 'zones'>
 
 /**
- * Shares the install's listener between the current membership and a joining one. Incoming connections go to the membership that
- * registered last; when it unregisters, they go to the previous one again. Returns the function that makes a membership's share.
+ * Returns a function that makes a listener for one membership. Incoming connections go to the membership that registered last; when it
+ * unregisters, they go to the previous one again.
  */
 export function shareListener(listener: PeerListener): () => MemberListener {
   /** In the order of registration. */

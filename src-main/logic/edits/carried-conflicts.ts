@@ -1,4 +1,7 @@
-/** Conflicts among parcels. They have no conflict record until they are committed, so they can be shown but not reviewed. */
+/**
+ * Finds the conflicts among a note's parcels: the uncommitted edits that devices exchange without a majority. The note has no record of
+ * these conflicts until the parcels are committed, so they can be shown but not reviewed.
+ */
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { changesOf } from './cursors.ts'
@@ -8,17 +11,17 @@ import { unsealedOf } from './queue.ts'
 import { isRemoval } from './removal.ts'
 
 export function hasCarriedConflicts(document: Document): boolean {
-  return (document.replay?.conflicts.length ?? 0) > 0 || sealedMerges(document).length > 0
+  return (document.replay?.conflicts.length ?? 0) > 0 || sealedConflictRecords(document).length > 0
 }
 
-/** The conflicts that the replay has found, as ranges of the displayed text. */
+/** The conflicts that were found when the parcels were merged for display, as ranges of the displayed text. */
 export function replayConflicts({ replay, pending }: Document): readonly Span[] {
   const typed = changesOf(unsealedOf(pending))
   return (replay?.conflicts ?? []).map((span) => typed.reduce(mapRange, span))
 }
 
-/** Merges with committed edits that had a conflict before they were sealed. The replay sees only their result. */
-export function sealedMerges({ pending }: Document): readonly MergedFrom[] {
+/** The conflict records that commands had before they became parcels. Merging the parcels does not find these conflicts again. */
+export function sealedConflictRecords({ pending }: Document): readonly MergedFrom[] {
   return (pending.carried?.parcels ?? []).flatMap(({ command }) => {
     const record = command.kind === 'note.change' ? command.receipt : undefined
     return record === undefined || isRemoval(record) ? [] : [record]

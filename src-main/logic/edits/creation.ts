@@ -1,3 +1,4 @@
+/** Builds the pending commands that create a note. */
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import type { ChangeNote, CreateNote } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -7,19 +8,19 @@ import { withCommands } from './queue.ts'
 
 /** The queue of a new note. Text that does not fit in the create command is appended by change commands. */
 export function pendingCreation(create: CreateNote): PendingNote {
-  const [body = '', ...rest] = chunks(create.body)
+  const [body = '', ...rest] = splitIntoChunks(create.body)
   const { noteId, client, seq, at } = create
   let length = body.length
-  const adding = rest.map((chunk): ChangeNote => {
+  const appends = rest.map((chunk): ChangeNote => {
     const changes = replacing(length, length, length, chunk)
     length += chunk.length
     return { kind: 'note.change', noteId, client, seq, at, base: 0, changes }
   })
-  const nothing = { noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
-  return withCommands(nothing, [{ ...create, body }, ...adding])
+  const empty = { noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
+  return withCommands(empty, [{ ...create, body }, ...appends])
 }
 
-function chunks(text: string): readonly string[] {
+function splitIntoChunks(text: string): readonly string[] {
   if (fitsInBytes(text, bodyBytesMax)) return [text]
   const lengthMax = Math.floor(bodyBytesMax / 3) // A UTF-16 unit takes at most three bytes.
   const found: string[] = []

@@ -7,7 +7,7 @@ import type { Cursor } from '../../../src-shared/ipc/steps.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Document } from './document.ts'
 import { mapPosition, positionBefore } from './text.ts'
-import { missedSince } from './window-steps.ts'
+import { stepsSince } from './window-steps.ts'
 
 /** In the committed text at `rev`. */
 export interface CommittedCursors {
@@ -21,20 +21,23 @@ export interface ScreenCursors {
   readonly cursors: readonly Cursor[]
 }
 
-/** Maps cursors to the newest version. They move past the insertions of the authors that `isOwner` accepts. Null: too old. */
-export function followingSteps(
+/**
+ * Maps cursors to the document's newest version. A cursor moves past text that its owner inserted at its position. Returns null if the
+ * steps since `version` are no longer known.
+ */
+export function advanceCursors(
   document: Document,
   { version, cursors }: ScreenCursors,
   isOwner: (author: string) => boolean,
 ): ScreenCursors | null {
-  const missed = missedSince(document, version)
+  const missed = stepsSince(document, version)
   if (missed === null) return null
   const forward = (at: number) =>
     missed.reduce(
       (to, { author, changes }) => mapPosition(changes, to, isOwner(author) ? 1 : -1),
       at,
     )
-  return { version: document.version, cursors: eachEnd(cursors, forward) }
+  return { version: document.version, cursors: mapCursors(cursors, forward) }
 }
 
 /** Maps cursors from a window's `version` to the committed text. Null if that version is no longer known. */
@@ -43,16 +46,16 @@ export function toCommitted(
   version: number,
   cursors: readonly Cursor[],
 ): CommittedCursors | null {
-  const missed = missedSince(document, version)
+  const missed = stepsSince(document, version)
   if (missed === null) return null
   const pending = changesOf(document.pending.commands).toReversed()
-  const carried = eachEnd(cursors, (at) => {
+  const mapped = mapCursors(cursors, (at) => {
     let position = at
     for (const { changes } of missed) position = mapPosition(changes, position, -1)
     for (const changes of pending) position = positionBefore(changes, position)
     return position
   })
-  return { rev: document.pending.base, cursors: carried }
+  return { rev: document.pending.base, cursors: mapped }
 }
 
 /** Maps remote cursors to the text on screen. Null if the changes from `rev` to our revision are not known. */
@@ -66,7 +69,7 @@ export function toScreen(
   const since = note.recent.filter((change) => change.rev > rev && change.rev <= pending.base)
   if (since.length !== pending.base - rev) return null
   const waiting = changesOf(pending.commands)
-  return eachEnd(cursors, (at) => {
+  return mapCursors(cursors, (at) => {
     let position = at
     // A cursor moves past its owner's insertions, and stays before the insertions of other devices.
     for (const change of since) {
@@ -81,7 +84,7 @@ export function changesOf(commands: readonly NoteCommand[]) {
   return commands.flatMap((command) => (command.kind === 'note.change' ? [command.changes] : []))
 }
 
-export function eachEnd(
+export function mapCursors(
   cursors: readonly Cursor[],
   move: (at: number) => number,
 ): readonly Cursor[] {

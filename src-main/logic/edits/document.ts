@@ -5,9 +5,9 @@
  *
  * The caller must guarantee:
  *
- * [D1] Every new `pending` object is written to the outbox. Only commands that `proposals` returns for a durable record
+ * [D1] Every new `pending` object is written to the outbox. Only commands that `takeProposals` returns for a durable record
  *      are proposed.
- * [D2] Every applied note is passed to `advance`, a purge to `bury`, and rejections of local commands to `handleResult`.
+ * [D2] Every applied note is passed to `advance`, a purge to `rescuePurged`, and rejections of local commands to `handleResult`.
  * [D3] `version` never repeats for a note: each opening starts above every version that a window may remember.
  *
  * The functions guarantee:
@@ -38,7 +38,7 @@ export interface Document {
   readonly pending: PendingNote
   /** The last change of `pending.baseText`, for the outbox; null: it is unknown. */
   readonly baseChange: BaseChange | null
-  /** Pending commands up to this seq were made offline or are `neverMapped`, and are merged until they are applied; 0: none. */
+  /** Pending commands up to this seq are merged by words, not mapped by characters: offline edits, and see `requireMerge`. 0: none. */
   readonly offlineUpTo: number
   /** Earlier merges whose results are still pending. */
   readonly offlineMerges: readonly EarlierMerge[]
@@ -51,10 +51,13 @@ export interface Document {
   /** Up to this seq the commands were proposed in their present form; 0: none was. */
   readonly proposedSeq: number
   /** One of our commands was confirmed since the document was opened, so our seqs are known to be right. */
-  readonly isSettled: boolean
-  /** Only while the note has parcels. */
+  readonly isSeqConfirmed: boolean
+  /** The result of merging the note's parcels. Absent if it has none. */
   readonly replay?: Replay
 }
+
+/** The value of `offlineUpTo` when no pending command was made offline. Seqs start at 1. */
+export const noneOffline = 0
 
 /** How many steps a window may lag behind before it has to open the note again. */
 export const stepsMax = 1024
@@ -69,6 +72,7 @@ export interface EditError {
   readonly reason: string
 }
 
+/** Appends steps for the windows, raises the version, and drops the oldest steps beyond the limits. Does not change `text`. */
 export function withSteps(document: Document, steps: readonly TextStep[]): Document {
   if (steps.length === 0) return document
   const all = [...document.steps, ...steps]
@@ -123,9 +127,9 @@ export function reject(reason: string): { readonly ok: false; readonly error: Ed
 }
 
 /**
- * The pending edits will be merged with concurrent changes like offline edits, also while the device is online. For an edit that sets
- * a whole value: mapping by characters would mix two values, or repeat a key.
+ * Makes the pending edits merge with concurrent changes like offline edits, even while the device is online. Use it for an edit that
+ * sets a whole value: mapping by characters would mix two values, or repeat a key.
  */
-export function neverMapped(document: Document): Document {
+export function requireMerge(document: Document): Document {
   return { ...document, offlineUpTo: document.pending.commands.at(-1)?.seq ?? document.offlineUpTo }
 }

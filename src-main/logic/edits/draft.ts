@@ -33,20 +33,20 @@ export function draftOf(
   displayText: string | null = null,
 ): NoteDraft | null {
   const text = pending?.baseText ?? note?.body ?? ''
-  let draft: NoteDraft | null = note === null ? null : unedited(note, text)
+  let draft: NoteDraft | null = note === null ? null : draftFromNote(note, text)
   // The member lost its cache and has not replayed this note yet: show the text from the outbox.
-  if (note === null && pending !== null && pending.base > 0) draft = bare(pending)
-  for (const command of pending?.commands ?? []) draft = after(draft, command, displayText)
+  if (note === null && pending !== null && pending.base > 0) draft = draftFromOutbox(pending)
+  for (const command of pending?.commands ?? []) draft = applyToDraft(draft, command, displayText)
   return draft
 }
 
-/** Runs several times for each edit, so it spreads no object. */
-function unedited(note: Note, text: string): NoteDraft {
+/** Lists the properties instead of spreading `note`, which is slower: this runs several times for each edit. */
+function draftFromNote(note: Note, text: string): NoteDraft {
   const { title, tags, fields, trashed, origin, createdAt, updatedAt } = note
   return { title, text, tags, fields, trashed, origin, purged: false, createdAt, updatedAt }
 }
 
-function bare({ baseText: text, commands }: PendingNote): NoteDraft {
+function draftFromOutbox({ baseText: text, commands }: PendingNote): NoteDraft {
   const at = commands[0]?.at ?? ''
   // The outbox holds no fields, and a canvas must not be edited or rescued as Markdown.
   const kind = guessDataKind(text)
@@ -63,7 +63,7 @@ function bare({ baseText: text, commands }: PendingNote): NoteDraft {
   }
 }
 
-function after(
+function applyToDraft(
   draft: NoteDraft | null,
   command: NoteCommand,
   displayText: string | null,

@@ -1,9 +1,12 @@
-/** Two devices that import the same file, or restore a note from a backup, choose the same id. That text is then the merge base. */
+/**
+ * Finds the merge base of a note that two devices have both created. If they import the same file, or restore the same note from a
+ * backup, they choose the same id, and the text of that file or backup is the base.
+ */
 import type { CreateNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { invert, splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { backupField, markOf } from './restorations/records.ts'
+import { backupField, shortHash } from './restorations/records.ts'
 import { spliceAll } from './text.ts'
 
 export interface CommonStart {
@@ -23,7 +26,7 @@ export function isFromFile({ origin, fields }: NoteSource): boolean {
 
 /** Whether the note was created with this text, from a file or a backup. */
 export function beganWith({ origin, fields }: NoteSource, text: string): boolean {
-  return origin?.imported.text === textHash(text) || fields[backupField] === markOf(text)
+  return origin?.imported.text === textHash(text) || fields[backupField] === shortHash(text)
 }
 
 /**
@@ -45,7 +48,7 @@ export function commonFile(
     text = splice(text, chunk.changes)
   }
   const rev = chunks + 1
-  // Chunks that are still on their way would look like a deletion.
+  // If the note has not received all its chunks yet, the missing ones would look like a deletion.
   if (note.rev < rev) return null
   const isCommon = beganWith(note, text) || recentText(note, rev) === text
   return isCommon ? { text, rev, later: rest.slice(chunks) } : null

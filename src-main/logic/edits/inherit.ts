@@ -1,35 +1,40 @@
+/**
+ * Moves a note's pending commands from a device's former id to its new one. A device gets a new id when it recovers its group or is
+ * added again. The group may have applied some of the commands under the former id, and those must not be applied twice.
+ */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { unknownAuthor } from '../../../src-shared/ipc/steps.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { advance, noneOffline } from './advance.ts'
+import { advance } from './advance.ts'
+import { noneOffline } from './document.ts'
 import { openDocument } from './opening.ts'
-import { withParcelsUnder } from './parcels/handover.ts'
+import { handOverParcels } from './parcels/handover.ts'
 import type { PendingNote } from './pending.ts'
-import { inOtherLog } from './preconditions.ts'
+import { translatePurges } from './preconditions.ts'
 import { raisesRev, withCommands } from './queue.ts'
 
 /** The ids of a device before and after it was added to the same group again. */
 export interface Former {
   readonly before: DeviceId
   readonly now: DeviceId
-  /** The commands that changed the note. Needed if the former id has sent commands that the pending ones know nothing of. */
+  /** The commands that the group has applied to the note. Needed if the queue is from a backup, and the former id sent more afterward. */
   readonly history?: readonly NoteCommand[]
 }
 
-/**
- * Moves pending commands from a device's former id to its new id. Commands that were applied under the former id are dropped; the
- * others are rebased on the current note.
- */
-export function inherited(left: PendingNote, note: Note, former: Former): PendingNote {
-  if (left.carried !== undefined) return inheritedParcels(left, note, former)
+/** Drops the commands that were applied under the former id, and rebases the others on the current note. */
+export function inheritPending(queue: PendingNote, note: Note, former: Former): PendingNote {
+  if (queue.carried !== undefined) return inheritParcels(queue, note, former)
   const { before, now } = former
-  const sent = sentOf(left, note, former)
-  const opening = { noteId: note.id, client: before, pending: left, version: 0 }
-  const { pending } = openDocument({ ...opening, note: asKnownTo(left, note, { before, sent }) })
-  // After a merge has folded two changes, what stood between them is still in the queue.
-  const done = new Set(sent.filter(({ kind }) => kind !== 'note.change').map(withoutSeq))
-  const overtaken = overtakenOf(left, note.seqs[before], sent)
+  const applied = findApplied(queue, note, former)
+  const opening = { noteId: note.id, client: before, pending: queue, version: 0 }
+  const { pending } = openDocument({
+    ...opening,
+    note: hideLaterCommands(queue, note, { before, applied }),
+  })
+  // If a merge joined two text changes, the metadata commands between them are still in the queue, even if they were applied.
+  const done = new Set(applied.filter(({ kind }) => kind !== 'note.change').map(withoutSeq))
+  const overtaken = findOvertaken(queue, note.seqs[before], applied)
   for (const command of overtaken) done.add(withoutSeq(command))
   const rest = pending.commands.filter(
     (command) => command.kind === 'note.change' || !done.has(withoutSeq(command)),
@@ -39,65 +44,74 @@ export function inherited(left: PendingNote, note: Note, former: Former): Pendin
 }
 
 /**
- * `inherited`, for the log that the device has joined. Null: the group has no such note. Parcels need no note if they create it, or if
- * it was purged: all their carriers then rescue the text into the same note.
+ * Like `inheritPending`, but also adjusts a pending purge to the log that the device has joined. Returns null if the group has no such
+ * note. Parcels are kept even then if they create the note, or if it was purged: all their holders then rescue the text into the same
+ * new note.
  */
-export function adopted(
-  left: PendingNote,
+export function adoptPending(
+  queue: PendingNote,
   note: Note | null,
   former: Former,
   isPurged: boolean,
 ): PendingNote | null {
-  if (note !== null) return inOtherLog(inherited(left, note, former), note)
-  const isKept = left.carried !== undefined && (left.base === 0 || isPurged)
-  return isKept ? withParcelsUnder(former.now, left, null) : null
+  if (note !== null) return translatePurges(inheritPending(queue, note, former), note)
+  const isKept = queue.carried !== undefined && (queue.base === 0 || isPurged)
+  return isKept ? handOverParcels(former.now, queue, null) : null
 }
 
-function inheritedParcels(left: PendingNote, note: Note, { now, history }: Former): PendingNote {
-  const pending = withParcelsUnder(now, left, note)
+function inheritParcels(queue: PendingNote, note: Note, { now, history }: Former): PendingNote {
+  const pending = handOverParcels(now, queue, note)
   const document = openDocument({ noteId: note.id, client: now, note: null, pending, version: 0 })
   return advance(document, note, [], noneOffline, history).pending
 }
 
 /** The pending commands that the group is known to have applied, in their order. */
-function sentOf(left: PendingNote, note: Note, { before, history = [] }: Former): NoteCommand[] {
+function findApplied(
+  queue: PendingNote,
+  note: Note,
+  { before, history = [] }: Former,
+): NoteCommand[] {
   const clientChanges = [...note.recent, ...history].filter(({ client }) => client === before)
   const last = note.seqs[before]
   const stamps: readonly Stamp[] = last === undefined ? clientChanges : [...clientChanges, last]
-  const sent = new Set(stamps.map((stamp) => pendingAs(left, stamp)))
-  return left.commands.filter((command) => sent.has(command))
+  const applied = new Set(stamps.map((stamp) => findPending(queue, stamp)))
+  return queue.commands.filter((command) => applied.has(command))
 }
 
 /**
- * A folded change goes out in the place of its first part, ahead of the tags and titles between its parts. These are the ones that
- * the former id did not get to: they stand before an applied command, and behind the last seq that the group counted.
+ * The metadata commands that were never applied, although a later command of the queue was. This happens when a merge joins several
+ * text changes: the result is sent with the seq of the first, ahead of the tags and titles that stood between them.
  */
-function overtakenOf(
-  left: PendingNote,
+function findOvertaken(
+  queue: PendingNote,
   last: Stamp | undefined,
-  sent: readonly NoteCommand[],
+  applied: readonly NoteCommand[],
 ): NoteCommand[] {
-  if (last === undefined || pendingAs(left, last) === undefined) return []
-  const from = Math.max(last.seq, sent.findLast((command) => !raisesRev(command))?.seq ?? 0)
-  const to = sent.at(-1)?.seq ?? 0
-  return left.commands.filter((each) => !raisesRev(each) && each.seq > from && each.seq < to)
+  if (last === undefined || findPending(queue, last) === undefined) return []
+  const from = Math.max(last.seq, applied.findLast((command) => !raisesRev(command))?.seq ?? 0)
+  const to = applied.at(-1)?.seq ?? 0
+  return queue.commands.filter((each) => !raisesRev(each) && each.seq > from && each.seq < to)
 }
 
-interface Sent {
+interface AppliedCommands {
   readonly before: DeviceId
-  readonly sent: readonly Stamp[]
+  readonly applied: readonly Stamp[]
 }
 
 /**
  * A queue from a backup is older than what its device sent afterwards. A note names only the last command of each device, so it
  * does not show that the queue's commands were applied. This returns the note as if another device had sent the later ones.
  */
-function asKnownTo(left: PendingNote, note: Note, { before, sent }: Sent): Note {
+function hideLaterCommands(
+  queue: PendingNote,
+  note: Note,
+  { before, applied }: AppliedCommands,
+): Note {
   const last = note.seqs[before]
   if (last === undefined) return note
-  const { seq, at } = sent.at(-1) ?? last
+  const { seq, at } = applied.at(-1) ?? last
   const recent = note.recent.map((change) => {
-    const isLater = change.client === before && pendingAs(left, change) === undefined
+    const isLater = change.client === before && findPending(queue, change) === undefined
     return isLater ? { ...change, client: unknownAuthor } : change
   })
   return { ...note, recent, seqs: { ...note.seqs, [before]: { ...last, seq, at } } }
@@ -105,8 +119,10 @@ function asKnownTo(left: PendingNote, note: Note, { before, sent }: Sent): Note 
 
 type Stamp = Pick<NoteCommand, 'seq' | 'at'>
 
-/** The pending command that was sent with this stamp. A merge may have folded it into an earlier one, whose seq it then has. */
-function pendingAs({ commands }: PendingNote, { seq, at }: Stamp): NoteCommand | undefined {
+/**
+ * The pending command that was sent with this seq and time. Its seq in the queue may be higher, if a merge joined it to an earlier one.
+ */
+function findPending({ commands }: PendingNote, { seq, at }: Stamp): NoteCommand | undefined {
   // An earlier command, which has left the queue, may have the same time: one write gives it to all its commands.
   if (seq < (commands[0]?.seq ?? 0)) return undefined
   return commands.find((command) => command.at === at && command.seq >= seq)

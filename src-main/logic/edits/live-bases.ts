@@ -1,13 +1,17 @@
-/** Finds the live edits of a `base` fence that must be merged by key, like offline edits. */
+/**
+ * A `base` fence is a code block that defines a view in YAML. Concurrent typing is normally mapped by characters, which can break that
+ * YAML. This file detects those cases, so that the edits are merged by key instead, like offline edits.
+ */
 
-import { outlineOf } from '../../../src-shared/merging/outline.ts'
+import { fenceLengthMax } from '../../../src-shared/merging/bases/merge-base.ts'
+import { parseYaml } from '../../../src-shared/merging/bases/yaml-parts.ts'
+import { outlineOf, type Structure } from '../../../src-shared/merging/outline.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { changedRanges, mapBoth } from './mapping.ts'
-import { mergesByKey } from './valid-bases.ts'
 
 const opening = /(?:```|~~~)[ \t]*base\s/gi
 
-/** A quick test, which spares nearly all concurrent typing a parse. */
+/** Whether both changes may touch the same fence. This cheap test avoids parsing for nearly all concurrent typing. */
 function mayShareFence(text: string, local: Changes, foreign: Changes): boolean {
   const sides = [changedRanges(local), changedRanges(foreign)]
   for (const { index, 0: mark } of text.matchAll(opening)) {
@@ -17,6 +21,11 @@ function mayShareFence(text: string, local: Changes, foreign: Changes): boolean 
       return true
   }
   return false
+}
+
+/** Whether a `base` fence is short enough, and valid enough, to merge by key. */
+export function mergesByKey({ from, to, lines }: Structure): boolean {
+  return to - from <= fenceLengthMax && parseYaml(lines.slice(1, -1)) !== null
 }
 
 function isValid(text: string): boolean {

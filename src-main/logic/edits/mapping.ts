@@ -14,9 +14,9 @@ import {
 import { map } from './text.ts'
 
 export interface Mapped {
-  /** Applies after the foreign one. */
+  /** The local change, transformed to apply after the remote one. */
   readonly local: Changes
-  /** Applies after the own one. */
+  /** The remote change, transformed to apply after the local one. */
   readonly foreign: Changes
 }
 
@@ -37,8 +37,8 @@ export function mapBoth(
   const equal = equalReplacements(text, local, foreign)
   const [mine, theirs] =
     equal.size === 0
-      ? [keepingLines(text, local, foreign), keepingLines(text, foreign, local)]
-      : [without(text, local, equal), without(text, foreign, equal)]
+      ? [preserveLines(text, local, foreign), preserveLines(text, foreign, local)]
+      : [dropReplacements(text, local, equal), dropReplacements(text, foreign, equal)]
   const isMineFirst = insertsFirst(mine, theirs) ?? true
   return { local: map(mine, theirs, isMineFirst), foreign: map(theirs, mine, !isMineFirst) }
 }
@@ -62,13 +62,13 @@ export function changedRanges(changes: Changes): { from: number; to: number }[] 
 }
 
 /** The same change, cut into sections so that mapping it over `other` joins fewer lines. */
-function keepingLines(text: string, changes: Changes, other: Changes): Changes {
-  return belowNewLines(text, withLineEnds(text, changes, other), other)
+function preserveLines(text: string, changes: Changes, other: Changes): Changes {
+  return moveBelowNewLines(text, withLineEnds(text, changes, other), other)
 }
 
 /**
- * Replacing all of a line keeps its line end, and so does a diff. If the other side removes that line, the new text would be
- * joined to the next one. So there the replacement takes the line end in, and inserts one of its own.
+ * Replacing all of a line keeps its line break, and so does a diff. If the other side removes that line, the new text would be joined
+ * to the next line. Such a replacement is therefore extended to replace the line break too.
  */
 function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
   const removed = lineRemovals(text, other).reverse()
@@ -108,7 +108,7 @@ function lineRemovals(text: string, changes: Changes): { from: number; to: numbe
  * If the other side inserts whole lines inside a replaced range, the new text would normally go before them, and its unfinished
  * last line would be joined to their first. So such a replacement is split, and its text goes below them.
  */
-function belowNewLines(text: string, changes: Changes, other: Changes): Changes {
+function moveBelowNewLines(text: string, changes: Changes, other: Changes): Changes {
   const positions = lineInsertions(other)
     .filter((at) => isLineStart(text, at))
     .reverse()
@@ -165,12 +165,12 @@ function replacementAt(text: string, at: number, section: Section): string | nul
   while (start < shorter && before[start] === after[start]) start++
   let end = 0
   while (end < shorter - start && before.at(-1 - end) === after.at(-1 - end)) end++
-  const put = after.slice(start, after.length - end)
-  return `${at + start} ${at + before.length - end} ${put}`
+  const inserted = after.slice(start, after.length - end)
+  return `${at + start} ${at + before.length - end} ${inserted}`
 }
 
 /** The same changes for a text in which the `equal` replacements are made already. */
-function without(text: string, changes: Changes, equal: ReadonlySet<string>): Changes {
+function dropReplacements(text: string, changes: Changes, equal: ReadonlySet<string>): Changes {
   let at = 0
   const sections = changes.map((section): Section => {
     const replacement = replacementAt(text, at, section)

@@ -1,4 +1,8 @@
-/** Merges this device's offline edits, as one edit, with remote changes: by words and whole segments (see merging/). */
+/**
+ * Rebases this device's pending commands on a remote change. Live typing is mapped by characters. Offline edits are combined and get a
+ * three-way merge by words (src-shared/merging). If that finds a conflict, one command gets a conflict record for the user to review. A
+ * command holds that record in `receipt`, which is its stored name.
+ */
 
 import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -28,10 +32,10 @@ import { recentRevisionOf } from './file-creation.ts'
 import { garblesBase } from './live-bases.ts'
 import { collide } from './mapping.ts'
 import type { PendingNote } from './pending.ts'
-import { mapOver, revAfter, splitSectionsMax, textAfter, withoutSides } from './queue.ts'
+import { conflictWithoutSides, mapOver, revAfter, splitSectionsMax, textAfter } from './queue.ts'
 import { baseAfter } from './restorations/common-base.ts'
 import { concurrentWith, restorationOf, restorationsIn } from './restorations/records.ts'
-import { followingRewrites, type Texts } from './rewrites/follow.ts'
+import { followRewrites, type Texts } from './rewrites/follow.ts'
 import type { Rewrite } from './rewrites/records.ts'
 import { compose, composeAll } from './text.ts'
 
@@ -40,12 +44,15 @@ export interface RemoteChange {
   /** The committed text, and its revision, that both start from. */
   readonly text: string
   readonly base: number
+  /** The remote change itself, which applies to `text`. */
   readonly foreign: Changes
+  /** The first and the last revision that it consists of. */
   readonly over: readonly [number, number]
   /** `text` differs from the text at `base`: it includes some of our changes. */
   readonly isGuess: boolean
   /** Commands up to this seq were made offline. */
   readonly offlineUpTo: number
+  /** The links and tags that renames have rewritten in this note. */
   readonly rewrites: readonly Rewrite[]
   /** The applied note, which has the remote change. */
   readonly note: Note
@@ -90,24 +97,27 @@ export function rebaseOnRemote(
   let { text, foreign, isGuess } = remote
   const upTo = needsMerge(commands, remote) ? Number.POSITIVE_INFINITY : remote.offlineUpTo
   for (let at = 0; at < commands.length; ) {
-    const spell = spellAt(commands, at, upTo)
-    const some = spell.length > 0 ? spell : commands.slice(at, at + 1)
+    const batch = batchAt(commands, at, upTo)
+    const current = batch.length > 0 ? batch : commands.slice(at, at + 1)
     const now = { ...remote, text, foreign, isGuess }
     const mapped =
-      spell.length > 0
-        ? mergedSpell(spell, sentCount - at, now, known)
-        : { ...mapOver(some, foreign, text, dataKindOf(remote.note.fields)), offlineMerges: [] }
+      batch.length > 0
+        ? mergeBatch(batch, sentCount - at, now, known)
+        : { ...mapOver(current, foreign, text, dataKindOf(remote.note.fields)), offlineMerges: [] }
     offlineMerges.push(...mapped.offlineMerges)
-    isGuess ||= some.some(({ kind }) => kind === 'note.change')
-    text = textAfter(text, some)
+    isGuess ||= current.some(({ kind }) => kind === 'note.change')
+    text = textAfter(text, current)
     foreign = mapped.foreign
     for (const command of mapped.commands) rebased.push(command)
-    at += some.length
+    at += current.length
   }
   return { commands: rebased, foreign, offlineMerges }
 }
 
-/** Mapping a live edit by characters would garble a data note, a view, a scene, a repeating task or two restorations, or leave a rewritten name in the place of a deleted link. */
+/**
+ * Whether live edits must be merged like offline edits. Mapping by characters would garble a data note, a view, a drawing's scene, a
+ * repeating task or two restorations, or leave a rewritten name in the place of a deleted link.
+ */
 function needsMerge(
   commands: readonly NoteCommand[],
   { text, foreign, offlineUpTo, rewrites, note }: RemoteChange,
@@ -124,14 +134,14 @@ function needsMerge(
   if (sharesRepeatingTask(text, local, foreign)) return true
   if (rewrites.length === 0 || !collide(local, foreign)) return false
   const texts: Texts = [text, splice(text, foreign), splice(text, local)]
-  return followingRewrites(texts, rewrites, null) !== texts
+  return followRewrites(texts, rewrites, null) !== texts
 }
 
 /**
- * A spell: the consecutive offline commands from `at` on. They count as one edit, because the user did not choose the boundaries
- * between them. A review choice ends a spell, because it may be undone. Empty if none changes the text.
+ * A batch is the consecutive offline commands from `at` on. They count as one edit, because the user did not choose the boundaries
+ * between them. A review choice ends a batch, because it may be undone. Empty if no command changes the text.
  */
-function spellAt(
+function batchAt(
   commands: readonly NoteCommand[],
   at: number,
   upTo: number,
@@ -147,7 +157,7 @@ function spellAt(
   return commands.slice(at, end)
 }
 
-/** A command of a spell and its share of the edit. */
+/** A command of a batch and its share of the edit. */
 interface Part extends Omit<EarlierMerge, 'result'> {
   readonly command: ChangeNote
   /** Time of the last edit in this part. */
@@ -155,23 +165,24 @@ interface Part extends Omit<EarlierMerge, 'result'> {
 }
 
 /**
- * The text is merged as if the spell were one edit. But a command that may have been sent keeps its own share of the edit: the
- * group may already have applied it, in a form that this device lost in a crash.
+ * Merges the text as if the batch were one edit. But a command that may have been sent keeps its own share of the edit: the group may
+ * already have applied it, in a form that this device lost in a crash. So the text after each part is merged from the common base, and
+ * the part's command becomes the difference from the previous merge.
  */
-function mergedSpell(
-  spell: readonly NoteCommand[],
+function mergeBatch(
+  batch: readonly NoteCommand[],
   sentCount: number,
   remote: RemoteChange,
   known: readonly EarlierMerge[],
 ): RebasedQueue {
   const { text, foreign, over, rewrites } = remote
   const kind = dataKindOf(remote.note.fields)
-  const sent = new Set(spell.slice(0, sentCount))
-  const edits = spell.filter((each) => each.kind === 'note.change')
+  const sent = new Set(batch.slice(0, sentCount))
+  const edits = batch.filter((each) => each.kind === 'note.change')
   const isLiveData = kind !== null && edits.every(({ seq }) => seq > remote.offlineUpTo)
   const remaining = edits.filter((each) => sent.has(each) || !isIdle(each.changes))
   const before = knownParts(remaining, known)
-  const restorations = restorationsIn(remote.note.fields, spell)
+  const restorations = restorationsIn(remote.note.fields, batch)
   const standsAlone = (command: NoteCommand) =>
     sent.has(command) || restorationOf(command, restorations) !== undefined
   const parts = before ?? partsOf(remaining, standsAlone, remote)
@@ -180,83 +191,86 @@ function mergedSpell(
   let base = start
   let merged: MergedText = { text: theirs, conflicts: [] }
   const results = new Map<NoteCommand, Part & EarlierMerge>()
-  /** For each part, our versions in the conflicts so far. */
+  /** For each part, our side of every conflict in its merge, as JSON for comparing. */
   const conflicting: string[] = []
   for (const part of parts) {
     const earlier = merged.text
     base = baseAfter(part.command, [base, theirs, part.after], restorations, kind)
-    const texts = followingRewrites([base, theirs, part.after], rewrites, kind)
+    const texts = followRewrites([base, theirs, part.after], rewrites, kind)
     merged = isLiveData ? mergeLive(texts, kind) : merge(...texts, kind)
     const versions = merged.conflicts.map(({ ours }) => texts[2].slice(ours.from, ours.to))
     conflicting.push(JSON.stringify(versions))
     if (results.size > 0 && kind === null)
-      merged = { ...merged, text: inOrderOf(earlier, { ...part, theirs }, merged.text) }
+      merged = { ...merged, text: keepLineOrder(earlier, { ...part, theirs }, merged.text) }
     const origin = base === start ? {} : editSince(base, part, remote)
-    results.set(part.command, { ...part, ...origin, result: between(earlier, merged.text) })
+    results.set(part.command, { ...part, ...origin, result: boundedDiff(earlier, merged.text) })
   }
-  const recording = edits.findLast((each) => each.receipt)
-  const recorded = recording?.receipt
+  const recordHolder = edits.findLast((each) => each.receipt)
+  const oldRecord = recordHolder?.receipt
   // Only a merge from the same base can tell that a recorded conflict is gone.
-  const isRedone = before !== null && recorded?.base === before[0]?.base
-  // The record goes with the first part that has the conflicts complete, because this device may be lost before the rest is applied.
+  const isRedone = before !== null && oldRecord?.base === before[0]?.base
+  // The first part that has the conflicts in their final form gets the record: this device may be lost before the rest is applied.
   const completeAt = conflicting.findLastIndex((each) => each !== conflicting.at(-1)) + 1
-  const isNew = recording === undefined || (isRedone && merged.conflicts.length > 0)
-  const recordAt = isNew ? completeAt : Math.max(completeAt, partIndexOf(recording, parts))
-  const receipt =
-    (isRedone ? null : extended(recorded, over)) ??
+  const isNew = recordHolder === undefined || (isRedone && merged.conflicts.length > 0)
+  const recordAt = isNew ? completeAt : Math.max(completeAt, partIndexOf(recordHolder, parts))
+  const conflict =
+    (isRedone ? null : extendConflictRecord(oldRecord, over)) ??
     (merged.conflicts.length > 0
       ? conflictRecordOf([...results.values()][recordAt], over)
       : null) ??
-    // The part that met the conflict may be applied by now, and its record travels with a later one.
-    (isRest(parts, known) ? recorded : null) ??
+    // The part that caused the conflict may have been applied already, while a later command holds its record. Keep that record.
+    (isRemainder(parts, known) ? oldRecord : null) ??
     null
   // An unsent command that became empty will be dropped, so it cannot carry the conflict record.
-  const carrier = [...results.values()]
+  const newHolder = [...results.values()]
     .slice(0, recordAt + 1)
     .findLast(({ command, result }) => sent.has(command) || !isIdle(result))?.command
   let length = theirs.length
-  const commands = spell.map((command) => {
+  const commands = batch.map((command) => {
     if (command.kind !== 'note.change') return command
     const { receipt: _moved, ...plain } = command
     const { at, result } = results.get(command) ?? { at: command.at, result: retain(length) }
     length = lengthAfter(result)
-    const carried = command === carrier && receipt !== null ? { receipt } : {}
-    return { ...plain, at, changes: result, ...carried }
+    const record = command === newHolder && conflict !== null ? { receipt: conflict } : {}
+    return { ...plain, at, changes: result, ...record }
   })
-  const displayChanges = between(textAfter(text, spell), merged.text)
+  const displayChanges = boundedDiff(textAfter(text, batch), merged.text)
   return { commands, foreign: displayChanges, offlineMerges: [...results.values()] }
 }
 
-/** A review shows an edit from the text that both devices restored, if the note still has that revision. */
+/** Expresses the part as an edit of the text that both devices restored, for the review. That needs a recent revision with this text. */
 function editSince(restored: string, { after }: Part, { note }: RemoteChange): Partial<Part> {
   const base = recentRevisionOf(note, restored)
-  return base === null ? { edit: null } : { base, from: base + 1, edit: between(restored, after) }
+  return base === null
+    ? { edit: null }
+    : { base, from: base + 1, edit: boundedDiff(restored, after) }
 }
 
 /**
  * Two merges may order the same lines differently. The later command would then delete a line and insert it elsewhere, and so
  * undo another device's deletion of it. Returns `merged`, in the order of `earlier` if adding the part to that gives the same lines.
  */
-function inOrderOf(
+function keepLineOrder(
   earlier: string,
   { before, after, theirs }: Part & { readonly theirs: string },
   merged: string,
 ): string {
   if (!movesLines(earlier, merged)) return merged
   const { text } = merge(before, earlier, after, null)
-  const sorted = (whole: string) => whole.split('\n').sort().join('\n')
+  const sortLines = (whole: string) => whole.split('\n').sort().join('\n')
   const keepsOrder = [earlier, after, theirs].every((each) => !movesLines(each, text))
-  return keepsOrder && sorted(text) === sorted(merged) ? text : merged
+  return keepsOrder && sortLines(text) === sortLines(merged) ? text : merged
 }
 
 function movesLines(before: string, after: string): boolean {
-  const shared = (text: string, other: string) => {
+  const commonLines = (text: string, other: string) => {
     const others = new Set(other.split('\n').filter((line) => line.trim() !== ''))
     return [...new Set(text.split('\n'))].filter((line) => others.has(line)).join('\n')
   }
-  return shared(before, after) !== shared(after, before)
+  return commonLines(before, after) !== commonLines(after, before)
 }
 
+/** A change that leaves a text of this length as it is. */
 export function retain(length: number): Changes {
   return length === 0 ? [] : [length]
 }
@@ -267,12 +281,12 @@ function partIndexOf(command: ChangeNote, parts: readonly Part[]): number {
   return at < 0 ? parts.length - 1 : at
 }
 
-/** Whether the parts are what is left of a longer spell. */
-function isRest([first]: readonly Part[], known: readonly EarlierMerge[]): boolean {
+/** Whether the parts are the remainder of a batch whose first commands were applied. */
+function isRemainder([first]: readonly Part[], known: readonly EarlierMerge[]): boolean {
   return known.some(({ before, after }) => after === first?.before && before !== after)
 }
 
-/** Null if the text was edited since the last merge. */
+/** The parts of the earlier merge, so that it can be redone from its inputs. Null if the text was edited since. */
 function knownParts(
   edits: readonly ChangeNote[],
   known: readonly EarlierMerge[],
@@ -310,8 +324,11 @@ function partsOf(
 }
 
 /** A merge result that was edited since keeps its conflict record, extended to the new revisions. */
-function extended(receipt: MergedFrom | undefined, over: RemoteChange['over']): MergedFrom | null {
-  return receipt === undefined ? null : { ...receipt, over: [receipt.over[0], over[1]] }
+function extendConflictRecord(
+  conflict: MergedFrom | undefined,
+  over: RemoteChange['over'],
+): MergedFrom | null {
+  return conflict === undefined ? null : { ...conflict, over: [conflict.over[0], over[1]] }
 }
 
 function conflictRecordOf(part: Part | undefined, over: RemoteChange['over']): MergedFrom | null {
@@ -320,7 +337,7 @@ function conflictRecordOf(part: Part | undefined, over: RemoteChange['over']): M
 }
 
 /** A diff. Above `splitSectionsMax` sections it becomes one replacement from the first difference to the last. */
-export function between(before: string, after: string): Changes {
+export function boundedDiff(before: string, after: string): Changes {
   const changes = diff(before, after)
   if (changes.length <= splitSectionsMax) return changes
   const [start, end] = [changes[0], changes.at(-1)].map((section) =>
@@ -342,13 +359,13 @@ export function trimConflictRecord(merged: MergedFrom): MergedFrom {
     : { ...merged, changes: null }
 }
 
-/** For an edit that was merged into the screen. `base`: the revision that it was made at; null: none is known. */
+/** The conflict record for an edit that was made at revision `base` (null if unknown) and then merged into the displayed text. */
 export function conflictRecordSince(
   pending: PendingNote,
   base: number | null,
   changes: Changes,
 ): MergedFrom {
   const last = revAfter(pending)
-  if (base === null || base >= last) return withoutSides(last)
+  if (base === null || base >= last) return conflictWithoutSides(last)
   return trimConflictRecord({ base, changes, over: [base + 1, last] })
 }

@@ -43,9 +43,10 @@ export function applyMetadataEdit(
   if (draft === null || isPurged(document)) return reject('the note was deleted')
   if (changesNothing(draft, edit, document.note)) return ok(document)
   const command = commandFor(document, edit, { at, title: draft.title })
-  const error = validateCommand(command) ?? misshapen(command) ?? misplaced(document, command)
+  const error =
+    validateCommand(command) ?? validateSetting(command) ?? validateForget(document, command)
   if (error !== null) return reject(error)
-  if (edit.kind === 'tags' && isTooMany(draft, edit)) {
+  if (edit.kind === 'tags' && exceedsTagLimit(draft, edit)) {
     return reject(`a note holds at most ${tagsMax} tags`)
   }
   const { pending } = document
@@ -58,12 +59,12 @@ export function applyMetadataEdit(
 }
 
 /** Field values are validated here, because the state machine does not know their types. */
-function misshapen(command: NoteCommand): string | null {
+function validateSetting(command: NoteCommand): string | null {
   if (command.kind !== 'note.set' || command.value === null) return null
   return validateField(command.field, command.value)
 }
 
-function misplaced({ note }: Document, command: NoteCommand): string | null {
+function validateForget({ note }: Document, command: NoteCommand): string | null {
   if (command.kind !== 'note.forget') return null
   const patch = note === null ? 'the note has no versions yet' : forgetting(note, command)
   return typeof patch === 'string' ? patch : null
@@ -95,7 +96,7 @@ function changesNothing(draft: NoteDraft, edit: MetadataEdit, note: Note | null)
   }
 }
 
-function isTooMany(
+function exceedsTagLimit(
   draft: NoteDraft,
   edit: Pick<Extract<MetadataEdit, { kind: 'tags' }>, 'add' | 'remove'>,
 ) {

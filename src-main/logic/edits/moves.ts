@@ -1,6 +1,7 @@
 /**
- * A rename as commands on single notes. They show the rename on this device at once, and carry it out in a group that still uses
- * format 1. Each holds only while the note has the old name (preconditions.ts).
+ * Turns the rename of a notebook or a tag into moves: commands that each replace the old name in one note. Moves show the rename on
+ * this device at once. In a group that still uses log format 1, which has no rename entry, they also carry it out. A move is withdrawn
+ * if the note no longer has the old name (withdrawal.ts).
  */
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
@@ -18,17 +19,20 @@ export function namesOf({ fields, tags }: Named, what: NameChange['what']): read
   return typeof fields.notebook === 'string' ? [fields.notebook] : []
 }
 
-/** One change for each of the note's names that the rename covers, as the list compares names. */
+/** One change for each of the note's names that the rename affects. Names are compared as in the note list (`isSameName`). */
 export function changesIn(note: Named, rename: NameChange): readonly NameChange[] {
   const { what } = rename
   const changes = namesOf(note, what)
     .map((from) => ({ what, from, to: renamedName(from, rename, isSameName) }))
     .filter(({ from, to }) => from !== to)
-  // When `a` becomes `a/b`, the tag `a/b` must make room first; the other way round, it must go first too.
+  // A name must be vacated before another takes it: when `a` becomes `a/b`, the tag `a/b` moves to `a/b/b` first.
   return rename.to.length > rename.from.length ? changes.reverse() : changes
 }
 
-/** Queues a move for each exact name that the note has. `rename`: the rename that the moves belong to, if it may yet reach the log. */
+/**
+ * Queues a move for each of the `changes` whose old name the note has. Pass `rename` if it may yet be committed as a log entry of its
+ * own: moves that this entry makes unnecessary get its id, so that they can be withdrawn then.
+ */
 export function withMoves(
   document: Document,
   changes: readonly NameChange[],

@@ -1,3 +1,4 @@
+/** Makes the document, which is a note's editing state on this device, for an existing note or a new one. */
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
@@ -9,9 +10,9 @@ import {
   mergedBodyMaxLabel,
 } from '../../../src-shared/notes/replicated/limits.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { advance, noneOffline } from './advance.ts'
+import { advance } from './advance.ts'
 import { pendingCreation } from './creation.ts'
-import { type Document, type EditError, reject } from './document.ts'
+import { type Document, type EditError, noneOffline, reject } from './document.ts'
 import { withProposal } from './parcels/carrying.ts'
 import type { PendingNote } from './pending.ts'
 import { textOf } from './queue.ts'
@@ -50,7 +51,7 @@ export function openDocument(opening: Opening): Document {
     version,
     steps: [],
     proposedSeq: 0,
-    isSettled: false,
+    isSeqConfirmed: false,
   }
   // Commands found in the outbox count as offline edits.
   const offlineUpTo = opening.pending === null ? noneOffline : Number.POSITIVE_INFINITY

@@ -1,3 +1,4 @@
+/** What the outbox stores for a note: the edits that are not yet known to be committed. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
@@ -16,7 +17,7 @@ export interface PendingNote {
   readonly commands: readonly NoteCommand[]
   /** This many leading commands may have been sent. They are only mapped, never composed or renumbered. */
   readonly sentCount: number
-  /** Sealed commands, of any device. Absent: there are none. */
+  /** The note's parcels: uncommitted commands of any device, exchanged without a majority. Absent if there are none. */
   readonly carried?: Carried
 }
 

@@ -1,3 +1,7 @@
+/**
+ * Records in a command what its author knew, because it may be committed much later. A purge must not delete edits that its author
+ * never saw, and a command that names a notebook or a tag must follow renames that its author did not know of.
+ */
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { touchedAt } from '../replicated/purging.ts'
@@ -18,11 +22,15 @@ export function usesNames(command: NoteCommand): boolean {
   }
 }
 
+/** Whether the command carries out the rename of a notebook or a tag in one note (moves.ts). */
 export function isMove(command: NoteCommand): boolean {
   return command.replaces !== undefined
 }
 
-/** Records in new commands what this device sees now. `lastRename`: the log index of the newest rename that it knows. */
+/**
+ * Sets `seen` in the commands that need it and lack it. A purge gets the log index of the note's last change. A command that names a
+ * notebook or a tag gets `lastRename`, the log index of the newest rename that this device knows.
+ */
 export function withSeen(pending: PendingNote, note: Note | null, lastRename: number): PendingNote {
   const isNew = (command: NoteCommand) =>
     command.seen === undefined && (command.kind === 'note.purge' || usesNames(command))
@@ -38,10 +46,10 @@ export function withSeen(pending: PendingNote, note: Note | null, lastRename: nu
 }
 
 /**
- * For commands that move to another log, where their indices are meaningless. A purge stays valid only if the note's chain hash is the
- * same.
+ * Adjusts pending purges to another group's log, where the index in `seen` is meaningless. A purge counts as having seen `note` only if
+ * the chain hash shows that it has the same history as the note that the user deleted.
  */
-export function inOtherLog(pending: PendingNote, note: Note): PendingNote {
+export function translatePurges(pending: PendingNote, note: Note): PendingNote {
   const commands = pending.commands.map((command) => {
     if (command.kind !== 'note.purge') return command
     return { ...command, seen: command.chain === note.chain ? touchedAt(note) : 0 }

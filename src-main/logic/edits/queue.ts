@@ -10,6 +10,7 @@ import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import type {
   ChangeNote,
+  EditTags,
   MergedFrom,
   NoteCommand,
 } from '../../../src-shared/notes/replicated/command.ts'
@@ -45,28 +46,29 @@ export function addChanges(
   pending: PendingNote,
   header: Pick<ChangeNote, 'noteId' | 'client' | 'seq' | 'at'>,
   changes: Changes,
-  merged?: MergedFrom,
+  conflict?: MergedFrom,
 ): PendingNote {
   if (isIdle(changes)) return pending
   const last = pending.commands.at(-1)
-  // A restored text may become the base of a merge [D7].
+  // A restoration of an old version stays a command of its own, because its text may become the base of a merge [D7].
   const restorations = restorationsIn({}, pending.commands.slice(-2))
-  const mayJoin = merged === undefined && last !== undefined && !restorationOf(last, restorations)
+  const mayJoin = conflict === undefined && last !== undefined && !restorationOf(last, restorations)
   if (mayJoin && pending.commands.length > pending.sentCount) {
-    const joined = joinedTo(last, changes, header.at)
+    const joined = composeInto(last, changes, header.at)
     if (joined !== null) return withCommands(pending, [...pending.commands.slice(0, -1), joined])
   }
   const chunks = split(changes, splitSectionsMax)
   const added = chunks.map((chunk, position): ChangeNote => {
     const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes: chunk }
-    return merged === undefined || position < chunks.length - 1
+    return conflict === undefined || position < chunks.length - 1
       ? command
-      : { ...command, receipt: merged }
+      : { ...command, receipt: conflict }
   })
   return withCommands(pending, [...pending.commands, ...added])
 }
 
-function joinedTo(last: NoteCommand, changes: Changes, at: string): NoteCommand | null {
+/** Returns null if the changes need a command of their own. */
+function composeInto(last: NoteCommand, changes: Changes, at: string): NoteCommand | null {
   if (last.kind === 'note.create') {
     // Another device may create the same note, and then the template, file or backup is the base of both.
     if (isBareTemplate(last) || isFromFile(last)) return null
@@ -82,15 +84,15 @@ function joinedTo(last: NoteCommand, changes: Changes, at: string): NoteCommand 
 export function addCommand(pending: PendingNote, command: NoteCommand): PendingNote {
   assert(command.kind !== 'note.change', 'text is added as changes')
   const sent = pending.commands.slice(0, pending.sentCount)
-  const waiting = pending.commands.slice(pending.sentCount)
+  const unsent = pending.commands.slice(pending.sentCount)
   if (command.kind === 'note.purge') return withCommands(pending, [...sent, command])
-  const last = waiting.at(-1)
+  const last = unsent.at(-1)
   const isReplaced = last !== undefined && isSuperseded(last, command)
-  const remaining = isReplaced ? waiting.slice(0, -1) : waiting
+  const remaining = isReplaced ? unsent.slice(0, -1) : unsent
   return withCommands(pending, [
     ...sent,
     ...remaining,
-    isReplaced ? following(last, command) : command,
+    isReplaced ? supersede(last, command) : command,
   ])
 }
 
@@ -100,9 +102,14 @@ function isSuperseded(last: NoteCommand, command: NoteCommand): boolean {
 }
 
 /** No other device saw the superseded title, so the new command inherits its `before`. */
-function following(last: NoteCommand, command: NoteCommand): NoteCommand {
+function supersede(last: NoteCommand, command: NoteCommand): NoteCommand {
   if (last.kind !== 'note.title' || command.kind !== 'note.title') return command
   return { ...command, before: last.before }
+}
+
+/** A no-op that takes the seq of a command that can never be applied, because the group may have seen that seq. */
+export function emptyCommand({ noteId, client, seq, at }: NoteCommand): EditTags {
+  return { kind: 'note.tags', noteId, client, seq, at, add: [], remove: [] }
 }
 
 /** Transforms the commands and a remote change over each other. Both start from `text`. */
@@ -143,9 +150,9 @@ export function withCommands(
   const numbered = remaining.map((command, at) => {
     const before = base
     if (raisesRev(command)) base++
-    // Commands that show parcels all have the last seq that this device has used.
+    // The stand-ins for parcels are never sent and consume no seq. They all keep the last seq that this device has used.
     if (at < shownCount) seq = command.seq
-    return renumbered(command, seq++, before)
+    return renumber(command, seq++, before)
   })
   return {
     ...pending,
@@ -154,7 +161,7 @@ export function withCommands(
   }
 }
 
-/** This device's commands that are no parcels. */
+/** This device's commands that have not become parcels: the queue without the parcels' stand-ins. */
 export function unsealedOf({ commands, carried }: PendingNote): readonly NoteCommand[] {
   return carried === undefined ? commands : commands.slice(carried.shownCount)
 }
@@ -168,18 +175,18 @@ export function raisesRev(command: NoteCommand): boolean {
   return command.kind === 'note.create' || command.kind === 'note.change'
 }
 
-function renumbered(command: NoteCommand, seq: number, base: number): NoteCommand {
+function renumber(command: NoteCommand, seq: number, base: number): NoteCommand {
   if (command.kind !== 'note.change') return command.seq === seq ? command : { ...command, seq }
   const over = command.receipt?.over
-  // A merge with pending changes names the revisions that they were to get, and a rebase may give them others.
+  // A conflict record may name revisions that pending changes were expected to create. After a rebase, those may not exist.
   if (over !== undefined && (over[0] > over[1] || over[1] > base)) {
-    return { ...command, seq, base, receipt: withoutSides(base) }
+    return { ...command, seq, base, receipt: conflictWithoutSides(base) }
   }
   return command.seq === seq && command.base === base ? command : { ...command, seq, base }
 }
 
 /** A conflict record for the text at `rev` without the changes, so its two sides cannot be shown. */
-export function withoutSides(rev: number): MergedFrom {
+export function conflictWithoutSides(rev: number): MergedFrom {
   return { base: rev - 1, changes: null, over: [rev, rev] }
 }
 

@@ -1,4 +1,7 @@
-/** Turns an edit that was made outside the editor into a change of the displayed text. Slow for long texts, so any thread may run it. */
+/**
+ * Turns an edit that was made outside the editor, such as by a script or in a file, into a change of the displayed text (`screen`).
+ * This is slow for long texts, so the functions take plain data and can run in a worker thread.
+ */
 
 import { firstWhere } from '../../../src-shared/base/collections.ts'
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
@@ -11,7 +14,7 @@ import { type Changes, splice, weightOf } from '../../../src-shared/notes/replic
 import { mayRepeat } from '../../../src-shared/tasks/fields.ts'
 import { mapBoth } from './mapping.ts'
 import { trimConflictRecord } from './merge-offline.ts'
-import { followingRewrites, type Texts } from './rewrites/follow.ts'
+import { followRewrites, type Texts } from './rewrites/follow.ts'
 import type { Rewrite } from './rewrites/records.ts'
 import { composeAll } from './text.ts'
 
@@ -19,9 +22,11 @@ import { composeAll } from './text.ts'
 export interface SinceBase {
   /** The text that the edit was made for. */
   readonly base: string
-  /** They lead from `base` to the screen: the committed ones, then the pending ones. */
+  /** The changes from `base` to the displayed text: first the committed ones, then the pending ones. */
   readonly changes: readonly [Changes, ...Changes[]]
-  /** own: only pending edits of this device. apart: an edit of another device that was not live typing. live: all else. */
+  /**
+   * `own`: they are all pending edits of this device. `apart`: one is another device's edit that was not typed live. `live`: otherwise.
+   */
   readonly kind: 'own' | 'live' | 'apart'
   readonly revs: Pick<MergedFrom, 'base' | 'over'>
   readonly rewrites: readonly Rewrite[]
@@ -41,7 +46,11 @@ export interface Rebased {
  * @param edit The whole new text, or changes that fit the base.
  * @param since Null: the edit was made for the screen.
  */
-export function rebased(screen: string, edit: string | Changes, since: SinceBase | null): Rebased {
+export function rebaseEdit(
+  screen: string,
+  edit: string | Changes,
+  since: SinceBase | null,
+): Rebased {
   const changesOf = (text: string) => (typeof edit === 'string' ? diff(text, edit) : edit)
   if (since === null) return { changes: changesOf(screen) }
   const { base, kind, revs, rewrites, dataKind } = since
@@ -52,19 +61,19 @@ export function rebased(screen: string, edit: string | Changes, since: SinceBase
     if (addsOnly(onScreen)) return { changes: onScreen }
   }
   const changes = changesOf(base)
-  const mapped = () => ({
+  const mapEdit = () => ({
     changes: mapBoth(base, composeAll(since.changes), changes, null).foreign,
   })
-  // A whole text is not typing. Mapped by characters, its word in a removed sentence would join the next sentence.
+  // A whole text may need a merge even with live edits: mapped by characters, a word added to a removed sentence would join the next.
   const isMerged =
     Boolean(dataKind) ||
     kind === 'apart' ||
     (mayRepeat(base) && sharesRepeatingTask(base, composeAll(since.changes), changes)) ||
     (kind === 'live' && typeof edit === 'string' && writesInRemoved(changes, diff(base, screen)))
-  if (!isMerged && rewrites.length === 0) return mapped()
+  if (!isMerged && rewrites.length === 0) return mapEdit()
   const given: Texts = [base, screen, splice(base, changes)]
-  const texts = followingRewrites(given, rewrites, dataKind)
-  if (!isMerged) return texts === given ? mapped() : { changes: diff(screen, mappedText(texts)) }
+  const texts = followRewrites(given, rewrites, dataKind)
+  if (!isMerged) return texts === given ? mapEdit() : { changes: diff(screen, mapTexts(texts)) }
   const { text, conflicts } =
     dataKind && kind !== 'apart' ? mergeLive(texts, dataKind) : merge(...texts, dataKind)
   const merged = conflicts.length > 0 ? trimConflictRecord({ ...revs, changes }) : undefined
@@ -81,7 +90,7 @@ function writesInRemoved(changes: Changes, other: Changes): boolean {
   })
 }
 
-function mappedText([base, screen, edited]: Texts): string {
+function mapTexts([base, screen, edited]: Texts): string {
   return splice(screen, mapBoth(base, diff(base, screen), diff(base, edited), null).foreign)
 }
 
@@ -90,7 +99,7 @@ export interface RebasedFile {
   readonly changes: Changes
   /** The change from the base to the file's text, if the merge kept both sides somewhere. */
   readonly conflicting: Changes | null
-  /** Lead from the committed text to the file's. Null if they are too long to keep, or if the screen becomes the file's text. */
+  /** The change from the committed text to the file's. Null if it is too long to store, or if the merge gives exactly the file's text. */
   readonly toFile: Changes | null
 }
 
@@ -99,13 +108,13 @@ export interface RebasedFile {
  *
  * @param committed The note's committed text, unless it is the screen's.
  */
-export function rebasedFile(
+export function rebaseFile(
   screen: string,
   file: { readonly base: string; readonly text: string; readonly kind: DataKind | null },
   rewrites: readonly Rewrite[],
   committed = screen,
 ): RebasedFile {
-  const texts = followingRewrites([file.base, screen, file.text], rewrites, file.kind)
+  const texts = followRewrites([file.base, screen, file.text], rewrites, file.kind)
   const { text, conflicts } = merge(...texts, file.kind)
   const toFile = text === file.text ? null : diff(committed, file.text)
   const isSmallEnough = toFile !== null && weightOf(toFile) <= importChangesLengthMax

@@ -20,12 +20,11 @@ import {
 import { reviewedAlready } from '../replicated/apply.ts'
 import { pendingCreation } from './creation.ts'
 import { type Document, draftOfDocument, isPurging, withSteps } from './document.ts'
-import { emptyCommand } from './empty-command.ts'
 import { repeatsRescue } from './parcels/rescue-marks.ts'
 import type { PendingNote } from './pending.ts'
 import { usesNames } from './preconditions.ts'
-import { withCommands, writesText } from './queue.ts'
-import { withoutChoice } from './resolving.ts'
+import { emptyCommand, withCommands, writesText } from './queue.ts'
+import { undoChoice } from './resolving.ts'
 import { resend } from './sending.ts'
 import { composeAll } from './text.ts'
 
@@ -36,7 +35,7 @@ export interface CommandOutcome {
    * note or pending note has that id already, the rescue happened before a crash.
    */
   readonly rescued: PendingNote | null
-  /** Why a command was given up; null if none was. */
+  /** Why a command was abandoned; null if none was. */
   readonly rejection: string | null
 }
 
@@ -53,18 +52,19 @@ export function handleResult(
   // Every command after a lost one gets `gap`. React to one of them only, so that the queue is resent once.
   const isNext = second !== undefined && isSameForm(second, command)
   if (result.kind === 'gap' && isNext && command.seq <= document.proposedSeq) {
-    return same(resend(document))
+    return leaveUnchanged(resend(document))
   }
   if (result.kind !== 'invalid' || first === undefined || !isSameForm(first, command)) {
-    return same(document)
+    return leaveUnchanged(document)
   }
-  return giveUp(document, first, result.reason)
+  return abandonFirst(document, first, result.reason)
 }
 
-function same(document: Document): CommandOutcome {
+function leaveUnchanged(document: Document): CommandOutcome {
   return { document, rescued: null, rejection: null }
 }
 
+/** Whether both are the same command, and a text change was not rebased in between. */
 export function isSameForm(local: NoteCommand, other: NoteCommand): boolean {
   if (local.kind !== other.kind || local.seq !== other.seq || local.at !== other.at) return false
   if (local.kind !== 'note.change' || other.kind !== 'note.change') return true
@@ -75,7 +75,7 @@ export function isSameForm(local: NoteCommand, other: NoteCommand): boolean {
  * The first command can never be applied. The group may have seen its seq, so a no-op replaces it. If it changes the text, all
  * later text changes depend on it, so the text on screen is rescued into a new note.
  */
-function giveUp(document: Document, first: NoteCommand, reason: string): CommandOutcome {
+function abandonFirst(document: Document, first: NoteCommand, reason: string): CommandOutcome {
   const { pending } = document
   if (first.kind === 'note.create') return { document, rescued: null, rejection: reason }
   if (first.kind !== 'note.change') {
@@ -84,7 +84,7 @@ function giveUp(document: Document, first: NoteCommand, reason: string): Command
     return { document: next, rescued: null, rejection: reason }
   }
   if (first.resolves !== undefined && reason === reviewedAlready) {
-    return { document: withoutChoice(document, first), rescued: null, rejection: reason }
+    return { document: undoChoice(document, first), rescued: null, rejection: reason }
   }
   const commands = pending.commands.flatMap((command, at): readonly NoteCommand[] => {
     if (command.kind !== 'note.change') return [command]
@@ -97,10 +97,10 @@ function giveUp(document: Document, first: NoteCommand, reason: string): Command
     text: pending.baseText,
     proposedSeq: 0,
   }
-  return { document: cleared, rescued: rescuedFrom(document), rejection: reason }
+  return { document: cleared, rescued: rescueText(document), rejection: reason }
 }
 
-/** From the screen's text to the committed one. Only for a queue that has changes. */
+/** The change from the displayed text back to the committed one. The queue must hold at least one text change. */
 function reverseChanges(pending: PendingNote): Changes {
   const changes = pending.commands.flatMap((c) => (c.kind === 'note.change' ? [c.changes] : []))
   const all = composeAll(changes as [Changes, ...Changes[]])
@@ -111,13 +111,16 @@ function reverseChanges(pending: PendingNote): Changes {
  * The note was purged; `document.note` is its newest known state. If a text change may not have reached it, returns a new note with
  * this device's text, unless this device is purging the note too. The caller then drops the document and its pending note.
  */
-export function bury(document: Document, purged?: Purged): PendingNote | null {
-  if (isPurging(document) || !hasUnreachedText(document.pending, document.note, purged)) return null
-  return rescuedFrom(document)
+export function rescuePurged(document: Document, purged?: Purged): PendingNote | null {
+  if (isPurging(document) || !hasUnappliedText(document.pending, document.note, purged)) return null
+  return rescueText(document)
 }
 
-/** For a queue without parcels. A command may have been applied although its device never heard of it. */
-export function hasUnreachedText(
+/**
+ * Whether a queue without parcels holds text that may not have been applied before the purge. The note and its tombstone decide,
+ * because a command may have been applied without its device learning the result.
+ */
+export function hasUnappliedText(
   { commands }: PendingNote,
   note: Note | null,
   purged?: Purged,
@@ -134,8 +137,8 @@ export function hasUnreachedText(
     .some((command) => writesText(command) && !(isRepeat && command.kind === 'note.create'))
 }
 
-/** `id`: of the new note; by default it follows from the first pending edit. */
-export function rescuedFrom(document: Document, id?: NoteId): PendingNote {
+/** Creates a pending note with the document's text, title, tags and notebook. By default its id is derived from the first pending edit. */
+export function rescueText(document: Document, id?: NoteId): PendingNote {
   const { client, noteId: from, pending, text } = document
   const edit = pending.commands.find((c) => c.kind === 'note.change' || c.kind === 'note.create')
   const { seq, at } = edit ?? { seq: 0, at: '' }
@@ -143,7 +146,7 @@ export function rescuedFrom(document: Document, id?: NoteId): PendingNote {
   const draft = draftOfDocument(document)
   const isFromFile = edit?.kind === 'note.create' && draft !== null && draft.origin !== null
   const notebook = draft?.fields.notebook
-  const filed: FieldMap = {
+  const keptFields: FieldMap = {
     ...dataKindIn(draft?.fields ?? {}),
     ...(notebook !== undefined && { notebook }),
   }
@@ -156,8 +159,8 @@ export function rescuedFrom(document: Document, id?: NoteId): PendingNote {
     title: draft?.title ?? null,
     body: text,
     tags: (draft?.tags ?? []).slice(0, tagsMax),
-    // The id of a file's note may be one that another device has purged. The file must still find its note.
-    fields: isFromFile ? draft.fields : filed,
+    // An import may have chosen an id that another device has purged. The new note keeps the origin, so that the file still matches it.
+    fields: isFromFile ? draft.fields : keptFields,
     origin: isFromFile ? draft.origin : null,
   }
   const seen = usesNames(create) ? namesSeenBy(document) : 0
@@ -167,5 +170,5 @@ export function rescuedFrom(document: Document, id?: NoteId): PendingNote {
 /** The log index at which the note had its notebook and tags, so that the new note follows later renames. 0: unknown. */
 function namesSeenBy({ note, pending }: Document): number {
   const naming = pending.commands.filter(usesNames)
-  return naming.reduce((most, { seen = 0 }) => Math.max(most, seen), note?.index ?? 0)
+  return naming.reduce((max, { seen = 0 }) => Math.max(max, seen), note?.index ?? 0)
 }

@@ -1,4 +1,7 @@
-/** Records the text that a change removed or brought back as a conflict, because its writer may have had an older text. */
+/**
+ * A program that saves a whole text may have started from an outdated copy, and so remove newer words or bring deleted ones back by
+ * accident. Such a change gets a special conflict record. This file makes that record, and finds the passages for its review.
+ */
 
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
@@ -12,7 +15,7 @@ import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 
 export interface RemovedPassage extends Span {
-  /** What stands there after the change, and what stood there before. */
+  /** `mine` is the passage as the change left it; `theirs` is the alternative that the review offers. */
   readonly mine: string
   readonly theirs: string
 }
@@ -45,7 +48,7 @@ export function differingPassages(after: string, text: string): readonly Removed
   })
 }
 
-/** Whether the change removes a word. The ids and positions in a canvas are none. */
+/** Whether the change removes a word. The ids and positions in a canvas do not count as words. */
 export function removesWords(before: string, after: string, kind: DataKind | null): boolean {
   if (kind === 'canvas') return removedItems(before, after).length > 0
   return removedPassages(before, after).length > 0
@@ -60,7 +63,10 @@ export function removedItems(before: string, after: string): readonly string[] {
   })
 }
 
-/** The runs of lines that lose a word, with their ranges in `after`. Lines put back into a readable scene would garble it. */
+/**
+ * The runs of lines that lose a word, with their ranges in `after`. A drawing's valid scene is left out, because putting single lines
+ * back would corrupt it.
+ */
 export function removedPassages(before: string, after: string): readonly RemovedPassage[] {
   if (!isDrawing(after) || !parseDrawing(after).ok || layoutOf(after).data.from === after.length)
     return removedLines(before, after)

@@ -1,10 +1,10 @@
-/** Queues the result of a review: the user's choice and the matching text change. */
+/** Queues the result of a conflict's review: the user's choice and the matching text change. */
 
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type {
   ChangeNote,
   NoteCommand,
-  ReviewChoice,
+  Resolution,
 } from '../../../src-shared/notes/replicated/command.ts'
 import {
   type Changes,
@@ -23,37 +23,41 @@ import {
   nextHeader,
   withSteps,
 } from './document.ts'
-import { emptyCommand } from './empty-command.ts'
-import { addCommand, mapOver, withCommands } from './queue.ts'
+import { addCommand, emptyCommand, mapOver, withCommands } from './queue.ts'
 
-export interface Resolving {
-  /** Log index of the conflict record. */
-  readonly receipt: number
-  readonly as: ReviewChoice
+export interface ReviewResult extends Resolution {
   /** Relative to the text on screen; null: the text is unchanged. */
   readonly changes: Changes | null
 }
 
 export function resolve(
   document: Document,
-  { receipt, as, changes }: Resolving,
+  { receipt: conflictIndex, as, changes }: ReviewResult,
   at: string,
 ): Outcome<Document, EditError> {
   if (isPurged(document)) return fail({ kind: 'refused', reason: 'the note was deleted' })
   const { note, pending, text } = document
-  const isOpen = note?.conflicts.some(({ index }) => index === receipt) === true
-  if (!isOpen || pending.commands.some((command) => resolvedBy(command) === receipt)) {
+  const isOpen = note?.conflicts.some(({ index }) => index === conflictIndex) === true
+  if (
+    !isOpen ||
+    pending.commands.some((command) => resolvedConflictOf(command) === conflictIndex)
+  ) {
     return fail({ kind: 'refused', reason: reviewedAlready })
   }
   const header = { ...nextHeader(document), at }
   if (changes === null || isIdle(changes)) {
-    const after = addCommand(pending, { kind: 'note.resolve', ...header, receipt, as })
+    const after = addCommand(pending, {
+      kind: 'note.resolve',
+      ...header,
+      receipt: conflictIndex,
+      as,
+    })
     return ok({ ...document, pending: after })
   }
   const error = misfit(changes, text)
   if (error !== null) return fail({ kind: 'refused', reason: error })
   // A separate command: it is undone if another device resolves the conflict record first, and typed text must survive that.
-  const resolves = { receipt, as }
+  const resolves = { receipt: conflictIndex, as }
   const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes, resolves }
   return ok({
     ...withSteps(document, [{ author: document.client, changes }]),
@@ -63,13 +67,13 @@ export function resolve(
 }
 
 /** Log index of the conflict record whose review the command ends; null: it ends none. */
-export function resolvedBy(command: NoteCommand): number | null {
+export function resolvedConflictOf(command: NoteCommand): number | null {
   if (command.kind === 'note.resolve') return command.receipt
   return command.kind === 'note.change' ? (command.resolves?.receipt ?? null) : null
 }
 
 /** Another device resolved the conflict record first. Undoes the choice at the head of the queue and keeps later edits. */
-export function withoutChoice(document: Document, first: ChangeNote): Document {
+export function undoChoice(document: Document, first: ChangeNote): Document {
   const { pending, client } = document
   const back = invert(first.changes, removedBy(pending.baseText, first.changes))
   const { commands, foreign } = mapOver(

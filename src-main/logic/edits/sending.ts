@@ -1,39 +1,43 @@
-/** Decides which commands may be sent, and when they are proposed again. */
+/**
+ * Decides which pending commands are proposed to the group, and when they are retried. Sending has two steps: `markSent` marks the
+ * commands, and `takeProposals` returns them once the outbox holds that mark durably [D1].
+ */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type Document, inFlightMax } from './document.ts'
-import { keyOf, staysHome } from './parcels/parcel.ts'
-import { inSlot } from './parcels/proposal.ts'
+import { isWithdrawable, keyOf } from './parcels/parcel.ts'
+import { assignSlot } from './parcels/proposal.ts'
 import type { PendingNote } from './pending.ts'
 
-/** The versions of a note that is migrated to a group make a queue longer than this. It is sent in larger batches. */
+/** A queue longer than this may have more commands in flight. Such queues arise when a note is migrated with all its versions. */
 export const longQueueMin = 256
 const longQueueInFlightMax = 64
 
-function inFlightOf({ pending }: Document): number {
+function inFlightLimitOf({ pending }: Document): number {
   return pending.commands.length > longQueueMin ? longQueueInFlightMax : inFlightMax
 }
 
 /** Marks the commands that may be sent now. The caller writes `pending` to the outbox and proposes once it is durable [D1]. */
 export function markSent(
   document: Document,
-  inFlight: number = inFlightOf(document),
-  isLed = true,
+  inFlight: number = inFlightLimitOf(document),
+  hasLeader = true,
 ): Document {
-  const { pending, isSettled } = document
+  const { pending, isSeqConfirmed } = document
+  // While the note has parcels, they are proposed first [G6].
   if (pending.carried !== undefined) return document
   // After opening, the first command is sent alone: our seqs are certain only once the group has applied one of them.
   // (Power may fail before a confirmation reaches our disk.)
-  const together = isSettled ? inFlight : 1
-  // Send nothing after a review choice. If it is refused, a no-op takes its seq and makes no revision.
-  // A late duplicate of the next change could then apply to a revision that it was not made for.
+  const limit = isSeqConfirmed ? inFlight : 1
+  // Send nothing after a review choice. If it is rejected, a no-op takes its seq and makes no revision. A late duplicate of the next
+  // change could then apply to a revision that it was not made for.
   const choice = pending.commands.findIndex((c) => c.kind === 'note.change' && c.resolves)
   const ready = choice < 0 ? pending.commands.length : choice + 1
-  // Marked as sent, a command that stays home would keep the note from being carried.
-  const home = isLed ? -1 : pending.commands.findIndex(staysHome)
-  const may = Math.min(home < 0 ? ready : home, ready, together)
-  if (may <= pending.sentCount) return document
-  return { ...document, pending: { ...pending, sentCount: may } }
+  // Without a leader, stop before a command that cannot become a parcel. Once sent, it would block the note's exchange of parcels.
+  const withdrawable = hasLeader ? -1 : pending.commands.findIndex(isWithdrawable)
+  const sendable = Math.min(withdrawable < 0 ? ready : withdrawable, ready, limit)
+  if (sendable <= pending.sentCount) return document
+  return { ...document, pending: { ...pending, sentCount: sendable } }
 }
 
 export interface Proposals {
@@ -42,21 +46,22 @@ export interface Proposals {
 }
 
 /**
- * The commands to propose now, in order: marked as sent in `durable` (the newest record known to be durable in the outbox), and
- * not yet proposed in their current form. After `resend`, all sent commands.
+ * Returns the commands to propose now, in order, and a document that counts them as proposed. They are marked as sent in `durable` (the
+ * newest record known to be durable in the outbox), and not yet proposed in their current form. After `resend`, they are all sent
+ * commands.
  */
-export function proposals(
+export function takeProposals(
   document: Document,
   durable: PendingNote,
   isRemoved: (client: DeviceId) => boolean = () => false,
 ): Proposals {
   const { pending, proposedSeq } = document
-  if (pending.carried !== undefined) return firstParcel(document, durable, isRemoved)
+  if (pending.carried !== undefined) return takeFirstParcel(document, durable, isRemoved)
   // The outbox may still show parcels that were applied since.
   if (durable.carried !== undefined) return { document, commands: [] }
-  const held = new Map(durable.commands.slice(0, durable.sentCount).map((c) => [c.seq, c]))
+  const stored = new Map(durable.commands.slice(0, durable.sentCount).map((c) => [c.seq, c]))
   const sent = pending.commands.slice(0, pending.sentCount)
-  const end = sent.findIndex((command) => !isHeld(command, held.get(command.seq)))
+  const end = sent.findIndex((command) => !isStored(command, stored.get(command.seq)))
   const ready = end < 0 ? sent : sent.slice(0, end)
   const commands = ready.filter((command) => command.seq > proposedSeq)
   const last = commands.at(-1)
@@ -64,7 +69,8 @@ export function proposals(
   return { document: { ...document, proposedSeq: last.seq }, commands }
 }
 
-function firstParcel(
+/** Only one parcel of a note is in flight at a time [G6], and only after the outbox holds it. */
+function takeFirstParcel(
   document: Document,
   durable: PendingNote,
   isRemoved: (client: DeviceId) => boolean,
@@ -74,7 +80,7 @@ function firstParcel(
   if (!next || !durable.carried?.parcels.some(({ command }) => keyOf(command) === key)) {
     return { document, commands: [] }
   }
-  const command = inSlot(next, document.note, isRemoved(next.parcel.command.client))
+  const command = assignSlot(next, document.note, isRemoved(next.parcel.command.client))
   return { document: { ...document, proposedSeq: command.seq }, commands: [command] }
 }
 
@@ -82,11 +88,11 @@ function firstParcel(
  * Whether the outbox holds this command, possibly mapped. An equal seq is not enough: if the command replaced another one, a
  * power cut would restore the other one after the group has consumed its seq.
  */
-function isHeld({ kind, at }: NoteCommand, held: NoteCommand | undefined): boolean {
-  return held !== undefined && held.kind === kind && held.at === at
+function isStored({ kind, at }: NoteCommand, stored: NoteCommand | undefined): boolean {
+  return stored !== undefined && stored.kind === kind && stored.at === at
 }
 
-/** Makes `proposals` return all sent commands again. For use after a timeout or a leader change. */
+/** Makes `takeProposals` return all sent commands again. For use after a timeout or a leader change. */
 export function resend(document: Document): Document {
   return document.proposedSeq === 0 ? document : { ...document, proposedSeq: 0 }
 }

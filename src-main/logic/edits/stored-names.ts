@@ -10,21 +10,21 @@ const toStored = new Map([
 const toLoaded = new Map(Array.from(toStored, ([name, stored]) => [stored, name]))
 
 export function withStoredNames(value: Note | NoteCommand): object {
-  return renamed(value, toStored)
+  return renameKeys(value, toStored)
 }
 
 /** `value` was parsed from the JSON of `withStoredNames`. */
 export function withLoadedNames<T extends Note | NoteCommand>(value: T): T {
-  return renamed(value, toLoaded) as T
+  return renameKeys(value, toLoaded) as T
 }
 
 /** Keeps the order of the properties, and so the stored bytes. */
-function renamed(value: object, names: ReadonlyMap<string, string>): object {
+function renameKeys(value: object, names: ReadonlyMap<string, string>): object {
   const result: Record<string, unknown> = {}
   for (const key in value) {
     const each = (value as Record<string, unknown>)[key]
     result[names.get(key) ?? key] =
-      key === 'origin' && each !== null ? renamed(each as object, names) : each
+      key === 'origin' && each !== null ? renameKeys(each as object, names) : each
   }
   return result
 }

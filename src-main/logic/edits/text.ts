@@ -31,7 +31,7 @@ export function composeAll(changes: readonly [Changes, ...Changes[]]): Changes {
   return fromSet(sets[0] as ChangeSet)
 }
 
-/** Each splice copies the text. Composing first must save more than this many UTF-16 units. */
+/** Each splice copies the text. Change sets are composed first only if that saves copying more than this many UTF-16 units. */
 export const splicedLengthMax = 4 * 1024 * 1024
 /** Composing a section or an inserted line takes about as long as copying this many units. */
 const charsPerPart = 1_000

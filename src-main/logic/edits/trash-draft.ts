@@ -1,4 +1,7 @@
-/** The checks of `edited-in-trash.ts`, for a note with pending commands. */
+/**
+ * Moving a note to the trash also queues a trash record: a field with a hash of the title and text that the user saw
+ * (src-shared/notes/edited-in-trash.ts). This file takes those records into account for a note with pending commands.
+ */
 import {
   endsWithEdit,
   isTrashRecord,
@@ -10,7 +13,7 @@ import type { NoteDraft } from './draft.ts'
 import type { PendingNote } from './pending.ts'
 import { hasText, pendingCount, unsealedOf } from './queue.ts'
 
-/** `draft` is that of the document. */
+/** Whether a trashed note has edits that the device which trashed it had not seen. `draft` must be the document's draft. */
 export function isDraftEditedInTrash(document: Document, draft: NoteDraft): boolean {
   if (!draft.trashed || authorsOf(document).size < 2) return false
   const { note, pending, text } = document
@@ -25,7 +28,7 @@ function authorsOf({ note, pending }: Document): ReadonlySet<string> {
   return new Set([...Object.keys(note?.seqs ?? {}), ...waiting])
 }
 
-/** The count that users and scripts get. A move to Trash or a restore is one edit, with its record. */
+/** The number of pending edits that is shown to users and scripts. A trash record does not count as an edit of its own. */
 export function pendingEditCount(pending: PendingNote): number {
   const records = pending.commands.filter(isTrashRecord).length
   return records === 0 ? pendingCount(pending) : Math.max(1, pendingCount(pending) - records)

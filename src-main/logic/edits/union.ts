@@ -1,3 +1,4 @@
+/** Combines two texts that have no common base, as when two devices have created the same note. */
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { diff, diffLines } from '../../../src-shared/merging/diff.ts'
@@ -17,8 +18,8 @@ export interface Union {
 }
 
 /**
- * Combines two texts that have no known base: where they differ, their lines and then mine. No line is dropped, because a
- * deletion on one side cannot be distinguished from an addition on the other. Drawings and data notes get the items of both.
+ * Where the texts differ, the result has their lines and then mine. No line is dropped, because a deletion on one side cannot be
+ * distinguished from an addition on the other. Drawings and data notes get the items of both.
  */
 export function union(theirs: string, mine: string, kind: DataKind | null): Union {
   if (kind || isDrawing(theirs) || isDrawing(mine)) {

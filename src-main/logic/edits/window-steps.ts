@@ -28,7 +28,7 @@ import {
   withSteps,
 } from './document.ts'
 import { recentRevisionOf } from './file-creation.ts'
-import { between, conflictRecordSince } from './merge-offline.ts'
+import { boundedDiff, conflictRecordSince } from './merge-offline.ts'
 import { addChanges, raisesRev, splitSectionsMax, textAfter } from './queue.ts'
 import { composeAll } from './text.ts'
 
@@ -43,17 +43,17 @@ export type PushError =
 
 /**
  * Applies the steps that a window made at `version`. A retry after a lost response gets `behind`, with the window's own steps in
- * `missed`. `merged` is the conflict record for steps that were made on an older text and conflicted with later changes.
+ * `missed`. `conflict` is the conflict record for steps that were made on an older text and conflicted with later changes.
  */
 export function push(
   document: Document,
   version: number,
   given: readonly { readonly author: string; readonly changes: unknown }[],
   at: string,
-  merged?: MergedFrom,
+  conflict?: MergedFrom,
 ): Outcome<Document, PushError> {
   if (version !== document.version) {
-    const missed = missedSince(document, version)
+    const missed = stepsSince(document, version)
     return fail(missed === null ? { kind: 'reopen' } : { kind: 'behind', missed })
   }
   if (isPurged(document)) return reject('the note was deleted')
@@ -69,36 +69,40 @@ export function push(
   const updated = withSteps(document, steps)
   const [first, ...rest] = steps.map((step) => step.changes).filter((changes) => !isIdle(changes))
   if (first === undefined) return ok(updated)
-  // Only the sum of the steps meets the text, because each splice copies all of it.
+  // The steps are composed and applied once, because each splice copies the whole text.
   const edit = composeAll([first, ...rest])
   const error = misfit(edit, document.text)
   if (error !== null) return reject(error)
-  if (rest.length > 0 && !edit.every(isWhole)) return reject('a boundary splits a surrogate pair')
+  if (rest.length > 0 && !edit.every(insertsWellFormed))
+    return reject('a boundary splits a surrogate pair')
   if (!insertsWithin(edit, bodyBytesMax)) return fail(tooLarge)
   const text = splice(document.text, edit)
   if (length > document.text.length && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
-  // A longer change would be split, and the revision between its parts would be unreadable.
+  // The queue would split a change with this many sections, and a canvas or a base would be invalid between the parts.
   const isJoined = edit.length > splitSectionsMax && dataKindOfDocument(document) !== null
-  const changes = isJoined ? between(document.text, text) : edit
-  const pending = addChanges(document.pending, { at, ...nextHeader(document) }, changes, merged)
+  const changes = isJoined ? boundedDiff(document.text, text) : edit
+  const pending = addChanges(document.pending, { at, ...nextHeader(document) }, changes, conflict)
   return ok({ ...updated, pending, text })
 }
 
-/** A step may have cut into a character that an earlier one inserted. */
-function isWhole(section: Section): boolean {
+/** A step may have split a surrogate pair that an earlier step inserted. */
+function insertsWellFormed(section: Section): boolean {
   return typeof section === 'number' || isWellFormed(insertedBy(section))
 }
 
 const tooLarge = { kind: 'too-large' } as const
 
 /** The steps after `version`, in order; null if that version is unknown or too old. */
-export function missedSince(document: Document, version: number): readonly TextStep[] | null {
+export function stepsSince(document: Document, version: number): readonly TextStep[] | null {
   const behind = document.version - version
   if (behind < 0 || behind > document.steps.length) return null
   return behind === 0 ? [] : document.steps.slice(-behind)
 }
 
-/** The edit's base is looked for among the pending revisions, and then among the recent ones. */
+/**
+ * The record for a conflict that a window found in a merge of its own. The window sends the base as a text, so this looks for the
+ * newest pending or recent revision with that text.
+ */
 export function recordOfStepConflict(
   { note, pending }: Document,
   { base, ours }: StepConflict,
@@ -110,5 +114,5 @@ export function recordOfStepConflict(
     text = textAfter(text, [command])
     if (text === base) rev = pending.base + at + 1
   }
-  return conflictRecordSince(pending, isWellFormed(ours) ? rev : null, between(base, ours))
+  return conflictRecordSince(pending, isWellFormed(ours) ? rev : null, boundedDiff(base, ours))
 }

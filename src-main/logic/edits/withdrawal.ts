@@ -1,10 +1,11 @@
+/** Cancels pending commands whose precondition no longer holds (see preconditions.ts and moves.ts). */
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Rename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { editedTags } from '../replicated/apply.ts'
 import { isChangedByOthers } from '../replicated/purging.ts'
 import type { Document } from './document.ts'
-import { emptyCommand } from './empty-command.ts'
 import { isMove } from './preconditions.ts'
+import { emptyCommand } from './queue.ts'
 
 export interface Withdrawal {
   readonly document: Document
@@ -13,8 +14,8 @@ export interface Withdrawal {
 }
 
 /**
- * Withdraws a purge of a note that another device has changed, and moves of a note that no longer has the old name or that one of
- * the applied `renames` has moved. No-ops take their seqs, which the group may have seen.
+ * Withdraws a purge if another device has changed the note since. Withdraws a move (a rename of the note's notebook or tag) if the note
+ * no longer has the old name, or if its rename is among the applied `renames`. No-ops take their seqs, which the group may have seen.
  */
 export function withdrawOutdated(document: Document, renames: readonly Rename[]): Withdrawal {
   const { note, pending, client } = document

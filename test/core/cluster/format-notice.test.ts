@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { FormatNotice, formatRetryMs } from '../../../src-main/core/cluster/format-notice.ts'
-import { tooOld } from '../../../src-main/features/pairing/inviting.ts'
+import { checkJoinerFormat } from '../../../src-main/features/pairing/inviting.ts'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
 import { usesDataNotes } from '../../../src-main/logic/replicated/format.ts'
@@ -129,9 +129,9 @@ test('an earlier release cannot join once there is a data note, even before the 
     machine: { state: newState() },
     attachments: { dataFiles: { size } },
   })
-  expect(tooOld(group(0), { name: 'Desktop', reads: 4 })).toBeNull()
-  expect(tooOld(group(1), { name: 'Desktop', reads: 4 }).message).toContain(
+  expect(checkJoinerFormat(group(0), { name: 'Desktop', reads: 4 })).toBeNull()
+  expect(checkJoinerFormat(group(1), { name: 'Desktop', reads: 4 }).message).toContain(
     'Update Quire on Desktop',
   )
-  expect(tooOld(group(1), { name: 'Desktop', reads: 5 })).toBeNull()
+  expect(checkJoinerFormat(group(1), { name: 'Desktop', reads: 5 })).toBeNull()
 })

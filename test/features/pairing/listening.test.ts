@@ -29,7 +29,7 @@ function scene(port = 0) {
     listener,
     channel: (credential) => tlsChannel(clock, credential),
     credential: () => made.credential,
-    moved: () => {
+    onChange: () => {
       made.moves += 1
     },
   })
@@ -64,10 +64,10 @@ test('the port opens on demand with the given key, and closes shortly after it i
 test('showing a code switches the listener to a new key on the same port at once', async () => {
   const at = scene()
   at.credential = old
-  expect(await at.listening.hurry()).toBe(true)
+  expect(await at.listening.refreshNow()).toBe(true)
   const { port } = at.listener
   at.credential = fresh
-  expect(await at.listening.hurry()).toBe(true)
+  expect(await at.listening.refreshNow()).toBe(true)
   expect(at.listener.port).toBe(port)
   expect(await keyAt(port)).toBe(fresh.pin)
 })
@@ -78,7 +78,7 @@ test('a port in use by another program is retried', async () => {
   await first.listening.refresh()
   const second = scene(first.listener.port)
   second.credential = fresh
-  expect(await second.listening.hurry()).toBe(false)
+  expect(await second.listening.refreshNow()).toBe(false)
   expect(second.log.lines.join()).toContain('cannot open the peer port')
   await first.listening.close()
   second.clock.advance(retryMs)

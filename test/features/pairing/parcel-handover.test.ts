@@ -4,7 +4,7 @@ import {
   fromStoredPending,
   toStoredPending,
 } from '../../../src-main/features/backup/stored-pending.ts'
-import { inherited } from '../../../src-main/logic/edits/inherit.ts'
+import { inheritPending } from '../../../src-main/logic/edits/inherit.ts'
 import { openDocument } from '../../../src-main/logic/edits/opening.ts'
 import { authorIn, displacedSeqsMax } from '../../../src-main/logic/edits/parcels/authors.ts'
 import { receive } from '../../../src-main/logic/edits/parcels/carrying.ts'
@@ -32,7 +32,7 @@ async function carrying(seq: number) {
 
 test('under a new id, parcels keep their authors and the rest is sealed under the former id', async () => {
   const { note, pending } = await carrying(1)
-  const moved = inherited(pending, note, { before: '3', now: '4' })
+  const moved = inheritPending(pending, note, { before: '3', now: '4' })
   expect(textOf(moved)).toBe('milk\neggs\ntea')
   const keys = moved.carried?.parcels.map(({ command }) => keyOf(command))
   expect(keys).toEqual([`2/1/${at}`, `3/1/${at}`])
@@ -41,7 +41,7 @@ test('under a new id, parcels keep their authors and the rest is sealed under th
 
 test('a parcel whose predecessor the group lacks becomes a local edit, and does not wait forever', async () => {
   const { note, pending } = await carrying(2)
-  const moved = inherited(pending, note, { before: '3', now: '4' })
+  const moved = inheritPending(pending, note, { before: '3', now: '4' })
   expect([textOf(moved), moved.carried]).toEqual(['milk\neggs\ntea', undefined])
   expect(moved.commands[0]).toMatchObject({ client: '4', seq: 1 })
 })

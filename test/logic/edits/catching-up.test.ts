@@ -1,7 +1,7 @@
 /** A device catches up with the group in one step, including its own commands among those of others. */
 import { expect, test } from 'vitest'
-import { emptyCommand } from '../../../src-main/logic/edits/empty-command.ts'
-import { proposals } from '../../../src-main/logic/edits/sending.ts'
+import { emptyCommand } from '../../../src-main/logic/edits/queue.ts'
+import { takeProposals } from '../../../src-main/logic/edits/sending.ts'
 import { recentLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { change, command, create, Log, one, setting, two } from '../replicated/commands.ts'
 import { Desk } from './desk.ts'
@@ -102,6 +102,6 @@ test('[D1] a renumbered command is sent only once the outbox holds its new numbe
   log.apply(setting('pinned', true, { seq: 2 })) // said before a power cut, and forgotten
   desk.catchUp()
   expect(desk.pending.commands.map(({ seq }) => seq)).toEqual([3, 4])
-  expect(proposals(desk.document, durable).commands).toEqual([])
-  expect(proposals(desk.document, desk.pending).commands.length).toBe(2)
+  expect(takeProposals(desk.document, durable).commands).toEqual([])
+  expect(takeProposals(desk.document, desk.pending).commands.length).toBe(2)
 })

@@ -11,7 +11,7 @@ import {
 } from '../../../src-main/logic/edits/opening.ts'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import { handleResult } from '../../../src-main/logic/edits/rejected-commands.ts'
-import { markSent, proposals, resend } from '../../../src-main/logic/edits/sending.ts'
+import { markSent, resend, takeProposals } from '../../../src-main/logic/edits/sending.ts'
 import { push } from '../../../src-main/logic/edits/window-steps.ts'
 import { loadedNote } from '../../../src-main/logic/replicated/state.ts'
 import type { NoteCommand, Result } from '../../../src-shared/notes/replicated/command.ts'
@@ -81,7 +81,7 @@ export class Desk {
 
   /** What leaves now. */
   send(inFlight?: number): readonly NoteCommand[] {
-    const sending = proposals(
+    const sending = takeProposals(
       markSent(this.document, inFlight),
       markSent(this.document, inFlight).pending,
     )

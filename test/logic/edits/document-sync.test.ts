@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { advance, replayedSectionsMax } from '../../../src-main/logic/edits/advance.ts'
 import { stepsLengthMax, stepsMax } from '../../../src-main/logic/edits/document.ts'
 import { openDocument } from '../../../src-main/logic/edits/opening.ts'
-import { bury, handleResult } from '../../../src-main/logic/edits/rejected-commands.ts'
-import { missedSince, push } from '../../../src-main/logic/edits/window-steps.ts'
+import { handleResult, rescuePurged } from '../../../src-main/logic/edits/rejected-commands.ts'
+import { push, stepsSince } from '../../../src-main/logic/edits/window-steps.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { at, change, command, Log, noteId, one, two } from '../replicated/commands.ts'
@@ -18,7 +18,7 @@ test('[D4] a remote change maps the pending edits, and windows get it in screen 
   const before = desk.text
   desk.apply([change({ client: two, seq: 1, base: 1, changes: [7, [0, ' three']] })])
   expect(desk.text).toBe('one and a half two three')
-  const [update] = missedSince(desk.document, desk.document.version - 1) ?? []
+  const [update] = stepsSince(desk.document, desk.document.version - 1) ?? []
   expect(update?.author).toBe(two)
   expect(splice(before, update?.changes ?? [])).toBe(desk.text)
   expect(desk.pending).toMatchObject({ base: 2, baseText: 'one two three' })
@@ -241,7 +241,7 @@ test('an edit of a purged note becomes a new note with this device’s text (rul
   const log = started('shared words')
   const desk = settled(log).editMetadata({ kind: 'title', title: 'T' }).type('shared', ' MY')
   log.apply({ ...command('note.purge', { seq: 1 }), client: two })
-  const rescued = bury(desk.document)
+  const rescued = rescuePurged(desk.document)
   expect(rescued).toMatchObject({
     base: 0,
     baseText: '',
@@ -249,18 +249,20 @@ test('an edit of a purged note becomes a new note with this device’s text (rul
     commands: [{ kind: 'note.create', seq: 1, client: one, body: '.shared MY words', title: 'T' }],
   })
   expect(rescued?.noteId).not.toBe(noteId)
-  expect(bury(desk.document)?.noteId).toBe(rescued?.noteId)
+  expect(rescuePurged(desk.document)?.noteId).toBe(rescued?.noteId)
 })
 
 test('a purged note is not rescued without local edits, or when this device purged it too', () => {
   const log = started()
-  expect(bury(Desk.open(log, one).document)).toBe(null)
+  expect(rescuePurged(Desk.open(log, one).document)).toBe(null)
   expect(
-    bury(Desk.open(log, one).editMetadata({ kind: 'set', field: 'pinned', value: true }).document),
+    rescuePurged(
+      Desk.open(log, one).editMetadata({ kind: 'set', field: 'pinned', value: true }).document,
+    ),
   ).toBe(null)
   const both = Desk.open(log, one).type('', 'x')
   both.send()
-  expect(bury(both.editMetadata({ kind: 'purge' }).document)).toBe(null)
+  expect(rescuePurged(both.editMetadata({ kind: 'purge' }).document)).toBe(null)
 })
 
 test('an edit that can never be applied becomes a note of its own, and the queue goes on', () => {
@@ -281,7 +283,7 @@ test('an edit that can never be applied becomes a note of its own, and the queue
     ['note.tags', 2],
     ['note.title', 3],
   ])
-  const visible = missedSince(response.document, desk.document.version) ?? []
+  const visible = stepsSince(response.document, desk.document.version) ?? []
   expect(visible.map((u) => u.changes).reduce(splice, desk.text)).toBe('.hello')
   desk.document = response.document
   desk.settle()
@@ -308,7 +310,7 @@ test('edits too long for one creation are rescued in several commands', () => {
   const lengthMax = Math.floor(bodyBytesMax / 3)
   const text = `${'漢'.repeat(lengthMax - 1)}😀${'漢'.repeat(lengthMax)}` // A pair where the first piece ends.
   desk.document = { ...desk.type('', 'x').document, text }
-  const rescued = bury(desk.document)
+  const rescued = rescuePurged(desk.document)
   if (rescued === null) throw new Error('words')
   expect(rescued.commands.length).toBe(3)
   const fresh = new Log()
@@ -337,10 +339,10 @@ test('a window that is behind gets the missed steps in order; one that is too fa
     if (!pushed.ok) throw new Error('refused')
     document = pushed.value
   }
-  expect(missedSince(document, document.version)).toEqual([])
-  expect(missedSince(document, 1)?.length).toBe(stepsMax)
-  expect(missedSince(document, 0)).toBe(null)
-  expect(missedSince(document, document.version + 1)).toBe(null)
+  expect(stepsSince(document, document.version)).toEqual([])
+  expect(stepsSince(document, 1)?.length).toBe(stepsMax)
+  expect(stepsSince(document, 0)).toBe(null)
+  expect(stepsSince(document, document.version + 1)).toBe(null)
   expect(push(document, 0, [], at)).toMatchObject({ error: { kind: 'reopen' } })
 })
 
@@ -355,8 +357,8 @@ test('the steps that are kept for windows are bounded in text, too', () => {
     document = pushed.value
   }
   expect(document.steps.length).toBe(3)
-  expect(missedSince(document, 1)?.length).toBe(3)
-  expect(missedSince(document, 0)).toBe(null)
+  expect(stepsSince(document, 1)?.length).toBe(3)
+  expect(stepsSince(document, 0)).toBe(null)
 })
 
 test('steps that do not fit are rejected whole, and nothing changes', () => {

@@ -6,7 +6,7 @@ import {
 } from '../../../src-main/logic/edits/document.ts'
 import { applyMetadataEdit } from '../../../src-main/logic/edits/metadata-edits.ts'
 import { createDocument } from '../../../src-main/logic/edits/opening.ts'
-import { markSent, proposals, resend } from '../../../src-main/logic/edits/sending.ts'
+import { markSent, resend, takeProposals } from '../../../src-main/logic/edits/sending.ts'
 import { push } from '../../../src-main/logic/edits/window-steps.ts'
 import {
   bodyBytesMax,
@@ -172,8 +172,8 @@ test('the size of one edit is limited, and a long note is created in several com
 test('[D1] nothing is proposed before the outbox holds it as sent', () => {
   const desk = Desk.open(started(), one).type('hello', 'x')
   const marked = markSent(desk.document)
-  expect(proposals(marked, desk.pending).commands).toEqual([])
-  expect(proposals(marked, marked.pending).commands).toMatchObject([{ seq: 1 }])
+  expect(takeProposals(marked, desk.pending).commands).toEqual([])
+  expect(takeProposals(marked, marked.pending).commands).toMatchObject([{ seq: 1 }])
 })
 
 test('a command is proposed once, and all of them again after `resend`', () => {
@@ -217,7 +217,7 @@ test('a mapped command is proposed in its new form as soon as the outbox has its
   desk.send()
   const durable = desk.pending
   desk.apply([change({ client: two, seq: 1, base: log.note.rev, changes: [6, [0, '!']] })])
-  const { commands } = proposals(desk.document, durable)
+  const { commands } = takeProposals(desk.document, durable)
   expect(commands).toMatchObject([{ seq: 2, base: 3 }])
 })
 
@@ -230,6 +230,6 @@ test('[D1] a converted creation is proposed only once the outbox holds it', () =
   desk.catchUp()
   const marked = markSent(desk.document)
   expect(marked.pending.commands[0]).toMatchObject({ kind: 'note.change', seq: 1 })
-  expect(proposals(marked, durable).commands).toEqual([])
-  expect(proposals(marked, marked.pending).commands).toMatchObject([{ kind: 'note.change' }])
+  expect(takeProposals(marked, durable).commands).toEqual([])
+  expect(takeProposals(marked, marked.pending).commands).toMatchObject([{ kind: 'note.change' }])
 })

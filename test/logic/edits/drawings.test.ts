@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { reinsertPassage } from '../../../src-main/features/history/deleted/reinsertion.ts'
 import { revertChange } from '../../../src-main/features/history/revert-change.ts'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
-import { rebased } from '../../../src-main/logic/edits/rebase.ts'
+import { rebaseEdit } from '../../../src-main/logic/edits/rebase.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import {
@@ -57,7 +57,7 @@ describe.each([
     const changes = [diff(base, theirs)] as const
     const since = { base, changes, kind, revs: { base: 1, over: [2, 2] as const }, rewrites: [] }
     for (const edit of [ours, diff(base, ours)])
-      expectBoth(splice(theirs, rebased(theirs, edit, since).changes))
+      expectBoth(splice(theirs, rebaseEdit(theirs, edit, since).changes))
   })
 
   test('is created on two devices', () => {

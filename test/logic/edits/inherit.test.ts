@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { inherited } from '../../../src-main/logic/edits/inherit.ts'
+import { inheritPending } from '../../../src-main/logic/edits/inherit.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { change, create, Log, one, two } from '../replicated/commands.ts'
@@ -13,7 +13,7 @@ test('pending edits are resent under the new device id, after its own and rebase
   const left = Desk.open(log, one).type('two', ' three')
   left.send()
   log.apply(change({ client: names.now, seq: 1, changes: [[0, 'zero '], 7] }))
-  const pending = inherited(left.pending, log.note, names)
+  const pending = inheritPending(left.pending, log.note, names)
   expect(pending).toMatchObject({
     sentCount: 0,
     commands: [{ client: names.now, seq: 2, base: 2 }],
@@ -27,7 +27,7 @@ test('commands committed under the former device id are not resent', () => {
   log.apply(create({ client: two }))
   const left = Desk.open(log, one).type('hello', '!')
   for (const each of left.send()) log.apply(each)
-  expect(inherited(left.pending, log.note, names).commands).toEqual([])
+  expect(inheritPending(left.pending, log.note, names).commands).toEqual([])
 })
 
 test.each(
@@ -61,7 +61,7 @@ test.each(
         }),
       )
     }
-    expect(inherited(left, log.note, { ...names, history }).commands).toEqual([])
+    expect(inheritPending(left, log.note, { ...names, history }).commands).toEqual([])
   },
 )
 
@@ -78,7 +78,7 @@ test('of two changes in one millisecond, the unsent one is resent', () => {
     sentCount: 1,
   }
   log.apply(first)
-  Desk.open(log, names.now, inherited(left, log.note, names)).settle()
+  Desk.open(log, names.now, inheritPending(left, log.note, names)).settle()
   expect(log.note.body).toBe('xab')
 })
 
@@ -98,7 +98,7 @@ test('the tags of a write whose text was confirmed are resent', () => {
     remove: [],
   }
   const left = { noteId, base: 2, baseText: 'xa', commands: [tags], sentCount: 0 }
-  expect(inherited(left, log.note, names).commands).toMatchObject([{ add: ['t'] }])
+  expect(inheritPending(left, log.note, names).commands).toMatchObject([{ add: ['t'] }])
 })
 
 test.each([1, recentChangesMax + 1])(
@@ -121,7 +121,7 @@ test.each([1, recentChangesMax + 1])(
       const { rev: base, body } = log.note
       log.apply(change({ client: two, seq: 3 + n, base, changes: [[0, 'x'], body.length] }))
     }
-    expect(inherited(left, log.note, { ...names, history }).commands).toMatchObject([
+    expect(inheritPending(left, log.note, { ...names, history }).commands).toMatchObject([
       { add: ['x'] },
     ])
   },

@@ -1,6 +1,6 @@
 /** Sync bugs that were reported in other notes apps, each as a scenario that must be impossible here. */
 import { expect, test } from 'vitest'
-import { bury } from '../../../src-main/logic/edits/rejected-commands.ts'
+import { rescuePurged } from '../../../src-main/logic/edits/rejected-commands.ts'
 import { create, Log, one, two } from '../replicated/commands.ts'
 import { Desk } from './desk.ts'
 
@@ -122,7 +122,7 @@ test('a purge on one device does not delete another’s unsent edits (joplin#883
   writer.type('draft', ' with words nobody else has')
   offline.editMetadata({ kind: 'purge' })
   offline.apply(offline.send())
-  const rescued = bury(writer.document)
+  const rescued = rescuePurged(writer.document)
   expect(rescued?.commands).toMatchObject([{ body: 'draft with words nobody else has\n' }])
 })
 

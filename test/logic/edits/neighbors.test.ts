@@ -1,6 +1,6 @@
 /** Every path of an edit keeps lines with their neighbors [M4]. Carried edits are in `core/notes/carrying/one-merge.test.ts`. */
 import { expect, test } from 'vitest'
-import { rebased, rebasedFile } from '../../../src-main/logic/edits/rebase.ts'
+import { rebaseEdit, rebaseFile } from '../../../src-main/logic/edits/rebase.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 
@@ -31,9 +31,9 @@ test.each([
         rewrites: [],
       } as const
       const results = [
-        rebased(screen, edited, { ...since, kind: 'live' }),
-        rebased(screen, edited, { ...since, kind: 'apart' }),
-        rebasedFile(screen, { base, text: edited }, []),
+        rebaseEdit(screen, edited, { ...since, kind: 'live' }),
+        rebaseEdit(screen, edited, { ...since, kind: 'apart' }),
+        rebaseFile(screen, { base, text: edited }, []),
       ]
       expect(results.map(({ changes }) => splice(screen, changes))).toEqual([
         expected,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { rebased } from '../../../src-main/logic/edits/rebase.ts'
+import { rebaseEdit } from '../../../src-main/logic/edits/rebase.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 
@@ -8,7 +8,7 @@ import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 function put(base: string, screen: string, body: string): string {
   const revs = { base: 1, over: [2, 2] } as const
   const since = { base, changes: [diff(base, screen)], kind: 'live', revs, rewrites: [] } as const
-  return splice(screen, rebased(screen, body, since).changes)
+  return splice(screen, rebaseEdit(screen, body, since).changes)
 }
 
 test('a text that edits a sentence which was just removed brings the whole sentence back', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import {
+  filterUnmarked,
   rescueMarksMax,
-  unmarked,
   withMarks,
 } from '../../../src-main/logic/edits/parcels/rescue-marks.ts'
 import { fieldLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -15,15 +15,15 @@ function edit(seq: number, second: number, client = '7') {
 test('a mark covers the earlier edits of its author in its note, and no others [G13]', () => {
   const value = withMarks(undefined, [edit(1, 10), edit(3, 30)])
   const others = [edit(4, 40), edit(2, 20, '8'), { ...edit(2, 20), noteId: '2'.repeat(32) }]
-  expect(unmarked([edit(1, 10), edit(2, 20), ...others], value)).toEqual(others)
+  expect(filterUnmarked([edit(1, 10), edit(2, 20), ...others], value)).toEqual(others)
   expect(withMarks(value, [edit(2, 20)])).toBe(value)
 })
 
 test('a mark does not cover a reused seq, but covers one from before a clock change', () => {
   const value = withMarks(undefined, [edit(3, 30)])
   const again = [edit(2, 50), edit(3, 51)]
-  expect(unmarked(again, value)).toEqual(again)
-  expect(unmarked([edit(2, 50), edit(3, 30)], value)).toEqual([])
+  expect(filterUnmarked(again, value)).toEqual(again)
+  expect(filterUnmarked([edit(2, 50), edit(3, 30)], value)).toEqual([])
 })
 
 test('the newest marks fit a field', () => {
@@ -32,11 +32,11 @@ test('the newest marks fit a field', () => {
   )
   const value = withMarks(undefined, edits)
   expect(value.length).toBeLessThanOrEqual(fieldLengthMax)
-  expect(unmarked(edits, value)).toEqual([edits[0]])
+  expect(filterUnmarked(edits, value)).toEqual([edits[0]])
 })
 
 test('a value that holds no marks covers nothing', () => {
   for (const value of [undefined, true, '', 'a/b', `${noteId}/7/x/y`]) {
-    expect(unmarked([edit(1, 1)], value)).toHaveLength(1)
+    expect(filterUnmarked([edit(1, 1)], value)).toHaveLength(1)
   }
 })

@@ -6,7 +6,7 @@ import { remerge } from '../../../src-main/features/history/remerge.ts'
 import { linkEdits, planHeading } from '../../../src-main/features/links/renaming/heading-plan.ts'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
 import {
-  recording,
+  recordRewrites,
   rewritesIn,
   rewritesMax,
 } from '../../../src-main/logic/edits/rewrites/records.ts'
@@ -291,13 +291,13 @@ test('a review shows only the conflict between people, with the new name on both
 
 test('a note keeps the newest records of each device, within the length of a field', () => {
   const replaced = Array.from({ length: rewritesMax }, (_, n) => [`a${n}`, `b${n}`] as const)
-  const full = recording({}, one, replaced)
+  const full = recordRewrites({}, one, replaced)
   const fields = { [full.field]: full.value }
   expect(rewritesIn(fields)).toHaveLength(rewritesMax)
   expect(String(full.value).length).toBeLessThanOrEqual(fieldLengthMax)
-  const next = recording(fields, one, [['c', 'd']])
+  const next = recordRewrites(fields, one, [['c', 'd']])
   expect(rewritesIn({ [next.field]: next.value }).slice(1)).toEqual(rewritesIn(fields).slice(0, -1))
-  expect(recording(fields, two, []).field).not.toBe(full.field)
+  expect(recordRewrites(fields, two, []).field).not.toBe(full.field)
 })
 
 const mentions = [

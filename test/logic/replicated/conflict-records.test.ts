@@ -2,8 +2,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
-import { type Resolving, resolve } from '../../../src-main/logic/edits/resolving.ts'
-import { proposals } from '../../../src-main/logic/edits/sending.ts'
+import { type ReviewResult, resolve } from '../../../src-main/logic/edits/resolving.ts'
+import { takeProposals } from '../../../src-main/logic/edits/sending.ts'
 import { push } from '../../../src-main/logic/edits/window-steps.ts'
 import { reviewedAlready } from '../../../src-main/logic/replicated/apply.ts'
 import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
@@ -39,7 +39,7 @@ function sync(desk: Desk): Desk {
   return desk
 }
 
-function choose(desk: Desk, resolving: Resolving): Desk {
+function choose(desk: Desk, resolving: ReviewResult): Desk {
   const resolved = resolve(desk.document, resolving, desk.now)
   if (!resolved.ok) throw new Error(resolved.error.reason)
   desk.document = resolved.value
@@ -238,8 +238,8 @@ test('[D1] a command that reuses the seq of a rejected choice is sent only once 
   mine.apply(sent)
   const { document } = mine
   expect(document.pending.commands[0]?.kind).toBe('note.tags')
-  expect(proposals(document, slow).commands).toEqual([])
-  expect(proposals(document, document.pending).commands[0]?.kind).toBe('note.tags')
+  expect(takeProposals(document, slow).commands).toEqual([])
+  expect(takeProposals(document, document.pending).commands[0]?.kind).toBe('note.tags')
 })
 
 test('no command is sent after a choice until the group has answered it', () => {

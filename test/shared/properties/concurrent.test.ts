@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { neverMapped } from '../../../src-main/logic/edits/document.ts'
+import { requireMerge } from '../../../src-main/logic/edits/document.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { PropertyChange } from '../../../src-shared/properties/property-change.ts'
@@ -29,7 +29,7 @@ function after(text: string, ...requests: readonly Request[]): string {
 }
 
 /** Both are online. The edit of the second is still pending when the first's arrives. */
-function live(base: string, first: string, second: string, mark = neverMapped) {
+function live(base: string, first: string, second: string, mark = requireMerge) {
   const log = new Log()
   Desk.create(log, '1009', base).settle()
   const mine = Desk.open(log, one)

@@ -1,12 +1,16 @@
-import { advance, noneOffline } from '../../../src-main/logic/edits/advance.ts'
-import { type Document, draftOfDocument } from '../../../src-main/logic/edits/document.ts'
+import { advance } from '../../../src-main/logic/edits/advance.ts'
+import {
+  type Document,
+  draftOfDocument,
+  noneOffline,
+} from '../../../src-main/logic/edits/document.ts'
 import { applyMetadataEdit } from '../../../src-main/logic/edits/metadata-edits.ts'
 import { createDocument, openDocument } from '../../../src-main/logic/edits/opening.ts'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import { textAfter } from '../../../src-main/logic/edits/queue.ts'
 import { handleResult } from '../../../src-main/logic/edits/rejected-commands.ts'
 import { resolve } from '../../../src-main/logic/edits/resolving.ts'
-import { markSent, proposals, resend } from '../../../src-main/logic/edits/sending.ts'
+import { markSent, resend, takeProposals } from '../../../src-main/logic/edits/sending.ts'
 import { reviewedAlready } from '../../../src-main/logic/replicated/apply.ts'
 import { type Applied, applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
@@ -154,7 +158,7 @@ export class Device {
   propose(): readonly (readonly Uint8Array[])[] {
     const proposed: (readonly Uint8Array[])[] = []
     for (const [noteId, durable] of this.#disk) {
-      const { document, commands } = proposals(this.document(noteId), durable)
+      const { document, commands } = takeProposals(this.document(noteId), durable)
       this.documents.set(noteId, document)
       for (const command of commands) {
         const entries = encodeCommand(command)

@@ -1,6 +1,6 @@
 import { ChangeSet, EditorState, type Text } from '@codemirror/state'
 import type { Document } from '../../../src-main/logic/edits/document.ts'
-import { missedSince, push } from '../../../src-main/logic/edits/window-steps.ts'
+import { push, stepsSince } from '../../../src-main/logic/edits/window-steps.ts'
 import {
   collab,
   getSyncedVersion,
@@ -65,7 +65,7 @@ export class Window {
 
   /** Takes in everything the document has beyond it. */
   pull(document: Document): void {
-    const missed = missedSince(document, this.#version)
+    const missed = stepsSince(document, this.#version)
     if (missed === null) throw new Error('a window of this process must not be lost')
     this.#receive(missed)
   }

@@ -52,8 +52,8 @@ const outbox: readonly Mutant[] = [
   {
     name: 'a command leaves before the outbox holds it',
     file: 'src-main/core/notes/documents/proposer.ts',
-    from: 'const { document, commands } = proposals(open.document, open.durable, isRemoved)',
-    to: 'const { document, commands } = proposals(open.document, open.document.pending, isRemoved)',
+    from: 'const { document, commands } = takeProposals(open.document, open.durable, isRemoved)',
+    to: 'const { document, commands } = takeProposals(open.document, open.document.pending, isRemoved)',
     also: [
       {
         file: 'src-main/core/notes/documents/proposer.ts',
@@ -126,7 +126,7 @@ const notes: readonly Mutant[] = [
   },
   {
     name: 'a merge on its way meets the next change letter by letter',
-    file: 'src-main/logic/edits/advance.ts',
+    file: 'src-main/logic/edits/revision-walk.ts',
     from: 'offlineUpTo: Math.max(offlineUpTo, document.offlineUpTo)',
     to: 'offlineUpTo',
     tests: ['test/sim/editing.test.ts'],
@@ -148,8 +148,8 @@ const notes: readonly Mutant[] = [
   {
     name: 'the first command after a start does not wait alone',
     file: 'src-main/logic/edits/sending.ts',
-    from: 'const together = isSettled ? inFlight : 1',
-    to: 'const together = isSettled ? inFlight : inFlight',
+    from: 'const limit = isSeqConfirmed ? inFlight : 1',
+    to: 'const limit = isSeqConfirmed ? inFlight : inFlight',
     tests: ['test/logic/edits/document.test.ts', 'test/logic/edits/document-sync.test.ts'],
   },
   {

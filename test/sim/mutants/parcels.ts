@@ -10,11 +10,11 @@ export const parcelsMutants: readonly Mutant[] = [
   {
     name: '[G4] a device adopts the parcels that it receives as its own edits',
     file: `${parcels}/carrying.ts`,
-    from: '  const list = combined(own.list, news)\n',
-    to: `  const adopted = news.parcels.map((each, at) => {
+    from: '  const list = combineParcels(own.list, added)\n',
+    to: `  const adopted = added.parcels.map((each, at) => {
     return { ...each, command: { ...each.command, client: document.client, seq: own.lastSeq + 1 + at } }
   })
-  const list = combined(own.list, { ...news, parcels: adopted.slice(0, 50 - own.list.parcels.length) })
+  const list = combineParcels(own.list, { ...added, parcels: adopted.slice(0, 50 - own.list.parcels.length) })
 `,
     tests,
   },
@@ -42,8 +42,8 @@ export const parcelsMutants: readonly Mutant[] = [
   {
     name: '[G6] typing on top of parcels is not sealed before the text under it changes',
     file: `${parcels}/carrying.ts`,
-    from: 'return restacked(document, note, sealed(stack, document))',
-    to: 'return restacked(document, note, stack)',
+    from: 'return replayStack(document, note, sealStack(stack, document))',
+    to: 'return replayStack(document, note, stack)',
     tests: worlds,
   },
   {

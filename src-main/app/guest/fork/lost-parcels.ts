@@ -4,10 +4,10 @@ import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Relink } from '../../../core/attachments/migrate-files.ts'
 import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
-import { sealedQueue } from '../../../logic/edits/parcels/carrying.ts'
+import { sealQueue } from '../../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../../logic/edits/parcels/parcel.ts'
-import { appended, filtered } from '../../../logic/edits/parcels/parcel-list.ts'
-import { withoutSides } from '../../../logic/edits/queue.ts'
+import { appendParcels, filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
+import { conflictWithoutSides } from '../../../logic/edits/queue.ts'
 import { lostMetadata } from './lost-metadata.ts'
 import { lostClock, lostText } from './lost-text.ts'
 import { type NoteSide, type Sides, Stamps } from './note-side.ts'
@@ -23,8 +23,8 @@ export function lostParcels(
   const { client } = document
   const stamps = new Stamps(sides.theirs)
   const committed = sides.mine === null ? none : lostCommitted(sides.mine, sides, stamps, client)
-  const all = appended(committed, lackingPending(document, sides, stamps))
-  const { start, parcels } = appended(all, relinking(document, all, relink))
+  const all = appendParcels(committed, lackingPending(document, sides, stamps))
+  const { start, parcels } = appendParcels(all, relinking(document, all, relink))
   const fitted = parcels.map((parcel) => ({
     ...parcel,
     command: { ...withoutPositions(parcel.command), client },
@@ -54,14 +54,14 @@ function staysDeleted({ note, history }: NoteSide, sides: Sides, client: DeviceI
 
 /** The host may have lost its own parcels too, so those of all authors count. */
 function lackingPending({ pending }: Document, sides: Sides, stamps: Stamps): ParcelList {
-  const carried = pending.commands.length === 0 ? none : (sealedQueue(pending).carried ?? none)
+  const carried = pending.commands.length === 0 ? none : (sealQueue(pending).carried ?? none)
   const lacking = new Set(
     carried.parcels.filter(
       ({ command }) =>
         command.kind !== 'note.resolve' && !stamps.take(command) && !sides.isBrought(command),
     ),
   )
-  return filtered(carried, (parcel) => lacking.has(parcel))
+  return filterParcels(carried, (parcel) => lacking.has(parcel))
 }
 
 /** Follows the attachments that have got another name. */
@@ -90,5 +90,5 @@ function withoutPositions({
 }: NoteCommand): NoteCommand {
   if (command.kind !== 'note.change') return command
   const { resolves: _resolves, receipt, ...change } = command
-  return receipt === undefined ? change : { ...change, receipt: withoutSides(1) }
+  return receipt === undefined ? change : { ...change, receipt: conflictWithoutSides(1) }
 }

@@ -5,8 +5,8 @@ import type { CreateNote, NoteCommand } from '../../../../src-shared/notes/repli
 import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { pendingCreation } from '../../../logic/edits/creation.ts'
 import type { Parcel, ParcelList } from '../../../logic/edits/parcels/parcel.ts'
-import { filtered } from '../../../logic/edits/parcels/parcel-list.ts'
-import { withoutSides } from '../../../logic/edits/queue.ts'
+import { filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
+import { conflictWithoutSides } from '../../../logic/edits/queue.ts'
 import { textAt } from '../../../storage/history-files/note-history.ts'
 import type { NoteSide, Sides, Stamps } from './note-side.ts'
 
@@ -89,13 +89,15 @@ function versionsAfter(
       at: version.at,
       base: rev - 1,
       changes,
-      ...(isUnreviewed && { receipt: withoutSides(rev - 1) }),
+      ...(isUnreviewed && { receipt: conflictWithoutSides(rev - 1) }),
     }
     const parcel = { command, clock: lostClock }
     parcels.push(parcel)
     if (!had.has(rev)) lost.add(parcel)
   }
-  return filtered({ start: textAt(history, base) ?? '', parcels }, (parcel) => lost.has(parcel))
+  return filterParcels({ start: textAt(history, base) ?? '', parcels }, (parcel) =>
+    lost.has(parcel),
+  )
 }
 
 /** With the note's present title, tags and fields. */

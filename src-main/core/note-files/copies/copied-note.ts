@@ -2,7 +2,7 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { authoredCommands } from '../../../logic/edits/parcels/handover.ts'
-import { unpacked } from '../../../logic/edits/parcels/parcel-list.ts'
+import { unpackParcels } from '../../../logic/edits/parcels/parcel-list.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
 import {
@@ -63,7 +63,7 @@ function positionOf({ note }: NoteHistory): Partial<Lineage> {
 /** The host may have got the first of these, and its answer was lost. */
 function sealedVersions(pending: PendingNote | null): Fingerprint[] {
   const versions: Fingerprint[] = []
-  for (const { parcel, after } of pending?.carried ? unpacked(pending.carried) : []) {
+  for (const { parcel, after } of pending?.carried ? unpackParcels(pending.carried) : []) {
     if (versions.length === fingerprintsMax) break
     if (raisesRev(parcel.command)) versions.unshift(fingerprintOf(after, parcel.command.at))
   }

@@ -4,8 +4,8 @@ import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { longTextLength } from '../../../logic/edits/advance.ts'
 import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
 import {
+  addHolder,
   canCarry,
-  heldBy,
   receive,
   replayAll,
   seal,
@@ -13,14 +13,14 @@ import {
 import { keyOf, type Parcel } from '../../../logic/edits/parcels/parcel.ts'
 import { withoutEffect } from '../../../logic/edits/parcels/proposal.ts'
 import {
-  rescuedParcels,
+  addRescuedText,
+  findUnapplied,
+  markRescued,
   rescueIdOf,
-  type Unreached,
-  unreachedOf,
-  withRescued,
-  withRescueMarked,
+  rescueParcels,
+  type UnappliedEdits,
 } from '../../../logic/edits/parcels/rescue.ts'
-import { rescuedField, unmarked } from '../../../logic/edits/parcels/rescue-marks.ts'
+import { filterUnmarked, rescuedField } from '../../../logic/edits/parcels/rescue-marks.ts'
 import { isSameForm } from '../../../logic/edits/rejected-commands.ts'
 import { reviewedAlready } from '../../../logic/replicated/apply.ts'
 import { offloadFor } from '../../../logic/scheduling/offload.ts'
@@ -79,7 +79,7 @@ export class CarriedNotes {
   }
 
   heldBy(open: OpenNote, peer: DeviceId): void {
-    const document = heldBy(open.document, peer)
+    const document = addHolder(open.document, peer)
     if (document === open.document) return
     this.#notes.setDocument(open, document)
     this.#ports.proposer.persist(open).catch(() => undefined) // the proposer has reported the error
@@ -130,7 +130,7 @@ export class CarriedNotes {
   /** Resolves when the text that the purged note lacked is durable in another note. */
   async rescuePurged(open: OpenNote, purged: Purged): Promise<void> {
     const document = beforePurge(open)
-    const unreached = unreachedOf(document, purged, open.applied.stamps)
+    const unreached = findUnapplied(document, purged, open.applied.stamps)
     if (unreached.parcels.length + unreached.unsealed.length === 0) return
     if (!(await this.#rescue(document, unreached))) return
     this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
@@ -168,7 +168,7 @@ export class CarriedNotes {
   }
 
   /** False: another holder has rescued all of it before. `unreached`: null if the note still exists, and keeps its parcels. */
-  async #rescue(document: Document, unreached: Unreached | null): Promise<boolean> {
+  async #rescue(document: Document, unreached: UnappliedEdits | null): Promise<boolean> {
     const { parcels = [], unsealed = [] } = unreached ?? {}
     const { state, proposer, clock, load } = this.#ports
     let id = rescueIdOf(document.noteId)
@@ -177,20 +177,20 @@ export class CarriedNotes {
       await load(id)
       const purged = state().purged.get(id)
       if (purged === undefined) break
-      left = unmarked(left, purged.rescued)
+      left = filterUnmarked(left, purged.rescued)
     }
     const known = this.#notes.find(id)
-    if (known !== null) left = unmarked(left, draftOfDocument(known.document)?.fields[rescuedField])
+    if (known !== null)
+      left = filterUnmarked(left, draftOfDocument(known.document)?.fields[rescuedField])
     // Unsealed edits are marked too, or another holder's note would pass for one that has them.
     const edits = [...left, ...unsealed]
     const isNeeded = unreached === null || edits.length > 0
-    const open =
-      known ?? (isNeeded ? this.#notes.rescue(rescuedParcels(document, id, edits)) : null)
+    const open = known ?? (isNeeded ? this.#notes.rescue(rescueParcels(document, id, edits)) : null)
     if (open === null) return false
     if (isNeeded && known !== null) {
       const at = clock.wall()
-      const whole = withRescued(known.document, document.text, at)
-      this.#notes.moved(open, withRescueMarked(whole, edits, at))
+      const whole = addRescuedText(known.document, document.text, at)
+      this.#notes.moved(open, markRescued(whole, edits, at))
     }
     // Also if an earlier call has made the rescue: the parcels must not leave the disk before it is there.
     await proposer.whenDurable(open)

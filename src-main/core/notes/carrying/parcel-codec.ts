@@ -13,12 +13,12 @@ import type { Document } from '../../../logic/edits/document.ts'
 import {
   byOrder,
   type Carried,
+  isWithdrawable,
   keyOf,
   type Parcel,
   type ParcelList,
-  staysHome,
 } from '../../../logic/edits/parcels/parcel.ts'
-import { filtered, textAfterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
+import { filterParcels, textAfterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
 import {
   commandFromTuple,
@@ -60,7 +60,7 @@ export function toShipment(
   wanted: ReadonlySet<string>,
 ): Shipment {
   const isWanted = ({ command }: Parcel) => wanted.has(keyOf(command))
-  const list = filtered(carried, isWanted)
+  const list = filterParcels(carried, isWanted)
   const earlier = carried.parcels.slice(0, carried.parcels.findIndex(isWanted))
   const last = earlier.findLast(({ command }) => raisesRev(command))
   const start = last ? keyOf(last.command) : [...diff(pending.baseText, list.start)]
@@ -81,7 +81,7 @@ export function fromShipment(shipment: Shipment, document: Document): ParcelList
     if (plain === null || !isNoteCommand(plain) || plain.noteId !== shipment.id) return null
     // A conflict record is fitted to the note when the parcel is proposed.
     const checked = plain.kind === 'note.change' ? { ...plain, base: Infinity } : plain
-    if (staysHome(plain) || validateCommand(checked) !== null) return null
+    if (isWithdrawable(plain) || validateCommand(checked) !== null) return null
     const from = lead === undefined ? undefined : readChanges(lead)
     if (from === null || (from !== undefined && plain.kind !== 'note.change')) return null
     if (plain.kind === 'note.create') text = plain.body

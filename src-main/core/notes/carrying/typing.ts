@@ -3,7 +3,7 @@
 import { type Changes, lengthAfter } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { mapPosition } from '../../../logic/edits/text.ts'
-import { missedSince } from '../../../logic/edits/window-steps.ts'
+import { stepsSince } from '../../../logic/edits/window-steps.ts'
 import type { OpenNote } from '../documents/open-note.ts'
 import { sealPauseMs } from './seal-times.ts'
 
@@ -21,7 +21,7 @@ export function interruptsLine(
   now: number,
 ): boolean {
   if (typed === null || now - typed.at >= linePauseMs) return false
-  const [keystroke, ...since] = missedSince(document, typed.version - 1) ?? []
+  const [keystroke, ...since] = stepsSince(document, typed.version - 1) ?? []
   if (keystroke === undefined) return false
   const cursor = since.reduce(
     (at, { changes }) => mapPosition(changes, at, -1),
@@ -31,7 +31,7 @@ export function interruptsLine(
   const from = cursor === 0 ? 0 : text.lastIndexOf('\n', cursor - 1) + 1
   const lineEnd = text.indexOf('\n', cursor)
   const to = lineEnd < 0 ? text.length : lineEnd + 1
-  const steps = missedSince(next, document.version) ?? []
+  const steps = stepsSince(next, document.version) ?? []
   return steps.some(({ changes }) => touches(changes, from, to))
 }
 

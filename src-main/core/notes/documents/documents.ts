@@ -12,17 +12,17 @@ import { type TextStep, unknownAuthor } from '../../../../src-shared/ipc/steps.t
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { type Document, withSteps } from '../../../logic/edits/document.ts'
-import { adopted, type Former } from '../../../logic/edits/inherit.ts'
+import { adoptPending, type Former } from '../../../logic/edits/inherit.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { type Creation, createDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { withSeen } from '../../../logic/edits/preconditions.ts'
-import { bury, hasUnreachedText } from '../../../logic/edits/rejected-commands.ts'
+import { hasUnappliedText, rescuePurged } from '../../../logic/edits/rejected-commands.ts'
 import {
-  missedSince,
   type PushError,
   push,
   recordOfStepConflict,
+  stepsSince,
 } from '../../../logic/edits/window-steps.ts'
 import { CarriedNotes } from '../carrying/carried-notes.ts'
 import { isTyping } from '../carrying/typing.ts'
@@ -173,7 +173,7 @@ export class Documents {
   /** Null: the steps since `version` are unknown, and the window must reopen the note. */
   pull(id: NoteId, version: number): StepBatch | null {
     const open = this.#notes.byId.get(id)
-    const steps = open === undefined ? null : missedSince(open.document, version)
+    const steps = open === undefined ? null : stepsSince(open.document, version)
     return steps === null ? null : { id, version, steps }
   }
 
@@ -211,7 +211,7 @@ export class Documents {
     const created = createDocument(opening, { ...note, tags: note.tags.slice(0, tagsMax) })
     assert(created.ok, 'a note that was valid in its old group is valid here')
     if (state().purged.has(noteId)) {
-      const rescued = bury(created.value)
+      const rescued = rescuePurged(created.value)
       const open = rescued === null ? null : this.#notes.rescue(rescued)
       if (open !== null) await proposer.save(open)
       return
@@ -232,8 +232,8 @@ export class Documents {
     const { client: now, state } = this.#ports
     const note = this.#notes.committedNote(left.noteId)
     const purged = state().purged.get(left.noteId)
-    const pending = adopted(left, note, { ...former, now }, purged !== undefined)
-    if (pending === null) return purged !== undefined && !hasUnreachedText(left, null, purged)
+    const pending = adoptPending(left, note, { ...former, now }, purged !== undefined)
+    if (pending === null) return purged !== undefined && !hasUnappliedText(left, null, purged)
     if (pending.commands.length > 0) await this.enqueue(pending)
     return true
   }

@@ -1,7 +1,8 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { AppliedChange, Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import { advance, mergesLong, noneOffline } from '../../../logic/edits/advance.ts'
+import { advance, needsLongMerge } from '../../../logic/edits/advance.ts'
 import type { Document } from '../../../logic/edits/document.ts'
+import { noneOffline } from '../../../logic/edits/document.ts'
 import { needsHistory } from '../../../logic/edits/parcels/carrying.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { handleResult } from '../../../logic/edits/rejected-commands.ts'
@@ -136,7 +137,7 @@ export class LogFollower {
         }
         const merging = { document, note, received, offlineUpTo: this.#offlineUpTo(open), stamps }
         const { longMerges } = this.#ports
-        if (longMerges !== null && mergesLong(document, note, received, merging.offlineUpTo)) {
+        if (longMerges !== null && needsLongMerge(document, note, received, merging.offlineUpTo)) {
           void this.#mergeLong(open, merging, longMerges)
           return
         }

@@ -8,7 +8,7 @@ import { openDocument } from '../../../logic/edits/opening.ts'
 import type { Stamp } from '../../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { withSeen } from '../../../logic/edits/preconditions.ts'
-import { bury } from '../../../logic/edits/rejected-commands.ts'
+import { rescuePurged } from '../../../logic/edits/rejected-commands.ts'
 import { withdrawOutdated } from '../../../logic/edits/withdrawal.ts'
 import { changedSinceSeen } from '../../../logic/replicated/purging.ts'
 import { loadedNote, type NotesState } from '../../../logic/replicated/state.ts'
@@ -165,7 +165,7 @@ export class OpenNotes {
   bury(open: OpenNote, isRescued = false): void {
     const { document } = open
     const purged = this.#ports.state().purged.get(document.noteId)
-    const rescued = isRescued ? null : bury(beforePurge(open), purged)
+    const rescued = isRescued ? null : rescuePurged(beforePurge(open), purged)
     if (rescued !== null) {
       this.rescue(rescued)
       this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')

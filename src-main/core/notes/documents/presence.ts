@@ -17,8 +17,8 @@ import {
   toCarried,
 } from '../../../logic/edits/carried-cursors.ts'
 import {
+  advanceCursors,
   type CommittedCursors,
-  followingSteps,
   type ScreenCursors,
   toCommitted,
   toScreen,
@@ -135,7 +135,7 @@ export class PresenceExchange {
     const document = this.#ports.document(note)
     if (document === undefined) return null
     const committed = toCommitted(document, reported.version, reported.cursors)
-    const screen = followingSteps(document, reported, isEditor)
+    const screen = advanceCursors(document, reported, isEditor)
     if (committed === null || screen === null) return null
     return { note, ...committed, carried: toCarried(document, screen.cursors), screen }
   }
@@ -271,7 +271,7 @@ function drawnIn(document: Document, peer: DeviceId, entry: RemotePresence): Scr
     carried === null ? toScreen(document, peer, entry) : fromCarried(document, carried)
   if (cursors !== null) return { version: document.version, cursors }
   if (carried === null || drawn === null) return null
-  return followingSteps(document, drawn, (author) => author === peer)
+  return advanceCursors(document, drawn, (author) => author === peer)
 }
 
 function presenceOnWire({ note, rev, cursors, carried }: NotePresence, isCarried: boolean) {

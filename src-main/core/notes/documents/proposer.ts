@@ -4,7 +4,7 @@ import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Carried } from '../../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
-import { markSent, proposals, resend } from '../../../logic/edits/sending.ts'
+import { markSent, resend, takeProposals } from '../../../logic/edits/sending.ts'
 import { pendingEditCount } from '../../../logic/edits/trash-draft.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { TransientFailure } from '../../../storage/disk/disk.ts'
@@ -256,7 +256,7 @@ export class Proposer {
       this.#waiting.add(noteId)
       return
     }
-    const { document, commands } = proposals(open.document, open.durable, isRemoved)
+    const { document, commands } = takeProposals(open.document, open.durable, isRemoved)
     const retry = () => this.#propose(open)
     if (commands.length === 0) return
     if (!commands.every((each) => this.#encoder.isReady(each, retry))) return

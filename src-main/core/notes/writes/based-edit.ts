@@ -23,7 +23,7 @@ import {
 import { mayRepeat } from '../../../../src-shared/tasks/fields.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { revAfter } from '../../../logic/edits/queue.ts'
-import { type Rebased, rebased, type SinceBase } from '../../../logic/edits/rebase.ts'
+import { type Rebased, rebaseEdit, type SinceBase } from '../../../logic/edits/rebase.ts'
 import { spliceAll } from '../../../logic/edits/text.ts'
 import { push } from '../../../logic/edits/window-steps.ts'
 import { type ApiError, failWith } from '../../requests/errors.ts'
@@ -62,7 +62,7 @@ function changesSince(note: Note, rev: number): Note['recent'] | null {
   return since.length === note.rev - rev ? since : null
 }
 
-type Planned = Outcome<PlannedEdit<Parameters<typeof rebased>, Rebased>, ApiError>
+type Planned = Outcome<PlannedEdit<Parameters<typeof rebaseEdit>, Rebased>, ApiError>
 
 /** Plans a change set that was made at `baseRev`. */
 export function planChanges(
@@ -92,7 +92,7 @@ export function planChanges(
       isDrawing(base) ||
       mayRepeat(base))
   const length = isMerged ? weight + base.length : weight
-  return ok({ work: rebased, args: [document.text, changes, since], length, finish: pushed })
+  return ok({ work: rebaseEdit, args: [document.text, changes, since], length, finish: pushed })
 }
 
 /** Plans to replace the text by its diff against the text at `baseRev`, or against the screen if that is null. */
@@ -110,7 +110,7 @@ export function planText(
     since = sinceBase(document, base, { baseRev, isLive })
   }
   const length = Math.max(body.length, document.text.length)
-  return ok({ work: rebased, args: [document.text, body, since], length, finish: pushed })
+  return ok({ work: rebaseEdit, args: [document.text, body, since], length, finish: pushed })
 }
 
 export function validateBody(body: string): ApiError | null {

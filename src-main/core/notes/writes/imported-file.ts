@@ -1,8 +1,8 @@
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
-import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
-import { type RebasedFile, rebasedFile } from '../../../logic/edits/rebase.ts'
+import { conflictWithoutSides, revAfter } from '../../../logic/edits/queue.ts'
+import { type RebasedFile, rebaseFile } from '../../../logic/edits/rebase.ts'
 import { pushed } from './based-edit.ts'
 import { settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { PlannedEdit } from './planned-edit.ts'
@@ -33,11 +33,11 @@ export function planFile(
   planned: Document,
   { source, path, bom, base, text, hash, keepsOrigin, settings = [], ...file }: ImportedFile,
   baseRev: number | null,
-): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
+): PlannedEdit<Parameters<typeof rebaseFile>, RebasedFile> {
   const { text: screen, note } = planned
   const committed = note?.body === screen ? undefined : note?.body
   return {
-    work: rebasedFile,
+    work: rebaseFile,
     args: [
       screen,
       { base: base ?? '', text, kind: dataKindOfDocument(planned) },
@@ -48,7 +48,11 @@ export function planFile(
     finish(document, edit, at) {
       const isUnsure = file.isCopied && base === null && screen !== '' && edit.conflicting === null
       const after = isUnsure
-        ? pushed(document, { ...edit, merged: withoutSides(revAfter(document.pending)) }, at)
+        ? pushed(
+            document,
+            { ...edit, merged: conflictWithoutSides(revAfter(document.pending)) },
+            at,
+          )
         : pushingMerge(baseRev)(document, edit, at)
       if (!after.ok) return after
       const merged = { rev: Math.max(1, revAfter(after.value.pending)), text: after.value.text }

@@ -6,7 +6,7 @@ import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
 import { explainPropertyError } from '../../../../src-shared/properties/property-errors.ts'
 import { setProperty } from '../../../../src-shared/properties/set-property.ts'
-import { dataKindOfDocument, neverMapped } from '../../../logic/edits/document.ts'
+import { dataKindOfDocument, requireMerge } from '../../../logic/edits/document.ts'
 import { failWith, type Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import { pushed } from './based-edit.ts'
@@ -36,7 +36,7 @@ export async function writeProperty(
     undo = set.value.undo
     isUnchanged = set.value.text === document.text
     const edited = pushed(document, { changes: diff(document.text, set.value.text) }, at)
-    return edited.ok && edited.value !== document ? ok(neverMapped(edited.value)) : edited
+    return edited.ok && edited.value !== document ? ok(requireMerge(edited.value)) : edited
   }
   const written = await writes.changeAmended(id, edit, wait)
   if (!written.ok) return written

@@ -3,7 +3,7 @@ import { ok } from '../../../../src-shared/base/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
-import { hasStep, recording, stepRecord } from '../../../logic/edits/rewrites/records.ts'
+import { hasStep, recordRewrites, stepRecord } from '../../../logic/edits/rewrites/records.ts'
 import { keepingDate, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
@@ -45,6 +45,6 @@ export function withRecords(
   records: readonly (readonly [before: string, after: string])[],
   at: string,
 ): Edited {
-  const setting = recording(draftOfDocument(document)?.fields ?? {}, document.client, records)
+  const setting = recordRewrites(draftOfDocument(document)?.fields ?? {}, document.client, records)
   return withMetadataEdits(document, [settingEdit(setting)], at)
 }

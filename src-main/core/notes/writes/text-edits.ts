@@ -6,8 +6,8 @@ import type { FieldSetting } from '../../../../src-shared/notes/replicated/field
 import { replacing, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { conflictRecordSince } from '../../../logic/edits/merge-offline.ts'
-import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
-import { type RebasedFile, rebasedFile } from '../../../logic/edits/rebase.ts'
+import { conflictWithoutSides, revAfter } from '../../../logic/edits/queue.ts'
+import { type RebasedFile, rebaseFile } from '../../../logic/edits/rebase.ts'
 import { removalFrom, removesWords } from '../../../logic/edits/removal.ts'
 import { pushed, validateBody } from './based-edit.ts'
 import { notMarkdown } from './data-checks.ts'
@@ -35,7 +35,7 @@ export function planMerge(
   const error = validateBody(body)
   if (error !== null) return fail(error)
   const kind = dataKindOfDocument(document)
-  const args: Parameters<typeof rebasedFile> = [
+  const args: Parameters<typeof rebaseFile> = [
     document.text,
     { base, text: body, kind },
     rewritesOf(document),
@@ -51,7 +51,7 @@ export function planMerge(
     const isKnown = staleRev !== null && staleRev < rev
     return pushed(
       now,
-      { changes, merged: isKnown ? removalFrom(rev, staleRev) : withoutSides(rev) },
+      { changes, merged: isKnown ? removalFrom(rev, staleRev) : conflictWithoutSides(rev) },
       at,
     )
   }
@@ -59,7 +59,7 @@ export function planMerge(
     const after = pushText(now, merge, at)
     return after.ok ? withMetadataEdits(after.value, settings.map(settingEdit), at) : after
   }
-  return ok({ work: rebasedFile, args, length, finish })
+  return ok({ work: rebaseFile, args, length, finish })
 }
 
 /** Lists a conflict for review, as for an offline edit. `baseRev`: the revision that has the merge's base text; null: none is known. */

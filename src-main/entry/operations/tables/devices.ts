@@ -12,7 +12,7 @@ import { object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { addressSchema, deviceNameSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { voterLimit } from '../../../../src-shared/ipc/status.ts'
 import type { Device } from '../../../app/device/open-device.ts'
-import { unsentOf } from '../../../features/pairing/recovery.ts'
+import { listUnsent } from '../../../features/pairing/recovery.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { parameter } from '../parameters.ts'
 import { ProblemError, unwrap } from '../problem.ts'
@@ -95,7 +95,7 @@ export const deviceOperations = [
   ),
   call('devices/unsent', nothing, async (_, device) => {
     const { view, machine } = await device.member()
-    return unsentOf(view, machine.state.members)
+    return listUnsent(view, machine.state.members)
   }).route('GET /v1/outbox', 'List the notes with edits that have not reached the other devices', {
     output: object(() => ({ notes: z.array(unsent) })),
     present: (notes) => ({ notes }),

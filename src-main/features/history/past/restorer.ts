@@ -25,7 +25,7 @@ import {
 import { revertByMerge } from '../../../core/undoing/reverted-texts.ts'
 import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
-import { revAfter, withoutSides } from '../../../logic/edits/queue.ts'
+import { conflictWithoutSides, revAfter } from '../../../logic/edits/queue.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { isEditedByOthers } from '../current-text.ts'
 import { versionDeleted, versionUnavailable } from '../history-view.ts'
@@ -218,7 +218,7 @@ function planUndo(document: Document, change: TextChange, rev: number) {
     dataKindOfDocument(document),
   ]
   const finish = (now: Document, result: ReturnType<typeof revertByMerge>, at: string) => {
-    const merged = result.hasConflict ? withoutSides(revAfter(now.pending)) : undefined
+    const merged = result.hasConflict ? conflictWithoutSides(revAfter(now.pending)) : undefined
     return pushRestoration(now, { changes: result.changes, merged }, at)
   }
   return {

@@ -1,3 +1,7 @@
+/**
+ * Reads the histories of the new group's notes, and fetches them from other members where needed. A migration uses them to tell which
+ * local changes the group already has. Timestamps cannot tell that for a device that was restored from a backup.
+ */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import {
@@ -7,20 +11,16 @@ import {
 } from '../../../storage/history-files/note-history.ts'
 import type { NewGroup } from './new-group.ts'
 
-/** For all fetches together, in ms, because the user's writes wait meanwhile. */
+/** One time limit for all fetches together, because the user's writes wait during a migration. */
 const fetchingMsMax = 20_000
 
-/**
- * Tells which local changes the group already has, from the histories of its notes, fetched from other members where needed. Times
- * cannot tell that for a device that was restored from a backup.
- */
 export class KnownToGroup {
   readonly #member: NewGroup
-  readonly #end: number
+  readonly #deadline: number
 
   constructor(member: NewGroup) {
     this.#member = member
-    this.#end = member.clock.now() + fetchingMsMax
+    this.#deadline = member.clock.now() + fetchingMsMax
   }
 
   /** The text that the group's note had at this revision; null: unknown or forgotten. */
@@ -43,7 +43,7 @@ export class KnownToGroup {
     return this.#member.history.commands(id)
   }
 
-  /** Null: the group has no such note. */
+  /** The note's history, which may be incomplete if time ran out. Null if the group has no such note. */
   async history(id: NoteId): Promise<NoteHistory | null> {
     const { texts, history, fetcher, clock } = this.#member
     const read = async () => {
@@ -51,11 +51,11 @@ export class KnownToGroup {
       return note === undefined ? null : history.read(note)
     }
     const noteHistory = await read()
-    const leftMs = this.#end - clock.now()
+    const leftMs = this.#deadline - clock.now()
     if (noteHistory === null || noteHistory.isComplete || leftMs <= 0) return noteHistory
     await new Promise((resolve, reject) => {
-      const stopClock = clock.after(leftMs, () => resolve(false))
-      fetcher.fetch(id).then(resolve, reject).finally(stopClock)
+      const stopTimer = clock.after(leftMs, () => resolve(false))
+      fetcher.fetch(id).then(resolve, reject).finally(stopTimer)
     })
     return read()
   }

@@ -1,3 +1,4 @@
+/** Captures all that a device holds of its old group, as the source for recovering that group or migrating into another [E10]. */
 import { assert } from '../../../../src-shared/base/assert.ts'
 import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../../src-shared/files/file.ts'
@@ -41,11 +42,11 @@ export interface LastState {
   readonly state: NotesState
   /** Pending edits on top of `state`; only notes that have some. */
   readonly pending: ReadonlyMap<NoteId, PendingNote>
-  /** Files that had no name in the group yet, and that no other device knew of. */
+  /** Attachments whose names the group had not committed, and that no other device knew of. */
   readonly pendingFiles: readonly NamedFile[]
-  /** Those that other devices may hold too. */
+  /** Uncommitted attachments that other devices may hold too. */
   readonly carriedFiles: readonly Addition[]
-  /** New contents that the group had not committed. */
+  /** Uncommitted new contents of existing attachments. */
   readonly replacements: readonly Replacement[]
   /** The last index known to be committed. */
   readonly committedIndex: number
@@ -79,7 +80,7 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
     clusterId: identity.clusterId,
     selfId,
     state,
-    pending: pendingOn(state, member),
+    pending: rebasePending(state, member),
     pendingFiles: attachments.naming.unshared,
     carriedFiles: attachments.naming.carried.additions,
     replacements: attachments.naming.replacements.pending,
@@ -143,7 +144,10 @@ function applyRest(
 }
 
 /** The pending edits, without those that the log's tail has already applied to `state`. */
-function pendingOn(state: NotesState, { documents, selfId }: OldGroup): Map<NoteId, PendingNote> {
+function rebasePending(
+  state: NotesState,
+  { documents, selfId }: OldGroup,
+): Map<NoteId, PendingNote> {
   const pendings = new Map<NoteId, PendingNote>()
   for (const document of documents.withPending()) {
     const { noteId } = document

@@ -7,7 +7,7 @@ import type { NoteDraft } from '../../../logic/edits/draft.ts'
 import type { AuthorOf } from '../../../logic/edits/parcels/authors.ts'
 import { authoredCommands } from '../../../logic/edits/parcels/handover.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
-import { resolvedBy } from '../../../logic/edits/resolving.ts'
+import { resolvedConflictOf } from '../../../logic/edits/resolving.ts'
 import { spliceAll } from '../../../logic/edits/text.ts'
 import { type Author, Authors } from '../../../storage/history-files/authors.ts'
 import type { HistoryFrame, StepFrame } from '../../../storage/history-files/frames.ts'
@@ -21,8 +21,8 @@ export interface LocalVersion {
   readonly author: Required<Author> | null
   /** From the previous version in the list; for the first, from the empty text. */
   readonly changes: Changes
-  /** A merge that nobody has reviewed. Its revisions are the old group's. */
-  readonly receipt?: MergedFrom
+  /** The record of a conflict that nobody has reviewed. Its revisions are the old group's. */
+  readonly conflict?: MergedFrom
 }
 
 export interface LocalNote {
@@ -40,26 +40,30 @@ export interface LocalSources {
   readonly note: Note | null
   readonly frames: readonly HistoryFrame[]
   readonly pending: PendingNote | null
-  /** Has the text that the last version must have. */
+  /** The note as this device shows it. The last version must have its text. */
   readonly draft: NoteDraft
   readonly authorOf?: AuthorOf
-  /** Null for this device, under any of its ids. */
-  named(author: Author): Required<Author> | null
+  /** Adds the device's name to an author. Returns null for this device, under any of its ids. */
+  nameAuthor(author: Author): Required<Author> | null
 }
 
 export function localNote(sources: LocalSources): LocalNote {
-  const { note, frames, pending, draft, named, authorOf } = sources
+  const { note, frames, pending, draft, nameAuthor, authorOf } = sources
   const applied = frames.filter((frame) => frame.kind === 'step')
   const unsent = pending?.commands ?? []
-  const resolved = new Set(unsent.map(resolvedBy))
-  const receipts = (note?.conflicts ?? []).filter(({ index }) => !resolved.has(index))
+  const resolved = new Set(unsent.map(resolvedConflictOf))
+  const conflicts = (note?.conflicts ?? []).filter(({ index }) => !resolved.has(index))
   const history = note === null ? null : historyOf(note, frames, authorOf)
-  const versions = history === null ? [] : appliedVersions(history, receipts, named)
+  const versions = history === null ? [] : appliedVersions(history, conflicts, nameAuthor)
   let rev = note?.rev ?? 0
   let text = textOfVersions(versions)
-  const reach = (requested: string, at: string, author: LocalVersion['author'] = null): void => {
+  const addVersion = (
+    requested: string,
+    at: string,
+    author: LocalVersion['author'] = null,
+  ): void => {
     if (versions.length > 0 && requested === text) return
-    versions.push({ rev, at, author, changes: between(text, requested) })
+    versions.push({ rev, at, author, changes: diffVersions(text, requested) })
   }
   const [first] = unsent
   const isCreation = first?.kind === 'note.create'
@@ -67,25 +71,25 @@ export function localNote(sources: LocalSources): LocalNote {
   const start = isCreation ? first.body : (pending?.baseText ?? note?.body ?? '')
   const creator = isCreation ? pending?.carried?.parcels[0]?.command.client : undefined
   const startAt = isCreation ? first.at : (note?.updatedAt ?? draft.createdAt)
-  reach(start, startAt, creator === undefined ? null : named({ deviceId: creator }))
+  addVersion(start, startAt, creator === undefined ? null : nameAuthor({ deviceId: creator }))
   const authors = new Authors()
   for (const { command } of applied) authors.of(command)
   for (const command of unsent) {
-    // The change that shows the parcels has the time of the last one.
+    // One stand-in change represents all parcels, and has the time of the last. That parcel's author is credited.
     const sealed = pending?.carried?.parcels.findLast((each) => each.command.at === command.at)
-    const author = named(authors.of(sealed?.command ?? command))
+    const author = nameAuthor(authors.of(sealed?.command ?? command))
     if (command.kind !== 'note.change') continue
-    const { at, changes, receipt } = command
-    versions.push({ rev: ++rev, at, author, changes, ...(receipt && { receipt }) })
+    const { at, changes, receipt: conflict } = command
+    versions.push({ rev: ++rev, at, author, changes, ...(conflict && { conflict }) })
   }
   text = textOfVersions(versions)
   rev++
-  reach(draft.text, draft.updatedAt)
+  addVersion(draft.text, draft.updatedAt)
   const authored = pending === null ? [] : authoredCommands(pending)
   const later = authored.map((command) => ({ index: Number.POSITIVE_INFINITY, command }))
   return {
     versions,
-    lostTitle: receipts.find((receipt) => receipt.kind === 'title')?.lost ?? null,
+    lostTitle: conflicts.find((conflict) => conflict.kind === 'title')?.lost ?? null,
     steps: [...applied, ...later],
     isComplete:
       note === null ||
@@ -103,8 +107,8 @@ export function textOfVersions(versions: readonly LocalVersion[]): string {
 /** Where versions are missing or forgotten, the next known one follows as a difference. */
 function appliedVersions(
   history: NoteHistory,
-  receipts: readonly ConflictRecord[],
-  named: LocalSources['named'],
+  conflicts: readonly ConflictRecord[],
+  nameAuthor: LocalSources['nameAuthor'],
 ): LocalVersion[] {
   const versions: LocalVersion[] = []
   for (const [rev, { version, changes: local }] of [...history.known].sort(([a], [b]) => a - b)) {
@@ -112,22 +116,22 @@ function appliedVersions(
     if (changes === null) {
       const text = textAt(history, rev)
       if (text === null) continue
-      changes = between(textOfVersions(versions), text)
+      changes = diffVersions(textOfVersions(versions), text)
     }
-    const open = receipts.find((receipt) => receipt.kind === 'text' && receipt.rev === rev)
-    const receipt =
+    const open = conflicts.find((conflict) => conflict.kind === 'text' && conflict.rev === rev)
+    const conflict =
       open?.kind === 'text' ? { base: open.base, changes: open.changes, over: open.over } : null
     versions.push({
       rev,
       at: version.at,
-      author: named(version),
+      author: nameAuthor(version),
       changes,
-      ...(receipt && { receipt }),
+      ...(conflict && { conflict }),
     })
   }
   return versions
 }
 
-function between(before: string, after: string): Changes {
+function diffVersions(before: string, after: string): Changes {
   return before === '' ? replacing(0, 0, 0, after) : diff(before, after)
 }

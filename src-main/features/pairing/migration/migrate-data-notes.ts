@@ -1,4 +1,8 @@
-/** Migrates the canvases and bases that cannot take the path of an ordinary note or attachment. */
+/**
+ * Migrates canvases and bases into another group. Each group may hold such a file as an attachment, or may have converted it into a
+ * note (a data note). So they are matched and merged here first, by `DataIntake`. Those that need no such treatment are left to the
+ * ordinary migration of notes and attachments.
+ */
 
 import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
@@ -19,7 +23,7 @@ import { loadedNote } from '../../../logic/replicated/state.ts'
 import { historyOf } from '../../../storage/history-files/note-history.ts'
 import type { KnownToGroup } from './known-to-group.ts'
 import type { MigratedNote, Sides } from './migrate-history.ts'
-import { setLacking } from './migrate-metadata.ts'
+import { addMissingMetadata } from './migrate-metadata.ts'
 
 export class DataMigration {
   readonly #sides: Sides
@@ -28,9 +32,10 @@ export class DataMigration {
   readonly #files: DataFiles
   readonly #intake: DataIntake
   readonly #sources: VersionSources
+  /** The file in the new group for each old address, so that links can be repaired. */
   readonly #arrived = new Map<string, NamedFile>()
-  /** What is left of a note for the ordinary path; null: nothing. */
-  readonly #left = new Map<NoteId, MigratedNote | null>()
+  /** Replaces a note in the ordinary migration: by a renamed draft, or by null to skip it. */
+  readonly #overrides = new Map<NoteId, MigratedNote | null>()
 
   /** `isRelated`: both groups have a common past, so what the new one has deleted stays deleted. */
   constructor(
@@ -56,7 +61,7 @@ export class DataMigration {
     }
   }
 
-  /** `attachments`: all that the group may lack. */
+  /** Migrates the data notes, and the canvases and bases among `attachments`, which are all files that the group may lack. */
   async run(attachments: readonly NamedFile[]): Promise<MigratedData> {
     const records = [...this.#files.records()]
     for (const file of records) await this.#migrateNote(file)
@@ -68,10 +73,10 @@ export class DataMigration {
     return { records, arrived: this.#arrived, isDone: (file) => done.has(file) }
   }
 
-  /** The notes that `run` has left to the ordinary path. */
-  remaining(drafts: Iterable<MigratedNote>): MigratedNote[] {
+  /** The notes that still need the ordinary migration after `run`. */
+  filterRemaining(drafts: Iterable<MigratedNote>): MigratedNote[] {
     return [...drafts].flatMap((draft) =>
-      this.#left.has(draft.id) ? (this.#left.get(draft.id) ?? []) : draft,
+      this.#overrides.has(draft.id) ? (this.#overrides.get(draft.id) ?? []) : draft,
     )
   }
 
@@ -86,22 +91,25 @@ export class DataMigration {
         this.#arrived.set(addressOf(file), theirs)
       return
     }
-    if (this.#isDeletedInGroup(file)) return void this.#left.set(id, null)
+    if (this.#isDeletedInGroup(file)) return void this.#overrides.set(id, null)
     const versions = async () => {
       const note = loadedNote(from.state, id)
       const history = note === undefined ? null : historyOf(note, await from.frames(id))
       return noteVersions(this.#sources, { origin, text, history })
     }
     const arrived = await this.#intake.migrate({ file, text, origin, versions })
-    if (arrived === null) return this.#avoidNamesake(file, draft)
-    this.#left.set(id, null)
+    if (arrived === null) return this.#renameIfTaken(file, draft)
+    this.#overrides.set(id, null)
     this.#arrived.set(addressOf(file), arrived)
     const into = to.attachments.at(addressOf(arrived))?.note
     const fields = toStoredFields({ ...fieldsWithDefaults(draft.fields), notebook: null })
-    if (into !== undefined) await setLacking(to, { ...draft, id: into, fields })
+    if (into !== undefined) await addMissingMetadata(to, { ...draft, id: into, fields })
   }
 
-  /** Two groups that convert one file apart get one id, but the same first version only if neither had changed the file. */
+  /**
+   * Whether the new group has this very note, or is related and has purged it. An equal id is not enough: two groups that each convert
+   * one file get the same id, but the same first version only if neither had changed the file.
+   */
   #isInGroup({ id, origin }: MigratedNote): boolean {
     const { attachments, machine } = this.#sides.to
     if (attachments.dataFiles.of(id) === null)
@@ -109,27 +117,27 @@ export class DataMigration {
     return attachments.dataWriter.metadataOf(id).origin?.imported.text === origin?.imported.text
   }
 
-  /** As an attachment, while this side has only converted it. */
+  /** Whether a related group has deleted the file as an attachment, while the old group has only converted it, without an edit. */
   #isDeletedInGroup(file: DataFile): boolean {
     const { attachments, machine } = this.#sides.to
     const isGone = this.#isRelated && attachments.at(addressOf(file)) === null
     return isGone && machine.state.files.get(fileKey(file))?.hash === file.hash
   }
 
-  #avoidNamesake(file: DataFile, draft: MigratedNote): void {
+  #renameIfTaken(file: DataFile, draft: MigratedNote): void {
     const free = this.#intake.freeNameFor(file, (key) => this.#files.at(key) !== null)
     if (free === null || draft.origin !== null) return
-    this.#left.set(draft.id, { ...draft, title: free.title })
+    this.#overrides.set(draft.id, { ...draft, title: free.title })
     this.#arrived.set(addressOf(file), free.file)
   }
 
-  /** False: it is left to the ordinary path. Its pending replacements follow it either way. */
+  /** Returns false if the file is left to the ordinary migration. Its pending replacements are migrated either way. */
   async #migrateAttachment(named: NamedFile): Promise<boolean> {
     const record = this.#sides.from.state.files.get(fileKey(named))
     const isCommitted = record?.hash === named.hash && record.state !== 'purged'
     const file = isCommitted ? record : { ...named, ...placeholderMetadata }
     const note = this.#drafts.get(this.#files.at(fileKey(file))?.note ?? '')
-    // Its conversion was under way.
+    // The old group was converting the file, and its note already has this content.
     if (note !== undefined && isMarked(note.fields, file)) return true
     const { machine, attachments } = this.#sides.to
     if (note?.trashed === false && file.state === 'active' && usesDataNotes(machine.state)) {
@@ -137,7 +145,7 @@ export class DataMigration {
       return true
     }
     const text = await this.#sources.readText(file)
-    // An addition does not continue the contents that its name has had.
+    // An uncommitted file is new: earlier contents under the same name are not its versions.
     const sources = isCommitted ? this.#sources : { ...this.#sources, records: () => [] }
     const versions = async () => attachmentVersions(sources, [file])
     const arrived = await this.#intake.migrate({ file, text, versions })

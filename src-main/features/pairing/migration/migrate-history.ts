@@ -1,4 +1,4 @@
-/** Migrates single notes to another group with their versions. migrate-notes.ts decides which notes are brought. */
+/** Migrates one note to another group together with its versions. migrate-notes.ts decides which notes are migrated. */
 import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
@@ -38,7 +38,7 @@ export type MigratedNote = NoteDraft & { readonly id: NoteId }
 export async function migrateWhole({ from, to }: Sides, draft: MigratedNote): Promise<boolean> {
   const isPurged = to.machine.state.purged.has(draft.id)
   const noteId = isPurged ? sha256Hex(`brought ${draft.id} ${to.selfId}`).slice(0, 32) : draft.id
-  if (isPurged && to.documents.isGiven(noteId)) return true // before a crash
+  if (isPurged && to.documents.isGiven(noteId)) return true // An attempt before a crash has migrated it.
   const local = await readLocal(from, draft)
   if (to.documents.isGiven(noteId)) return false
   const pending = replayWhole({ noteId, client: to.selfId }, local, draft)
@@ -47,8 +47,9 @@ export async function migrateWhole({ from, to }: Sides, draft: MigratedNote): Pr
 }
 
 /**
- * Adds to the group's note what happened here since the last common version, and the changes of its title, tags, fields and trash
- * after log index `since`. Resolves when it is durable. `text`: those changes are not all known. `nothing`: no common version is.
+ * Migrates a note that both groups have: adds our versions since the last common one, and our metadata changes after log index `since`.
+ * Resolves, once that is durable, to what was migrated: `all`; `text` if the local history may lack metadata changes; or `nothing` if
+ * there is no common version, or a version is too large.
  */
 export async function migrateDiverged(
   { from, to }: Sides,
@@ -67,27 +68,28 @@ export async function migrateDiverged(
   const common =
     descended ?? (isFromFile(draft) ? commonFirstVersion(local.versions, versions) : null)
   if (common === null) return 'nothing'
-  // A whole history is the better witness: a note's share of a rename has no seq of its own.
+  // A complete history is more reliable than the seqs, because a rename changes a note without consuming a seq.
   const isWhole = history.isComplete && note.historyStart === undefined
   const isMissing = (command: NoteCommand, index: number): boolean => {
-    const isCounted = command.seq <= (note.seqs[command.client]?.seq ?? 0)
+    const isSeqUsed = command.seq <= (note.seqs[command.client]?.seq ?? 0)
     return (
-      !theirs.has(withoutSender(command)) && (!isCounted || (isWhole && Number.isFinite(index)))
+      !theirs.has(withoutSender(command)) && (!isSeqUsed || (isWhole && Number.isFinite(index)))
     )
   }
-  const isOpenThere = (receipt: number) =>
-    receipt <= since && note.conflicts.some(({ index }) => index === receipt)
-  // Related groups that have each converted their common canvas hold the same thing, which either may have deleted.
-  const isMadeApart = descended === null && !(isRelated && dataKindOf(draft.fields) !== null)
-  // Of a note that was made apart from the same file, every change is new. But deleting it here has not deleted the group's.
+  const isOpenThere = (conflictIndex: number) =>
+    conflictIndex <= since && note.conflicts.some(({ index }) => index === conflictIndex)
+  // Without a common version, the notes were created independently from one file. The exception is a canvas or a base that related
+  // groups have each converted from their shared attachment: it counts as one note, which either may have deleted.
+  const isIndependent = descended === null && !(isRelated && dataKindOf(draft.fields) !== null)
+  // If they were created independently, all our changes are new to the group. But trashing our note must not trash theirs.
   const isNew = (command: NoteCommand, index: number) =>
-    isMadeApart ? command.kind !== 'note.trash' : index > since
+    isIndependent ? command.kind !== 'note.trash' : index > since
   const metadata = local.steps
     .filter(({ index, command }) => isNew(command, index) && isMissing(command, index))
     .flatMap(({ command }) => metadataCommands(command, isOpenThere))
   const target = { noteId: id, client: to.selfId }
-  // The file would have become a new note, had this device known that the other is in the trash.
-  if (isMadeApart && note.trashed && !draft.trashed)
+  // Had this device known that their note is in the trash, it would have made a new note of the file. So the note is restored.
+  if (isIndependent && note.trashed && !draft.trashed)
     metadata.push({ kind: 'note.restore', ...target, seq: 0, at: draft.updatedAt })
   // The merge needs the records of both groups' restorations.
   const withRecords = { ...note, fields: { ...note.fields, ...restorationFields(draft.fields) } }
@@ -100,13 +102,13 @@ export async function migrateDiverged(
 async function readLocal(from: LastState, draft: MigratedNote): Promise<LocalNote> {
   const { state, selfId } = from
   const localName = state.members.get(selfId)?.name
-  // A window names a phone by its id.
+  // Phones are not members, so they have no name here. A placeholder is enough, because a window names a phone by its id.
   const nameOf = (id: DeviceId) =>
     state.members.get(id)?.name ?? (isPhoneId(id) ? 'Phone' : undefined)
-  const named = ({ deviceId, deviceName = nameOf(deviceId) }: Author) =>
+  const nameAuthor = ({ deviceId, deviceName = nameOf(deviceId) }: Author) =>
     deviceName === undefined || deviceName === localName ? null : { deviceId, deviceName }
   const note = loadedNote(state, draft.id) ?? null
   const frames = note === null ? [] : await from.frames(draft.id)
   const pending = from.pending.get(draft.id) ?? null
-  return localNote({ note, frames, pending, draft, named, authorOf: authorIn(state.members) })
+  return localNote({ note, frames, pending, draft, nameAuthor, authorOf: authorIn(state.members) })
 }

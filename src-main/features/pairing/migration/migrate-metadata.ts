@@ -15,7 +15,7 @@ export function wasMigrated(to: NewGroup, id: NoteId): boolean {
 }
 
 /** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */
-export async function setLacking(
+export async function addMissingMetadata(
   to: NewGroup,
   { id, title, tags, fields, origin }: MigratedNote,
 ): Promise<void> {
@@ -23,18 +23,18 @@ export async function setLacking(
   const open = to.documents.find(id)
   const known = open === null ? null : draftOfDocument(open.document)
   if (open === null || known === null) return
-  // Two imports of one file may differ by the top folder of a zip. That is no move.
+  // Two imports of one file may differ by the top folder of a zip. A notebook that only reflects that path is not the user's choice.
   const isUnmoved =
     origin !== null && known.origin !== null && fields.notebook === notebookOfPath(origin.path)
-  const isLeft = (field: string) =>
+  const isSkipped = (field: string) =>
     field === authorField || field === broughtField || (field === 'notebook' && isUnmoved)
-  const lacking = Object.entries(fields).filter(
-    ([field]) => !isLeft(field) && !Object.hasOwn(known.fields, field),
+  const missing = Object.entries(fields).filter(
+    ([field]) => !isSkipped(field) && !Object.hasOwn(known.fields, field),
   )
   const edits: MetadataEdit[] = [
     { kind: 'title', title: known.title ?? title },
     { kind: 'tags', add: tags.filter((tag) => !known.tags.includes(tag)), remove: [] },
-    ...lacking.map(([field, value]) => ({ kind: 'set', field, value }) as const),
+    ...missing.map(([field, value]) => ({ kind: 'set', field, value }) as const),
   ]
   const at = open.document.pending.commands.at(-1)?.at ?? open.document.note?.updatedAt ?? ''
   let { document } = open
@@ -46,7 +46,7 @@ export async function setLacking(
   else await to.documents.edit(open, document)
 }
 
-/** Deletes the notes that were deleted permanently here since the groups diverged, unless the group has changed them since. */
+/** Repeats the purges made here after log index `shared`, where the groups diverged, unless the new group has changed the note since. */
 export async function migratePurges({ from, to }: Sides, shared: number): Promise<void> {
   const purging = [...from.state.purged.values()].map(async ({ id, index }) => {
     if (index <= shared) return

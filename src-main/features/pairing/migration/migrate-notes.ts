@@ -1,3 +1,8 @@
+/**
+ * Decides what a device takes along when it joins a group or recovers its own. `from` is the old membership, `to` the new one. The new
+ * group may be the same group, an unrelated one, or a related one: after a recovery, two groups have the same log up to the index
+ * `shared`. A migration is repeated after a crash, so it skips the notes that it has migrated already.
+ */
 import { dataKindIn, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { asLoaded } from '../../../../src-shared/notes/evicted-text.ts'
@@ -15,7 +20,7 @@ import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf, type OldGroup } from './last-state.ts'
 import { DataMigration } from './migrate-data-notes.ts'
 import { type MigratedNote, migrateDiverged, migrateWhole, type Sides } from './migrate-history.ts'
-import { migratePurges, setLacking, wasMigrated } from './migrate-metadata.ts'
+import { addMissingMetadata, migratePurges, wasMigrated } from './migrate-metadata.ts'
 import type { NewGroup } from './new-group.ts'
 
 /** Whether the membership has a note with a title or text. Empty notes do not count, and neither do canvases and bases. */
@@ -49,15 +54,15 @@ export async function migrateNotes(
   const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.loadAll()])
   const shared = sharedIndex(from, to, parents)
   const known = new KnownToGroup(to)
-  // Only a sole voter can have committed something that a related group has not. One that still has the id of that group, or of
-  // its parent, is a restored backup. Any other has recovered, and is probably just behind.
+  // Only a sole voter can have forked, that is, committed something that a related group has not. If it still has the id of that group,
+  // or of its parent, it is a restored backup. Otherwise it has recovered, and is probably just behind.
   const isBackup = isSameGroup || parents.to?.clusterId === from.clusterId
   const mayBeForked = before.isAlone() && (isBackup || shared > 0)
-  const forked = mayBeForked ? await forkedNotes({ from, to }, known, isBackup) : new Set()
+  const forked = mayBeForked ? await findForkedNotes({ from, to }, known, isBackup) : new Set()
   const isContained = (id: NoteId): boolean =>
     !forked.has(id) && isContainedInGroup({ from, to }, id, shared)
   const isShared = (id: NoteId): boolean => isSameGroup && isContained(id)
-  // An index in the shared part of the log proves nothing alone: a restored directory may have gone on by itself.
+  // An index in the shared part of the log is no proof by itself: a restored backup may have committed other entries there.
   const isNewer = (id: NoteId): boolean =>
     (loadedNote(from.state, id)?.index ?? 0) > shared || !isContained(id)
   const drafts = [...draftsOf(from)]
@@ -73,6 +78,7 @@ export async function migrateNotes(
   const relink = await migrateFiles(from, to, { index: shared, notes, newNotes }, (files) =>
     data.run(files),
   )
+  // The notes whose text here is only an earlier version of the group's, and so must not be merged in.
   const older = new Set<NoteId>()
   for (const { id, text } of written) {
     // After a known split, an edit that gives an older text is a deliberate return to it.
@@ -80,11 +86,11 @@ export async function migrateNotes(
     const isOther = (to.machine.state.notes.get(id)?.body ?? text) !== text
     if (isOther && (await known.hadText(id, text))) older.add(id)
   }
-  const move = { from, to, histories: await historiesFor({ from, to }, known) }
+  const migration = { from, to, histories: await historiesFor({ from, to }, known) }
   const migrations: Promise<unknown>[] = data
-    .remaining(pendingOf(from))
+    .filterRemaining(pendingOf(from))
     .filter(({ id }) => isShared(id))
-    .map((draft) => migrateUnsent(move, draft))
+    .map((draft) => migrateUnsent(migration, draft))
   // In an unrelated group, what was done here since a recovery or a conversion is still new.
   const since = shared > 0 ? shared : (parents.from?.index ?? Number.POSITIVE_INFINITY)
   const migrateNote = async (draft: MigratedNote): Promise<void> => {
@@ -92,11 +98,11 @@ export async function migrateNotes(
     const isNew = isNewer(id) || !from.state.notes.has(id)
     const relinked = { ...draft, text: relink(draft) }
     const isInGroup = to.machine.state.notes.has(id)
-    // Other holders may bring the same parcels to a related group.
+    // Other devices may bring the same parcels to a related group. They stay parcels, so that they are applied once.
     const isCarried = from.pending.get(id)?.carried !== undefined && !from.state.notes.has(id)
-    if (isCarried && shared > 0 && relinked.text === text) return migrateUnsent(move, draft)
+    if (isCarried && shared > 0 && relinked.text === text) return migrateUnsent(migration, draft)
     if (isNew && isInGroup && !isBackup && !older.has(id) && !wasMigrated(to, id)) {
-      const migrated = await migrateDiverged(move, relinked, {
+      const migrated = await migrateDiverged(migration, relinked, {
         known,
         since,
         isRelated: shared > 0,
@@ -105,7 +111,7 @@ export async function migrateNotes(
     }
     await to.texts.load(id)
     await migrateText(draft, relinked)
-    if (isNew) await setLacking(to, draft)
+    if (isNew) await addMissingMetadata(to, draft)
   }
   const migrateText = (
     draft: MigratedNote,
@@ -115,17 +121,17 @@ export async function migrateNotes(
     if (wasMigrated(to, id)) return 'nothing'
     const isSameText = loadedNote(to.machine.state, id)?.body === text
     if (isSameText && !changesOnlyMetadata(from.pending.get(id))) return 'nothing'
-    const merged = migrateSince(move, draft, !isNewer(id))
-    return merged ?? (isSameText || older.has(id) ? 'nothing' : migrateAsNew(move, relinked))
+    const merged = migrateSince(migration, draft, !isNewer(id))
+    return merged ?? (isSameText || older.has(id) ? 'nothing' : migrateAsNew(migration, relinked))
   }
-  for (const draft of data.remaining(drafts)) {
+  for (const draft of data.filterRemaining(drafts)) {
     if (!isShared(draft.id) && !isBlank(from, draft)) migrations.push(migrateNote(draft))
   }
-  if (!isBackup) migrations.push(migratePurges(move, shared))
+  if (!isBackup) migrations.push(migratePurges(migration, shared))
   await Promise.all(migrations)
 }
 
-/** A note that never had a text. One that was emptied has versions to keep. */
+/** Whether the note has no title and never had a text. A note that was emptied has versions to keep. */
 function isBlank({ state }: LastState, { id, title, text }: MigratedNote): boolean {
   return title === null && text === '' && (state.notes.get(id)?.rev ?? 1) === 1
 }
@@ -136,13 +142,16 @@ async function migrateAsNew(sides: Sides, draft: MigratedNote): Promise<void> {
   const { documents, machine, texts } = sides.to
   if (!machine.state.notes.has(id) && (await migrateWhole(sides, draft))) return
   await texts.load(id)
-  // The text of a purged note gets another id, which `setLacking` does not know.
+  // The text of a purged note gets another id, which `addMissingMetadata` does not know.
   const fields = machine.state.purged.has(id) ? draft.fields : dataKindIn(draft.fields)
   await documents.migrate(id, { title, body, tags, fields, origin, at }, trashed)
 }
 
-interface Move extends Sides {
-  /** The commands of the notes for which the group has applied later numbers than the pending ones, or that have parcels. */
+interface Migration extends Sides {
+  /**
+   * The group's applied commands for each note whose seqs cannot tell which pending commands were applied: it has parcels, or the group
+   * has applied a later seq of this device.
+   */
   readonly histories: ReadonlyMap<NoteId, readonly NoteCommand[]>
 }
 
@@ -156,8 +165,11 @@ async function historiesFor({ from, to }: Sides, known: KnownToGroup) {
   return histories
 }
 
-/** The notes that `isContainedInGroup` cannot judge, because the group has changed them too often since, and whose text the group never had. */
-async function forkedNotes(
+/**
+ * Finds the notes whose text differs from the group's text at the same revision. Checks only revisions that are too old for
+ * `isContainedInGroup`, by fetching the history. If the history lacks the revision too, `isUnknownForked` decides.
+ */
+async function findForkedNotes(
   { from, to }: Sides,
   known: KnownToGroup,
   isUnknownForked: boolean,
@@ -210,30 +222,33 @@ function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): bo
   return Object.entries(mine.seqs).every(isKnown) && (then === null || then === mine.body)
 }
 
-/** For a device that recovers its group with its own copy. Resolves when all is durable in the new membership's outbox. */
+/**
+ * Migrates only the uncommitted edits and attachments. That is enough after a recovery, where the new group starts with the old state.
+ * Resolves when all is durable in the new membership's outbox.
+ */
 export async function migratePending(from: LastState, to: NewGroup): Promise<void> {
   await to.texts.loadAll()
   await to.attachments.naming.carried.adopt(from.carriedFiles)
   await to.attachments.naming.assignAll(from.pendingFiles)
   await to.attachments.naming.replacements.adopt(from.replacements)
-  const move = { from, to, histories: new Map() }
-  await Promise.all([...pendingOf(from)].map((draft) => migrateUnsent(move, draft)))
+  const migration = { from, to, histories: new Map() }
+  await Promise.all([...pendingOf(from)].map((draft) => migrateUnsent(migration, draft)))
 }
 
 /** Migrates a note's unsent edits from the old membership. */
-async function migrateUnsent(move: Move, draft: MigratedNote): Promise<void> {
-  const { from, to } = move
+async function migrateUnsent(migration: Migration, draft: MigratedNote): Promise<void> {
+  const { from, to } = migration
   const { id, purged } = draft
-  const left = from.pending.get(id)
+  const queue = from.pending.get(id)
   if (wasMigrated(to, id)) return
-  if (left === undefined || (await adopt(move, left)) || purged) return
-  await migrateAsNew(move, draft)
-  await setLacking(to, draft)
+  if (queue === undefined || (await adopt(migration, queue)) || purged) return
+  await migrateAsNew(migration, draft)
+  await addMissingMetadata(to, draft)
 }
 
-function adopt({ from, to, histories }: Move, left: PendingNote): Promise<boolean> {
-  const history = histories.get(left.noteId) ?? []
-  return to.documents.adopt(left, { before: from.selfId, history })
+function adopt({ from, to, histories }: Migration, queue: PendingNote): Promise<boolean> {
+  const history = histories.get(queue.noteId) ?? []
+  return to.documents.adopt(queue, { before: from.selfId, history })
 }
 
 /**
@@ -241,27 +256,27 @@ function adopt({ from, to, histories }: Move, left: PendingNote): Promise<boolea
  * revision is known, and 'nothing' if there is nothing to migrate. `isOlder`: the group's note descends from ours, or was deleted.
  */
 function migrateSince(
-  move: Move,
+  migration: Migration,
   { id, text }: MigratedNote,
   isOlder: boolean,
 ): Promise<unknown> | 'nothing' | null {
-  const { from, to } = move
+  const { from, to } = migration
   const mine = loadedNote(from.state, id)
   const theirs = loadedNote(to.machine.state, id)
   if (mine === undefined) return null
-  const left = from.pending.get(id)
-  const unsent = () => (left === undefined ? 'nothing' : adopt(move, left))
-  if (isOlder && (left === undefined || theirs !== undefined)) return unsent()
+  const queue = from.pending.get(id)
+  const adoptUnsent = () => (queue === undefined ? 'nothing' : adopt(migration, queue))
+  if (isOlder && (queue === undefined || theirs !== undefined)) return adoptUnsent()
   if (theirs === undefined) return null
   const baseRev = commonRev(mine, theirs)
   if (baseRev === null) return null
-  if (baseRev === mine.rev) return unsent()
+  if (baseRev === mine.rev) return adoptUnsent()
   const open = to.documents.find(id)
   if (open === null) return null
   const request = { baseRev, body: text, isLive: () => false }
   const planned = planText(open.document, request)
   if (!planned.ok) return null
-  // Not in a thread: the caller decides in this turn what becomes of the note.
+  // The merge runs here and not in a thread, because the caller needs the outcome synchronously.
   const { work, args, finish } = planned.value
   const merged = finish(open.document, work(...args), mine.updatedAt)
   return merged.ok ? to.documents.edit(open, merged.value) : null

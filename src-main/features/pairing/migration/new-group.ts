@@ -7,7 +7,7 @@ import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import type { Identity } from '../../../network/identity/identity.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 
-/** The membership that the notes are carried into. */
+/** What a migration needs of the membership that receives the notes. */
 export interface NewGroup {
   readonly selfId: DeviceId
   readonly identity: Pick<Identity, 'clusterId'>

@@ -36,7 +36,7 @@ export interface CommonVersion {
   readonly text: string
 }
 
-/** Each comparison rebuilds two texts. Versions with equal times nearly always have equal texts. */
+/** Limits the search, because each comparison rebuilds two texts. Versions with equal times nearly always match at the first try. */
 const comparisonsMax = 32
 
 /** Compares times and texts, because the numbers and authors of replayed versions differ between groups. */
@@ -59,7 +59,7 @@ export function commonVersion(
   return null
 }
 
-/** For two notes that were created independently from the same file, and so have the same id. Their times differ. */
+/** The first version, if both notes were created independently from the same file. Their times differ, so only the texts are compared. */
 export function commonFirstVersion(
   local: readonly LocalVersion[],
   theirs: NoteHistory,
@@ -94,7 +94,7 @@ export function replayWhole(
   for (let from = tagsMax; from < tags.length; from += tagsMax) {
     rest.push({ kind: 'note.tags', ...head, add: tags.slice(from, from + tagsMax), remove: [] })
   }
-  // Overwriting a title unseen gives the conflict record back.
+  // To recreate a title conflict, the note is created with the lost title, which this command overwrites without having seen it.
   if (local.lostTitle !== null) rest.push({ kind: 'note.title', ...head, title, before: null })
   const dates: NoteCommand[] = [{ kind: 'note.dates', ...head, at: updatedAt, updatedAt }]
   const lastAt = local.versions.reduce((last, { at }) => (at > last ? at : last), first.at)
@@ -127,7 +127,9 @@ export function replaySince(
   const offset = common.rev - (local[common.count - 1] as LocalVersion).rev
   for (const { rev } of local.slice(0, common.count)) revs.set(rev, rev + offset)
   const isBehind = later.length > 0 && common.text !== note.body
-  const { versions, receipt } = isBehind ? merged(target, later, group) : { versions: later }
+  const { versions, conflict } = isBehind
+    ? mergeVersions(target, later, group)
+    : { versions: later }
   const changes = changeCommands(target, versions, {
     rev: note.rev,
     revs,
@@ -135,7 +137,7 @@ export function replaySince(
     at: note.updatedAt,
   })
   const last = changes.findLastIndex(({ kind }) => kind === 'note.change')
-  if (receipt && last >= 0) changes[last] = { ...(changes[last] as ChangeNote), receipt }
+  if (conflict && last >= 0) changes[last] = { ...(changes[last] as ChangeNote), receipt: conflict }
   const steps = [...changes, ...metadata.map((command) => ({ ...command, ...target }))]
   const at = [note.updatedAt, ...steps.filter(setsUpdatedAt).map(({ at }) => at)].sort().at(-1)
   if (at !== undefined && at !== (steps.findLast(setsUpdatedAt)?.at ?? at)) {
@@ -152,11 +154,11 @@ function setsUpdatedAt({ kind }: NoteCommand): boolean {
  * Both groups have changed the text. The last version is the merge of both, as after an offline edit; the earlier ones are
  * mapped over the group's changes.
  */
-function merged(
+function mergeVersions(
   target: Target,
   later: readonly LocalVersion[],
   { note, common }: { readonly note: Note; readonly common: CommonVersion },
-): { readonly versions: readonly LocalVersion[]; readonly receipt?: MergedFrom | undefined } {
+): { readonly versions: readonly LocalVersion[]; readonly conflict?: MergedFrom | undefined } {
   const commands = later.map(({ at, changes }, offset): NoteCommand => {
     return {
       kind: 'note.change',
@@ -179,8 +181,8 @@ function merged(
   const versions = later.map(({ rev, at, author }, offset) => {
     return { rev, at, author, changes: changes[offset] ?? [] }
   })
-  const receipts = result.pending.commands.map((each) => (each as ChangeNote).receipt)
-  return { versions, receipt: receipts.find((receipt) => receipt !== undefined) }
+  const conflicts = result.pending.commands.map((each) => (each as ChangeNote).receipt)
+  return { versions, conflict: conflicts.find((conflict) => conflict !== undefined) }
 }
 
 /** The state before the first of some versions. `revs` maps the old group's revisions to the new group's, and is extended. */
@@ -191,6 +193,7 @@ interface Start {
   readonly at: string
 }
 
+/** One change for each version. This device sends them all, so a field is set to the original author whenever that changes. */
 function changeCommands(
   target: Target,
   versions: readonly LocalVersion[],
@@ -211,7 +214,7 @@ function changeCommands(
       nameAuthor(version.author, at)
       const change = { kind: 'note.change', ...target, seq: 0, at, base: rev++, changes } as const
       commands.push(
-        version.receipt ? withConflictRecord(change, version.receipt, start.revs) : change,
+        version.conflict ? withConflictRecord(change, version.conflict, start.revs) : change,
       )
     }
     start.revs.set(version.rev, rev)
@@ -220,7 +223,7 @@ function changeCommands(
   return commands
 }
 
-/** Without the versions that it names a review is not possible; the text has both edits all the same. */
+/** Attaches the record with the new group's revision numbers. If one is missing, the record is dropped; the text still has both edits. */
 function withConflictRecord(change: ChangeNote, old: MergedFrom, revs: Start['revs']): ChangeNote {
   const [base, first, last] = [old.base, ...old.over].map((rev) => (rev === 0 ? 0 : revs.get(rev)))
   if (base === undefined || first === undefined || last === undefined) return change

@@ -1,6 +1,9 @@
 /**
- * Operations on documents with parcels. Their queue begins with stand-in commands that reproduce the parcels' effect, so code that
- * reads a queue need not know about parcels. This device's newer commands follow, and are not sent while a parcel is left [G6].
+ * Operations on documents with parcels. A parcel is a pending command that was sealed (made immutable), so that devices without a
+ * majority can exchange it, show it, and propose it later.
+ *
+ * The queue of such a document begins with stand-in commands that reproduce the parcels' effect, so code that reads a queue need not
+ * know about parcels. This device's newer, unsealed commands follow, and are not sent while a parcel is left [G6].
  */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import { unknownAuthor } from '../../../../src-shared/ipc/steps.ts'
@@ -14,21 +17,23 @@ import { usesNames } from '../preconditions.ts'
 import { raisesRev, textAfter, unsealedOf, withCommands } from '../queue.ts'
 import {
   type Checkpoint,
+  isWithdrawable,
   keyOf,
   type Parcel,
   type ParcelList,
   type Replay,
   type RunMerge,
   type Stamp,
-  staysHome,
 } from './parcel.ts'
-import { combined, filtered, packed, textAfterParcels } from './parcel-list.ts'
+import { combineParcels, filterParcels, packParcel, textAfterParcels } from './parcel-list.ts'
 import { proposalFor } from './proposal.ts'
-import { movedSpans, replayed } from './replay.ts'
+import { mapSpans, replayParcels } from './replay.ts'
 import { clockAfter, continuesRun, runEnd, type Screen } from './runs.ts'
-import { standingIn } from './slots.ts'
+import { createStatusReader } from './slots.ts'
 
-/** A document's pending state while it is being changed. */
+/**
+ * The layers on top of the committed text: parcels, then unsealed commands. Operations change a stack and rebuild the document from it.
+ */
 interface Stack {
   readonly list: ParcelList
   /** The committed text with the parcels: what `unsealed` applies to. */
@@ -36,8 +41,9 @@ interface Stack {
   readonly unsealed: readonly NoteCommand[]
   /** This device's highest seq that is sealed or applied. */
   readonly lastSeq: number
+  /** The other devices that have confirmed all the parcels. */
   readonly holders: readonly DeviceId[]
-  /** The last run met edits that it was not typed on. */
+  /** The last run of parcels had to be merged with concurrent edits. */
   readonly endsInMerge: boolean
 }
 
@@ -53,7 +59,7 @@ const noReplay: Replay = {
 /** False while the note's revision differs from the queue's base, or while a sent command that cannot be sealed is pending. */
 export function canCarry({ note, pending }: Document): boolean {
   const sent = pending.commands.slice(0, pending.sentCount)
-  return (note?.rev ?? 0) === pending.base && !sent.some(staysHome)
+  return (note?.rev ?? 0) === pending.base && !sent.some(isWithdrawable)
 }
 
 export function hasSealable(document: Document): boolean {
@@ -65,12 +71,12 @@ export function seal(document: Document): Document {
   if (!hasSealable(document)) return document
   const { note, replay = noReplay } = document
   const before = stackOf(document)
-  const stack = sealed(before, document)
-  const conflicts = movedSpans(replay.conflicts, before.shown, stack.shown)
+  const stack = sealStack(before, document)
+  const conflicts = mapSpans(replay.conflicts, before.shown, stack.shown)
   // The screen shows a review choice even if its conflict is gone, and a replay does not.
   const isKept =
-    replay.isKept || stack.list.parcels.slice(before.list.parcels.length).some(mayYield)
-  return stacked(document, note, stack, {
+    replay.isKept || stack.list.parcels.slice(before.list.parcels.length).some(isReviewChoice)
+  return buildDocument(document, note, stack, {
     ...replay,
     conflicts,
     isKept,
@@ -79,30 +85,30 @@ export function seal(document: Document): Document {
 }
 
 /** `seal` for a stored queue with parcels, when its note is not available. The newly sealed commands stay as their own stand-ins. */
-export function sealedQueue(pending: PendingNote): PendingNote {
+export function sealQueue(pending: PendingNote): PendingNote {
   const owner = { pending, note: null, client: (pending.commands[0] as NoteCommand).client }
   const before = stackOf(owner)
-  const { list, unsealed } = sealed(before, owner)
-  const showing = pending.commands.filter((command) => !unsealed.includes(command))
+  const { list, unsealed } = sealStack(before, owner)
+  const standIns = pending.commands.filter((command) => !unsealed.includes(command))
   const carried = {
     start: list.start,
     parcels: list.parcels,
-    shownCount: showing.length,
+    shownCount: standIns.length,
     holders: [],
   }
-  return { ...pending, commands: [...showing, ...unsealed], carried }
+  return { ...pending, commands: [...standIns, ...unsealed], carried }
 }
 
 /** Adds parcels from a device that has the same applied note [G5]. Only for a document that `canCarry`. */
 export function receive(document: Document, arriving: ParcelList): Document {
   const { note, replay = noReplay } = document
-  const own = sealed(stackOf(document), document)
+  const own = sealStack(stackOf(document), document)
   const held = new Set(own.list.parcels.map(({ command }) => keyOf(command)))
-  const news = filtered(arriving, ({ command }) => !held.has(keyOf(command)))
-  if (news.parcels.length === 0) return document
-  const list = combined(own.list, news)
-  const author = news.parcels.at(-1)?.command.client
-  return restacked(document, note, { ...own, list, holders: [] }, replay.checkpoints, author)
+  const added = filterParcels(arriving, ({ command }) => !held.has(keyOf(command)))
+  if (added.parcels.length === 0) return document
+  const list = combineParcels(own.list, added)
+  const author = added.parcels.at(-1)?.command.client
+  return replayStack(document, note, { ...own, list, holders: [] }, replay.checkpoints, author)
 }
 
 /**
@@ -110,28 +116,28 @@ export function receive(document: Document, arriving: ParcelList): Document {
  * device that has not seen the first of them could not arrive at the same text [G11].
  */
 export function replayAll(document: Document): Document {
-  return restacked(document, document.note, sealed(stackOf(document), document))
+  return replayStack(document, document.note, sealStack(stackOf(document), document))
 }
 
 /** `advance`, for a document with parcels. `stamps`: the commands that were applied since the last call, as far as known. */
-export function follow(document: Document, note: Note, stamps: readonly Stamp[]): Document {
+export function advanceCarried(document: Document, note: Note, stamps: readonly Stamp[]): Document {
   const { pending, client, replay } = document
   const before = stackOf(document)
   const { list, applied } = withoutApplied(before.list, note, stamps)
   const lastSeq = Math.max(before.lastSeq, note.seqs[client]?.seq ?? 0)
   const stack = { ...before, list, lastSeq }
   if (list.parcels.length === 0 && note.body === before.shown) {
-    return stacked(document, note, stack, noReplay)
+    return buildDocument(document, note, stack, noReplay)
   }
   if (list.parcels.length === 0 || replay === undefined || !keepsScreen(pending, note, applied)) {
-    return restacked(document, note, sealed(stack, document))
+    return replayStack(document, note, sealStack(stack, document))
   }
   const run = runAfter(replay, before.list, applied)
   const isKept = replay.isKept || note !== document.note
-  return stacked(document, note, stack, { ...replay, run, isKept, checkpoints: [] })
+  return buildDocument(document, note, stack, { ...replay, run, isKept, checkpoints: [] })
 }
 
-/** A run goes on only behind this device's own proposal. */
+/** The merge state for the rest of a run. It stays valid only if the one parcel applied is the one that this device had prepared. */
 function runAfter(
   { next, run }: Replay,
   { parcels }: ParcelList,
@@ -142,13 +148,16 @@ function runAfter(
   return isNextApplied && continuesRun(next.parcel, parcels[1]) ? next.run : null
 }
 
-/** If only parcels were applied, the screen holds the same edits as before. It gets their committed form with the last one. */
+/**
+ * Whether the displayed text can stay without a replay. If only parcels were applied, it still holds the same edits. It is replaced by
+ * the committed text when the last parcel is applied.
+ */
 function keepsScreen({ base }: PendingNote, note: Note, applied: readonly Parcel[]): boolean {
-  return note.rev - base === applied.filter(changesText).length && !applied.some(mayYield)
+  return note.rev - base === applied.filter(changesText).length && !applied.some(isReviewChoice)
 }
 
-/** Roughly the work of `follow`, in UTF-16 units that are merged. */
-export function followedLength(
+/** Estimates the work of `advanceCarried`, in UTF-16 units to merge. */
+export function estimateMergeLength(
   { pending, replay }: Document,
   carried: ParcelList,
   note: Note,
@@ -162,7 +171,7 @@ export function followedLength(
   return merges * Math.max(note.body.length, list.start.length)
 }
 
-/** For a document that was just opened, and whose note does not exist. */
+/** Prepares the first proposal of a newly opened document whose note is yet to be created by a parcel. */
 export function withProposal(document: Document): Document {
   const { carried, base } = document.pending
   if (carried === undefined || base > 0) return document
@@ -174,26 +183,26 @@ function withoutApplied(
   note: Note,
   stamps: readonly Stamp[],
 ): { readonly list: ParcelList; readonly applied: readonly Parcel[] } {
-  const standingOf = standingIn(note, stamps)
+  const statusOf = createStatusReader(note, stamps)
   const applied = new Set<Parcel>()
   const parcels = list.parcels.map((parcel): Parcel => {
-    const standing = standingOf(parcel)
-    if (standing === 'applied' || standing === 'assumed') applied.add(parcel)
-    return standing === 'displaced' ? { ...parcel, isDisplaced: true } : parcel
+    const status = statusOf(parcel)
+    if (status === 'applied' || status === 'assumed') applied.add(parcel)
+    return status === 'displaced' ? { ...parcel, isDisplaced: true } : parcel
   })
-  const rest = filtered({ start: list.start, parcels }, (parcel) => !applied.has(parcel))
+  const rest = filterParcels({ start: list.start, parcels }, (parcel) => !applied.has(parcel))
   return { list: rest, applied: [...applied] }
 }
 
 /** Whether only the note's history can tell if a parcel was applied, or another command with its seq. */
 export function needsHistory(pending: PendingNote, note: Note, stamps: readonly Stamp[]): boolean {
   if (pending.carried === undefined) return false
-  const standingOf = standingIn(note, stamps)
-  return pending.carried.parcels.some((each) => changesText(each) && standingOf(each) === 'assumed')
+  const statusOf = createStatusReader(note, stamps)
+  return pending.carried.parcels.some((each) => changesText(each) && statusOf(each) === 'assumed')
 }
 
 /** Records that `peer` has confirmed every parcel. */
-export function heldBy(document: Document, peer: DeviceId): Document {
+export function addHolder(document: Document, peer: DeviceId): Document {
   const { pending } = document
   if (pending.carried === undefined || pending.carried.holders.includes(peer)) return document
   const carried = { ...pending.carried, holders: [...pending.carried.holders, peer] }
@@ -204,7 +213,8 @@ function changesText({ command }: Parcel): boolean {
   return raisesRev(command)
 }
 
-function mayYield({ command }: Parcel): boolean {
+/** A review choice has no effect if another device resolves the conflict first. */
+function isReviewChoice({ command }: Parcel): boolean {
   return command.kind === 'note.change' && command.resolves !== undefined
 }
 
@@ -221,34 +231,34 @@ function stackOf({
     const list = { start: baseText, parcels: [] }
     return { list, shown: baseText, unsealed, lastSeq, holders: [], endsInMerge: false }
   }
-  const showing = commands.slice(0, carried.shownCount)
-  const shown = textAfter(baseText, showing)
-  const lastSeq = showing.at(-1)?.seq ?? 0
+  const standIns = commands.slice(0, carried.shownCount)
+  const shown = textAfter(baseText, standIns)
+  const lastSeq = standIns.at(-1)?.seq ?? 0
   const { start, parcels, holders } = carried
   const endsInMerge =
     replay?.endsInMerge ?? (start !== baseText || runEnd(parcels, 0) < parcels.length)
   return { list: carried, shown, unsealed, lastSeq, holders, endsInMerge }
 }
 
-/** A command passes one that stays home, unless both concern the note's notebook or tags. */
+/** Splits off the commands that cannot be sealed. Later commands overtake them, unless both concern the note's notebook or tags. */
 function partition(commands: readonly NoteCommand[]) {
   const sealable: NoteCommand[] = []
-  const home: NoteCommand[] = []
+  const unsealable: NoteCommand[] = []
   const isNaming = (command: NoteCommand) =>
     command.kind === 'note.set' ? command.field === 'notebook' : usesNames(command)
   let isMoving = false
   for (const command of commands) {
-    const stays = staysHome(command) || (isMoving && isNaming(command))
+    const stays = isWithdrawable(command) || (isMoving && isNaming(command))
     isMoving ||= command.replaces !== undefined
-    if (stays) home.push(command)
+    if (stays) unsealable.push(command)
     else sealable.push(command)
   }
-  return { sealable, home }
+  return { sealable, unsealable }
 }
 
-/** Sent commands come first in a queue, so they keep their seqs. */
-function sealed(stack: Stack, { client, pending }: Pick<Document, 'pending' | 'client'>): Stack {
-  const { sealable, home } = partition(stack.unsealed)
+/** Moves the sealable commands into the list of parcels. Sent commands come first in a queue, so they keep their seqs. */
+function sealStack(stack: Stack, { client, pending }: Pick<Document, 'pending' | 'client'>): Stack {
+  const { sealable, unsealable } = partition(stack.unsealed)
   if (sealable.length === 0) return stack
   const parcels = [...stack.list.parcels]
   const last = parcels.at(-1)
@@ -260,12 +270,12 @@ function sealed(stack: Stack, { client, pending }: Pick<Document, 'pending' | 'c
     const command = { ...each, seq: ++lastSeq }
     const isOnCommitted = raisesRev(command) && pending.base > 0 && shown === pending.baseText
     const parcel = { command, clock, ...(isOnCommitted && { rev: pending.base }) }
-    parcels.push(packed(parcel, reached, shown))
+    parcels.push(packParcel(parcel, reached, shown))
     if (command.kind === 'note.create') reached = shown = command.body
     if (command.kind === 'note.change') reached = shown = splice(shown, command.changes)
   }
   const list = { start, parcels }
-  return { list, shown, unsealed: home, lastSeq, holders: [], endsInMerge: false }
+  return { list, shown, unsealed: unsealable, lastSeq, holders: [], endsInMerge: false }
 }
 
 function screenOf({ shown, endsInMerge }: Stack, reached: string): Screen {
@@ -273,22 +283,28 @@ function screenOf({ shown, endsInMerge }: Stack, reached: string): Screen {
   return endsInMerge ? 'merge-with-equal-text' : 'last-run'
 }
 
-/** `stacked`, with the text that a replay gives. Nothing that could be sealed may be left in `stack` [G6]. */
-function restacked(
+/** Merges the parcels again, and builds the document with that text. Nothing that could be sealed may be left in `stack` [G6]. */
+function replayStack(
   document: Document,
   note: Note | null,
   stack: Stack,
   checkpoints: readonly Checkpoint[] = [],
   author?: string,
 ): Document {
-  const { text: shown, ...findings } = replayed(note, stack.list, checkpoints)
-  // A proposal that is in flight stays, unless it rests on a run that only this device knows.
+  const { text: shown, ...findings } = replayParcels(note, stack.list, checkpoints)
+  // A proposal in flight is kept, unless it depends on the merge state of a run, which only this device has.
   const next = document.replay?.run === null ? document.replay.next : null
-  return stacked(document, note, { ...stack, shown }, { ...noReplay, ...findings, next }, author)
+  return buildDocument(
+    document,
+    note,
+    { ...stack, shown },
+    { ...noReplay, ...findings, next },
+    author,
+  )
 }
 
-/** The document for `stack` on top of `note`. Windows get any difference as one step. */
-function stacked(
+/** Builds the document for `stack` on top of `note`. Windows get any difference in the text as one step. */
+function buildDocument(
   document: Document,
   note: Note | null,
   { list, shown, unsealed, holders, ...stack }: Stack,
@@ -297,27 +313,30 @@ function stacked(
 ): Document {
   const { replay: _replaced, noteId, client, ...rest } = document
   const own = list.parcels.filter(({ command }) => command.client === client)
-  const seq = own.reduce((most, { command }) => Math.max(most, command.seq), stack.lastSeq)
-  const showing = commandsShowing(note, list, shown).map((each) => ({ ...each, client, seq }))
+  const seq = own.reduce((max, { command }) => Math.max(max, command.seq), stack.lastSeq)
+  const standIns = buildStandIns(note, list, shown).map((each) => ({ ...each, client, seq }))
   const { start, parcels } = list
-  const shownCount = showing.length
+  const shownCount = standIns.length
   const carried = shownCount > 0 && { carried: { start, parcels, shownCount, holders } }
   const base = { noteId, base: note?.rev ?? 0, baseText: note?.body ?? '', commands: [] }
   const queue = { ...base, sentCount: shownCount, ...carried }
-  const pending = withCommands(queue, [...showing, ...unsealed], seq + 1)
+  const pending = withCommands(queue, [...standIns, ...unsealed], seq + 1)
   const text = textAfter(shown, unsealed)
   const steps = text === document.text ? [] : [{ author, changes: diff(document.text, text) }]
   const isSame = note === document.note && replay.next?.parcel === parcels[0]
   const next = isSame || !carried ? replay.next : proposalFor(note, list, replay.run)
-  // Another holder's repeat leaves the note as it is, and needs no second proposal.
+  // If the note and the first parcel are unchanged, as after another holder's duplicate, the proposal need not be repeated.
   const proposedSeq = isSame && carried ? document.proposedSeq : 0
   const moved = { ...rest, noteId, client, note, pending, text, proposedSeq, baseChange: null }
-  const plain = withSteps({ ...moved, offlineUpTo: 0, offlineMerges: [], isSettled: false }, steps)
+  const plain = withSteps(
+    { ...moved, offlineUpTo: 0, offlineMerges: [], isSeqConfirmed: false },
+    steps,
+  )
   return carried ? { ...plain, replay: { ...replay, next } } : plain
 }
 
-/** The parcels' metadata commands, and one change for all their text. At least one, if there is a parcel. */
-function commandsShowing(note: Note | null, { parcels }: ParcelList, shown: string): NoteCommand[] {
+/** The stand-ins: the parcels' metadata commands, and one change for all their text. There is at least one if there is a parcel. */
+function buildStandIns(note: Note | null, { parcels }: ParcelList, shown: string): NoteCommand[] {
   const commands: NoteCommand[] = []
   const lastText = parcels.findLastIndex(changesText)
   let text = note?.body ?? ''
@@ -330,7 +349,7 @@ function commandsShowing(note: Note | null, { parcels }: ParcelList, shown: stri
     if (command.kind === 'note.change' && command.resolves !== undefined) {
       commands.push({ kind: 'note.resolve', ...header, ...command.resolves })
     }
-    // The screen may keep its own form of the applied parcels while only metadata is left.
+    // Even if only metadata parcels are left, a change may be needed: the displayed text can differ from the committed merge.
     if (index !== Math.max(0, lastText)) continue
     const changes = diff(text, shown)
     if (isIdle(changes) && commands.length > 0) continue

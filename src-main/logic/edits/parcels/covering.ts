@@ -1,6 +1,7 @@
 /**
- * [G12] A purge also applies to ("covers") the parcels that its author held. They are committed before it, and would otherwise count
- * as changes that the author had not seen [A7].
+ * A purge is rejected if the note has changes that its author had not seen [A7]. But the author did see the parcels (uncommitted edits
+ * of other devices) that it held, and those are committed before the purge. So the purge "covers" them: its `seen` index advances as
+ * they are applied [G12]. `covers` counts them, which reveals a parcel that arrives later.
  */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand, PurgeNote } from '../../../../src-shared/notes/replicated/command.ts'
@@ -10,10 +11,10 @@ import type { PendingNote } from '../pending.ts'
 import { raisesRev } from '../queue.ts'
 
 export function foreignParcelCount(pending: PendingNote, client: DeviceId): number {
-  return sealedIn(pending).filter((command) => command.client !== client).length
+  return parcelCommandsOf(pending).filter((command) => command.client !== client).length
 }
 
-/** The pending purge, unless a parcel has arrived since it was asked for. */
+/** The pending purge; null if there is none, or if a parcel has arrived since the user deleted the note. */
 export function coveringPurge(pending: PendingNote): PurgeNote | null {
   const purge = pending.commands.at(-1)
   if (purge?.kind !== 'note.purge') return null
@@ -24,7 +25,7 @@ export function coveringPurge(pending: PendingNote): PurgeNote | null {
  * `after` is `before`, updated to `note`. If only covered parcels were applied in between, its purge counts as having seen `note`.
  * Otherwise the purge no longer covers any parcel.
  */
-export function withCoveredSeen(before: PendingNote, after: PendingNote, note: Note): PendingNote {
+export function advancePurge(before: PendingNote, after: PendingNote, note: Note): PendingNote {
   const last = after.commands.at(-1)
   if (last?.kind !== 'note.purge' || last.covers === undefined) return after
   const { covers: _outdated, ...plain } = last
@@ -41,16 +42,16 @@ function isOnlyCoveredApplied(before: PendingNote, after: PendingNote, note: Not
   const purge = coveringPurge(before)
   if (purge === null) return false
   const { client, seen = 0 } = purge
-  // A parcel keeps its time under any alias.
-  const times = new Set(sealedIn(before).map(({ at }) => at))
+  // Parcels are recognized by their time, because they may be committed under another client id (slots.ts).
+  const times = new Set(parcelCommandsOf(before).map(({ at }) => at))
   const isHeld = Object.entries(note.seqs).every(
     ([other, last]) => other === client || last.index <= seen || times.has(last.at),
   )
   // The seqs show only each device's last command, and a restored device may have sent others before it.
-  const textCount = (pending: PendingNote) => sealedIn(pending).filter(raisesRev).length
+  const textCount = (pending: PendingNote) => parcelCommandsOf(pending).filter(raisesRev).length
   return isHeld && note.rev - before.base <= textCount(before) - textCount(after)
 }
 
-function sealedIn({ carried }: PendingNote): readonly NoteCommand[] {
+function parcelCommandsOf({ carried }: PendingNote): readonly NoteCommand[] {
   return carried?.parcels.map(({ command }) => command) ?? []
 }

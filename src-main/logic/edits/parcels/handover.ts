@@ -7,24 +7,28 @@ import type { NoteCommand } from '../../../../src-shared/notes/replicated/comman
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import type { PendingNote } from '../pending.ts'
 import { withCommands } from '../queue.ts'
-import { sealedQueue } from './carrying.ts'
+import { sealQueue } from './carrying.ts'
 import type { Carried } from './parcel.ts'
 import { aliasOf, slotOf } from './slots.ts'
 
 /**
- * Seals the remaining commands under the former id, because in an old copy of a data folder they may be ones that this id has sealed
- * since. `note`: as the new id's group has it. If that group lacks something that the parcels need [G5], their effect becomes an
- * ordinary edit of the new id.
+ * Returns the queue for the new id `now`; `note` is the note in that id's group. The unsealed commands are first sealed under the
+ * former id: if the data folder is an old copy, other devices may already hold them as parcels of that id. If the group lacks something
+ * that the parcels need [G5], their effect becomes an ordinary edit of the new id.
  */
-export function withParcelsUnder(now: DeviceId, left: PendingNote, note: Note | null): PendingNote {
+export function handOverParcels(
+  now: DeviceId,
+  former: PendingNote,
+  note: Note | null,
+): PendingNote {
   const lastSeq = note?.seqs[now]?.seq ?? 0
-  const { commands, carried } = sealedQueue(left)
-  if (carried === undefined || !fits(carried, left.base, note)) {
-    const own = left.commands.map((command) => ({ ...command, client: now }))
-    return withCommands(withoutParcels(left), own, lastSeq + 1)
+  const { commands, carried } = sealQueue(former)
+  if (carried === undefined || !fits(carried, former.base, note)) {
+    const own = former.commands.map((command) => ({ ...command, client: now }))
+    return withCommands(withoutParcels(former), own, lastSeq + 1)
   }
   const moved = commands.map((command) => ({ ...command, client: now, seq: lastSeq }))
-  const queue = { ...left, sentCount: carried.shownCount, carried: { ...carried, holders: [] } }
+  const queue = { ...former, sentCount: carried.shownCount, carried: { ...carried, holders: [] } }
   return withCommands(queue, moved)
 }
 

@@ -1,4 +1,8 @@
-/** A parcel is a pending command that was sealed, so that other devices can hold it, show it and propose it. See README.md. */
+/**
+ * A parcel is a pending command that was sealed (made immutable), so that other devices can hold it, show it and propose it. This is
+ * how devices sync without a majority. A replay merges the parcels with the committed text for display, one run at a time; a run is a
+ * series of parcels that were each typed on the result of the one before. See README.md.
+ */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
@@ -7,13 +11,13 @@ import type { Changes } from '../../../../src-shared/notes/replicated/splice.ts'
 export interface Parcel {
   /** Never changes [G4]. A text change fits the text that it was typed on; its `base` means nothing. */
   readonly command: NoteCommand
-  /** Orders it behind every parcel that its author held, and tells where a run begins (runs.ts). */
+  /** A logical clock. It orders the parcel after every parcel that its author held, and tells where a run begins (runs.ts). */
   readonly clock: number
   /** The committed revision that it was typed on; absent if that text had other pending edits. */
   readonly rev?: number
   /** Another command took its seq, as after a data folder was restored. */
   readonly isDisplaced?: true
-  /** Leads from the text that the list has reached to the text that this one was typed on. Absent: they are equal. */
+  /** The change from the previous parcel's result to the text that this one was typed on. Absent if they are equal. */
   readonly from?: Changes
 }
 
@@ -49,8 +53,8 @@ export function byOrder(one: Parcel, other: Parcel): number {
   )
 }
 
-/** Whether the command must not be sealed, because it may have to be withdrawn. */
-export function staysHome({ kind, replaces }: NoteCommand): boolean {
+/** Whether the command may have to be withdrawn, and so must not be sealed: a purge, a deletion of history, or a rename's move. */
+export function isWithdrawable({ kind, replaces }: NoteCommand): boolean {
   return kind === 'note.purge' || kind === 'note.forget' || replaces !== undefined
 }
 
@@ -67,13 +71,13 @@ export interface Checkpoint {
 /** The inputs of the merge of a run, whose parcels are being committed one by one. */
 export interface RunMerge {
   readonly base: string
-  /** The committed text that a conflict is shown from; null: none is known. */
+  /** The committed revision that a review shows as the base of a conflict; null if none is known. */
   readonly origin: { readonly rev: number; readonly text: string } | null
   readonly theirs: string
   readonly theirsRev: number
   /** The merged text after the parcels so far. */
   readonly merged: string
-  /** The revision whose conflict record stands for the run until its end; null: none was needed. */
+  /** The revision that holds the run's provisional conflict record; null if there was no conflict so far. */
   readonly reportedRev: number | null
 }
 
@@ -81,24 +85,24 @@ export interface RunMerge {
 export interface Proposal {
   readonly parcel: Parcel
   readonly command: NoteCommand
-  /** Holds once the command is applied. */
+  /** The run's merge state after the command is applied. */
   readonly run: RunMerge | null
 }
 
 /** The results of replaying the parcels, besides the text. */
-export interface Findings {
+export interface ReplayResult {
   readonly checkpoints: readonly Checkpoint[]
-  /** What the merges have listed, in the text that the committed note and the parcels give together. */
+  /** The conflicts, as ranges of the merged text. */
   readonly conflicts: readonly Span[]
-  /** The last run met edits that it was not typed on. */
+  /** The last run had to be merged with concurrent edits. */
   readonly endsInMerge: boolean
 }
 
 /** The state that a document has computed from its parcels. It is never stored. */
-export interface Replay extends Findings {
-  /** The screen has kept its text where a replay might give another, as while parcels are being applied. */
+export interface Replay extends ReplayResult {
+  /** The displayed text was kept although a new replay might give another, as happens while parcels are being applied. */
   readonly isKept: boolean
   readonly next: Proposal | null
-  /** The run that the first parcel goes on with; null: it begins one. */
+  /** The merge state of the run that the first parcel continues; null if it begins a run. */
   readonly run: RunMerge | null
 }

@@ -1,4 +1,7 @@
-/** Turns the first parcel into a command for the committed note. Only that one is ever in flight [G6]. */
+/**
+ * Turns a note's first parcel into a command that fits the committed note, by merging it if the note has changed since it was typed.
+ * Only that parcel is ever in flight [G6]. A command holds its conflict record in `receipt`, which is the stored name.
+ */
 
 import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
@@ -11,38 +14,38 @@ import type {
 } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { type Changes, invert, splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { emptyCommand } from '../empty-command.ts'
 import { isFromFile } from '../file-creation.ts'
-import { between, retain, trimConflictRecord } from '../merge-offline.ts'
-import { withoutSides } from '../queue.ts'
+import { boundedDiff, retain, trimConflictRecord } from '../merge-offline.ts'
+import { conflictWithoutSides, emptyCommand } from '../queue.ts'
 import { isRemoval, removalFrom } from '../removal.ts'
 import { baseAfter } from '../restorations/common-base.ts'
 import { restorationsIn } from '../restorations/records.ts'
-import { followingRewrites } from '../rewrites/follow.ts'
+import { followRewrites } from '../rewrites/follow.ts'
 import { keyOf, type Parcel, type ParcelList, type Proposal, type RunMerge } from './parcel.ts'
-import { type Unpacked, unpacked } from './parcel-list.ts'
-import { createdAgain, rewritesAmong } from './replay.ts'
+import { type Unpacked, unpackParcels } from './parcel-list.ts'
+import { mergeSecondCreation, rewritesAmong } from './replay.ts'
 import { runEnd } from './runs.ts'
 import { aliasOf, slotOf } from './slots.ts'
 
-/** Null: the note's creation has yet to arrive. `run`: the one that the first parcel goes on with. */
+/** Returns null if the note's creation has yet to arrive. `run` is the merge state of the run that the first parcel continues. */
 export function proposalFor(
   note: Note | null,
   list: ParcelList,
   run: RunMerge | null,
 ): Proposal | null {
-  const first = unpacked(list).next().value as Unpacked
+  const first = unpackParcels(list).next().value as Unpacked
   const { parcel } = first
   const { command } = parcel
   if (note === null) return command.kind === 'note.create' ? { parcel, command, run } : null
-  if (command.kind === 'note.create') return { parcel, command: lateCreation(note, command), run }
+  if (command.kind === 'note.create')
+    return { parcel, command: convertLateCreation(note, command), run }
   if (isReviewed(note, command)) return { parcel, command: withoutEffect(note, command), run }
   if (command.kind !== 'note.change') return { parcel, command, run }
-  return mergedChange(note, list, first, run)
+  return mergeParcel(note, list, first, run)
 }
 
-/** The command as it enters the log. */
-export function inSlot(
+/** Gives the command the client and seq under which it enters the log (slots.ts). `isRemoved`: the group has removed its author. */
+export function assignSlot(
   { parcel, command }: Proposal,
   note: Note | null,
   isRemoved: boolean,
@@ -66,15 +69,18 @@ function changeOf(note: Note, command: NoteCommand, changes: Changes): ChangeNot
   return { kind: 'note.change', noteId, client, seq, at, base: note.rev, changes }
 }
 
-/** Another device's choice came first. That is final, so all holders agree. */
+/** Whether the command resolves a conflict that is resolved already. That is final, so all holders of the parcel agree. */
 function isReviewed({ conflicts }: Note, command: NoteCommand): boolean {
   const choice = command.kind === 'note.change' ? command.resolves : command
   if (choice === undefined || !('as' in choice)) return false
   return conflicts.every(({ index }) => index !== choice.receipt)
 }
 
-/** A creation has one seq, which its text takes. What else it would have set goes first, each under an alias of its own. */
-function lateCreation(note: Note, create: CreateNote): NoteCommand {
+/**
+ * Returns the next command for a creation whose note exists already. The creation has only one seq, which its text change takes. Before
+ * that, its tags, its title and a restore from the trash are proposed one by one, each under an alias of its own.
+ */
+function convertLateCreation(note: Note, create: CreateNote): NoteCommand {
   const { noteId, at, title } = create
   const header = (what: string) => {
     return { noteId, client: aliasOf(`${keyOf(create)} ${what}`), seq: 1, at }
@@ -88,57 +94,57 @@ function lateCreation(note: Note, create: CreateNote): NoteCommand {
   ]
   const extra = extras.find((each) => each !== false && !(each.client in note.seqs))
   if (extra) return extra
-  const { text, spans } = createdAgain(note.body, note, create)
-  const changes = between(note.body, text)
+  const { text, spans } = mergeSecondCreation(note.body, note, create)
+  const changes = boundedDiff(note.body, text)
   const change = changeOf(note, create, changes)
   if (spans.length === 0) return change
   const whole: Changes = [[0, ...create.body.split('\n')]]
-  const receipt = trimConflictRecord({ base: 0, changes: whole, over: [1, note.rev] })
-  return { ...change, receipt }
+  const conflict = trimConflictRecord({ base: 0, changes: whole, over: [1, note.rev] })
+  return { ...change, receipt: conflict }
 }
 
 /**
- * Each parcel of a run is merged from the run's base, and the command is the difference to the merge before. So the run ends as
- * one offline edit would, and yet every command holds its own share, in case another holder has to go on.
+ * Each parcel of a run is merged from the run's base, and the command is the difference from the previous merge. So the run gives the
+ * same text as one offline edit would, and yet each command holds only its own share, in case another holder has to continue.
  */
-function mergedChange(
+function mergeParcel(
   note: Note,
   list: ParcelList,
   { parcel, before, after }: Unpacked,
   earlier: RunMerge | null,
 ): Proposal {
   const sealed = parcel.command as ChangeNote
-  const { resolves, receipt } = sealed
+  const { resolves, receipt: conflict } = sealed
   const own = {
     ...(resolves && { resolves }),
-    ...(receipt && { receipt: ownRecord(note, receipt) }),
+    ...(conflict && { receipt: repairRecord(note, conflict) }),
   }
-  const goesOn = earlier?.merged === note.body
-  if (!goesOn && before === note.body) {
+  const isContinued = earlier?.merged === note.body
+  if (!isContinued && before === note.body) {
     return { parcel, command: { ...changeOf(note, sealed, sealed.changes), ...own }, run: null }
   }
-  const given = goesOn ? earlier : newRun(note, parcel, before)
+  const given = isContinued ? earlier : newRun(note, parcel, before)
   const { theirs } = given
   const kind = dataKindOf(note.fields)
   const base = baseAfter(sealed, [given.base, theirs, after], restorationsIn(note.fields), kind)
   const begun = base === given.base ? given : { ...given, base, origin: null }
-  const texts = followingRewrites([base, theirs, after], rewritesAmong(note, list), kind)
+  const texts = followRewrites([base, theirs, after], rewritesAmong(note, list), kind)
   const { text, conflicts } = merge(...texts, kind)
   const hasConflict = conflicts.length > 0
   const origin = begun.origin ?? (hasConflict ? originOf(note, begun, after) : null)
   const run = { ...begun, origin }
-  const change = { ...changeOf(note, sealed, between(note.body, text)), ...own }
+  const change = { ...changeOf(note, sealed, boundedDiff(note.body, text)), ...own }
   const rest = list.parcels.slice(1, runEnd(list.parcels, 0))
   const isLast = rest.every(({ command }) => command.kind !== 'note.change')
   // The first conflict is reported at once, in case this device stops. The run's last command replaces that record.
   const open = note.conflicts.find(({ kind, rev }) => kind === 'text' && rev === run.reportedRev)
   const replaces = open !== undefined && isLast && resolves === undefined
-  // A command holds one record. If it has its own already, a later command reports the run's, or else its own is widened.
-  const isTaken = own.receipt !== undefined && !isLast
-  const reports = hasConflict && !isTaken && (open === undefined || replaces)
+  // A command holds one conflict record. If it has one already, a later command reports the run's conflict; the last extends its own.
+  const defersReport = own.receipt !== undefined && !isLast
+  const reports = hasConflict && !defersReport && (open === undefined || replaces)
   const command: ChangeNote = {
     ...change,
-    ...(reports && { receipt: widened(own.receipt, run) ?? recordOf(note, run, after) }),
+    ...(reports && { receipt: extendRecord(own.receipt, run) ?? recordOf(note, run, after) }),
     ...(replaces && { resolves: { receipt: open.index, as: 'done' } }),
   }
   const reportedRev = reports ? note.rev + 1 : run.reportedRev
@@ -176,25 +182,28 @@ function recordOf(
   { base, origin, theirs, theirsRev }: RunMerge,
   mine: string,
 ): MergedFrom {
-  if (origin === null) return withoutSides(note.rev)
+  if (origin === null) return conflictWithoutSides(note.rev)
   const { rev, text } = origin
   const kind = dataKindOf(note.fields)
   const edited = merge(base, text, mine, kind).text
   if (text !== base && merge(text, theirs, edited, kind).conflicts.length === 0)
-    return withoutSides(note.rev)
+    return conflictWithoutSides(note.rev)
   return trimConflictRecord({ base: rev, changes: diff(text, edited), over: [rev + 1, theirsRev] })
 }
 
-/** The record of a merge from before the seal, with the revisions that the run has met since. */
-function widened(receipt: MergedFrom | undefined, { theirsRev }: RunMerge): MergedFrom | null {
-  if (receipt === undefined || receipt.changes === null || isRemoval(receipt)) return null
-  return { ...receipt, over: [receipt.over[0], theirsRev] }
+/** Extends a conflict record from before the command was sealed to the revisions that the run was merged with. */
+function extendRecord(
+  conflict: MergedFrom | undefined,
+  { theirsRev }: RunMerge,
+): MergedFrom | null {
+  if (conflict === undefined || conflict.changes === null || isRemoval(conflict)) return null
+  return { ...conflict, over: [conflict.over[0], theirsRev] }
 }
 
-/** A record from before the seal may name revisions that pending changes were to get. */
-function ownRecord({ rev }: Note, receipt: MergedFrom): MergedFrom {
-  if (isRemoval(receipt)) return removalFrom(rev, receipt.base < rev ? receipt.base : 0)
-  const [first, last] = receipt.over
-  const holds = receipt.changes !== null && receipt.base < first && first <= last && last <= rev
-  return holds ? receipt : withoutSides(rev)
+/** A record from before the command was sealed may name revisions that were never created. It then loses its sides. */
+function repairRecord({ rev }: Note, conflict: MergedFrom): MergedFrom {
+  if (isRemoval(conflict)) return removalFrom(rev, conflict.base < rev ? conflict.base : 0)
+  const [first, last] = conflict.over
+  const holds = conflict.changes !== null && conflict.base < first && first <= last && last <= rev
+  return holds ? conflict : conflictWithoutSides(rev)
 }

@@ -1,4 +1,7 @@
-/** Computes the text that results from applying the parcels to the committed text. */
+/**
+ * Computes the text to display for a note with parcels (uncommitted edits that devices have exchanged). Starting from the committed
+ * text, it merges one run of parcels after the other (runs.ts). Checkpoints let the next replay skip the runs that have not changed.
+ */
 
 import { type DataKind, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -12,15 +15,15 @@ import { beganWith, isFromFile, type NoteSource } from '../file-creation.ts'
 import { mapRange } from '../map-range.ts'
 import { baseAfter } from '../restorations/common-base.ts'
 import { type Restoration, restorationOf, restorationsIn } from '../restorations/records.ts'
-import { followingRewrites } from '../rewrites/follow.ts'
+import { followRewrites } from '../rewrites/follow.ts'
 import { type Rewrite, rewritesIn } from '../rewrites/records.ts'
 import { isBareTemplate } from '../template-creation.ts'
 import { union } from '../union.ts'
-import type { Checkpoint, Findings, Parcel, ParcelList } from './parcel.ts'
+import type { Checkpoint, Parcel, ParcelList, ReplayResult } from './parcel.ts'
 import { textAfterParcels } from './parcel-list.ts'
 import { runEnd } from './runs.ts'
 
-/** Parcels that arrive are nearly always ordered among the last few runs. */
+/** A few checkpoints are enough, because new parcels nearly always sort among the last few runs. */
 const checkpointsMax = 8
 
 const noSpans: readonly Span[] = []
@@ -36,7 +39,7 @@ export function rewritesAmong(note: Note | null, { parcels }: ParcelList): reado
  * The text of a note that was created twice. A second text that is only a template, or the same file or backup, is dropped. Otherwise
  * there is no merge base, so both are kept. `spans` are the conflicts: in Markdown, the whole text.
  */
-export function createdAgain(
+export function mergeSecondCreation(
   text: string,
   source: NoteSource | null,
   create: CreateNote,
@@ -54,11 +57,11 @@ export function createdAgain(
 }
 
 /** The result depends on the note and the parcels alone [G11]. `earlier` must be checkpoints of this committed note. */
-export function replayed(
+export function replayParcels(
   note: Note | null,
   list: ParcelList,
   earlier: readonly Checkpoint[] = [],
-): Findings & { readonly text: string } {
+): ReplayResult & { readonly text: string } {
   const { parcels } = list
   const checkpoints = earlier.filter(({ at, parcel }) => parcels[at] === parcel)
   const rewrites = rewritesAmong(note, list)
@@ -67,7 +70,7 @@ export function replayed(
   const [first] = commands
   const source = note === null && first?.kind === 'note.create' ? first : note
   const kind = source === null ? guessDataKind(list.start) : dataKindOf(source.fields)
-  const choices = new Set(note?.conflicts.map(({ index }) => index))
+  const openConflicts = new Set(note?.conflicts.map(({ index }) => index))
   let text = from?.text ?? note?.body ?? ''
   let conflicts = from?.conflicts ?? []
   let reached = list.start
@@ -75,8 +78,8 @@ export function replayed(
   for (let at = from?.at ?? 0; at < parcels.length; ) {
     const parcel = parcels[at] as Parcel
     const { command, from: lead } = parcel
-    const typedOn = () => (lead === undefined ? reached : splice(reached, lead))
-    const before = at === from?.at ? from.before : typedOn()
+    const computeBase = () => (lead === undefined ? reached : splice(reached, lead))
+    const before = at === from?.at ? from.before : computeBase()
     checkpoints.push({ at, parcel, before, text, conflicts })
     if (checkpoints.length > checkpointsMax) checkpoints.shift()
     const end = runEnd(parcels, at)
@@ -86,17 +89,17 @@ export function replayed(
     let next = { text, spans: noSpans }
     if (command.kind === 'note.create') {
       const isFirst = note === null && at === 0
-      next = isFirst ? { ...next, text: reached } : createdAgain(text, source, command)
-    } else if (choice === undefined || choices.has(choice.receipt)) {
+      next = isFirst ? { ...next, text: reached } : mergeSecondCreation(text, source, command)
+    } else if (choice === undefined || openConflicts.has(choice.receipt)) {
       const known = restorationsIn(note?.fields, commands.slice(0, end))
       const base = baseOfRun({ start: before, parcels: rest }, text, known, kind)
-      const texts = followingRewrites([base, text, reached], rewrites, kind)
-      // A run that met no other edit is proposed as it is, even if it is unreadable.
+      const texts = followRewrites([base, text, reached], rewrites, kind)
+      // A run without concurrent edits is proposed unmerged, even if it leaves a canvas or a base invalid. Show the same text.
       const merged = before === text ? { text: reached, conflicts: [] } : merge(...texts, kind)
       next = { text: merged.text, spans: merged.conflicts.map((each) => each.merged) }
     }
     endsInMerge = before !== text
-    conflicts = [...movedSpans(conflicts, text, next.text), ...next.spans]
+    conflicts = [...mapSpans(conflicts, text, next.text), ...next.spans]
     text = next.text
     at = end
   }
@@ -117,7 +120,7 @@ function baseOfRun(
   return base
 }
 
-export function movedSpans(spans: readonly Span[], before: string, after: string): readonly Span[] {
+export function mapSpans(spans: readonly Span[], before: string, after: string): readonly Span[] {
   if (spans.length === 0 || before === after) return spans
   const changes = diff(before, after)
   return spans.map((span) => mapRange(span, changes))

@@ -1,6 +1,7 @@
 /**
- * [G13] Parcels are rescued once. The new note names the last rescued parcel of each author in its field `rescued`, and so does its
- * tombstone. So a device that returns later with the same parcels adds nothing, whatever has happened to that note.
+ * When a note is purged, the text of its uncommitted parcels is rescued into a new note. Marks ensure that this happens once [G13]: the
+ * new note's field `rescued` names the last rescued parcel of each author, and so does its tombstone. A device that returns later with
+ * the same parcels therefore adds nothing, whatever has happened to that note.
  */
 import type { NoteCommand, SetField } from '../../../../src-shared/notes/replicated/command.ts'
 import type { FieldValue } from '../../../../src-shared/notes/replicated/field-map.ts'
@@ -26,7 +27,7 @@ export function withMarks(value: FieldValue | undefined, commands: readonly Mark
 }
 
 /** Those of `commands` that this field value does not mark as rescued. */
-export function unmarked<T extends Mark>(
+export function filterUnmarked<T extends Mark>(
   commands: readonly T[],
   value: FieldValue | undefined,
 ): readonly T[] {
@@ -40,14 +41,15 @@ export function unmarked<T extends Mark>(
 }
 
 /**
- * Whether a command of this time came before one of the same device with a higher seq. If not, a restored folder has used its seq
- * again. `heldTimes`: of the commands that are held with it; if the later one is among them, the device's clock does not matter.
+ * Whether a command made at `at` really preceded the same device's command with a higher seq, made at `laterAt`. If not, a restored
+ * data folder has reused the seq. `heldTimes` are the times of the commands in the same queue: if the later one is among them, the
+ * order is certain even if the device's clock went back.
  */
 export function isEarlier(at: string, laterAt: string, heldTimes: ReadonlySet<string>): boolean {
   return at <= laterAt || heldTimes.has(laterAt)
 }
 
-export function isMarking(command: NoteCommand): command is SetField {
+export function setsRescueMarks(command: NoteCommand): command is SetField {
   return command.kind === 'note.set' && command.field === rescuedField
 }
 
@@ -56,8 +58,8 @@ export function repeatsRescue(
   commands: readonly NoteCommand[],
   value: FieldValue | undefined,
 ): boolean {
-  const marks = commands.filter(isMarking).flatMap((command) => marksIn(command.value))
-  return marks.length > 0 && unmarked(marks, value).length === 0
+  const marks = commands.filter(setsRescueMarks).flatMap((command) => marksIn(command.value))
+  return marks.length > 0 && filterUnmarked(marks, value).length === 0
 }
 
 function marksIn(value: FieldValue | null | undefined): Mark[] {

@@ -1,4 +1,7 @@
-/** Keeps the text of parcels that can no longer be applied. Several devices may hold them, and they all make the same note. */
+/**
+ * Rescues the text of parcels that can no longer be applied, as after a purge, into a new note. Several devices may hold the same
+ * parcels, so they all derive the same id for that note.
+ */
 
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand, SetField } from '../../../../src-shared/notes/replicated/command.ts'
@@ -18,69 +21,70 @@ import { applyMetadataEdit, type MetadataEdit } from '../metadata-edits.ts'
 import type { PendingNote } from '../pending.ts'
 import {
   addChanges,
+  conflictWithoutSides,
   revAfter,
   unsealedOf,
   withCommands,
-  withoutSides,
   writesText,
 } from '../queue.ts'
-import { rescuedFrom } from '../rejected-commands.ts'
+import { rescueText } from '../rejected-commands.ts'
 import { union } from '../union.ts'
 import { coveringPurge } from './covering.ts'
 import type { Parcel, Stamp } from './parcel.ts'
 import { isEarlier, repeatsRescue, rescuedField, withMarks } from './rescue-marks.ts'
-import { aliasOf, standingIn } from './slots.ts'
+import { aliasOf, createStatusReader } from './slots.ts'
 
 export function rescueIdOf(noteId: NoteId): NoteId {
   return sha256Hex(`rescued parcels ${noteId}`).slice(0, 32)
 }
 
 /** The text edits that are not known to have been applied to a note. */
-export interface Unreached {
+export interface UnappliedEdits {
   readonly parcels: readonly NoteCommand[]
-  /** Only this device holds them. */
+  /** The commands that have not become parcels, which only this device holds. */
   readonly unsealed: readonly NoteCommand[]
 }
 
 /**
- * For a document with parcels, whose `note` is the newest known state before the purge. What this device has deleted itself needs
- * no rescue. `stamps`: commands that are known to have been applied.
+ * The edits to rescue from a purged note with parcels. `document.note` is the newest known state before the purge, and `stamps` are
+ * commands known to have been applied. Edits that this device's user has knowingly deleted need no rescue.
  */
-export function unreachedOf(
+export function findUnapplied(
   document: Document,
   purged: Purged,
   stamps: readonly Stamp[],
-): Unreached {
+): UnappliedEdits {
   const { pending, client, note } = document
   if (coveringPurge(pending) !== null) return { parcels: [], unsealed: [] }
   const held = pending.carried?.parcels ?? []
-  const hasReached = reachedIn(purged, note, stamps, held)
+  const wasApplied = createAppliedTest(purged, note, stamps, held)
   const isRepeat = repeatsRescue(pending.commands, purged.rescued)
   const isDeleting = isPurging(document)
   const needsRescue = (command: NoteCommand) =>
     writesText(command) &&
     !(isDeleting && command.client === client) &&
     !(isRepeat && command.kind === 'note.create')
-  const left = held.filter((parcel) => !hasReached(parcel)).map(({ command }) => command)
+  const left = held.filter((parcel) => !wasApplied(parcel)).map(({ command }) => command)
   return { parcels: left.filter(needsRescue), unsealed: unsealedOf(pending).filter(needsRescue) }
 }
 
-function reachedIn(
+/** Returns a test for whether a parcel was applied before the purge. */
+function createAppliedTest(
   purged: Purged,
   note: Note | null,
   stamps: readonly Stamp[],
   held: readonly Parcel[],
 ): (parcel: Parcel) => boolean {
   const seqs = purged.seqs ?? note?.seqs ?? {}
-  const standingOf = standingIn({ seqs, recent: note?.recent ?? [] }, stamps)
+  const statusOf = createStatusReader({ seqs, recent: note?.recent ?? [] }, stamps)
   const times = new Set(held.map(({ command }) => command.at))
   return (parcel) => {
     const { client, seq, at } = parcel.command
-    const standing = standingOf(parcel)
-    if (standing === 'applied') return true
-    if (standing === 'displaced' || parcel.isDisplaced) return false
+    const status = statusOf(parcel)
+    if (status === 'applied') return true
+    if (status === 'displaced' || parcel.isDisplaced) return false
     // A tombstone of an older format has only the seq of the purge itself.
-    if (standing === 'waiting') return client === purged.client && seq < purged.seq
+    if (status === 'waiting') return client === purged.client && seq < purged.seq
     const last = seqs[aliasOf(client)] ?? seqs[client]
     return last !== undefined && isEarlier(at, last.at, times)
   }
@@ -90,12 +94,12 @@ function reachedIn(
  * The new note, which records the edits that it contains [G13]. A creation with the whole text includes that record, for devices that
  * see it before the next entry. The separate field setting covers the case that another device's creation is applied first.
  */
-export function rescuedParcels(
+export function rescueParcels(
   document: Document,
   id: NoteId,
   edits: readonly NoteCommand[],
 ): PendingNote {
-  const pending = rescuedFrom(document, id)
+  const pending = rescueText(document, id)
   const [create, ...rest] = pending.commands
   if (edits.length === 0 || create?.kind !== 'note.create') return pending
   const setting = { field: rescuedField, value: withMarks(undefined, edits) }
@@ -114,7 +118,7 @@ export function rescuedParcels(
 }
 
 /** Records, in a note that another device has created, that it contains these edits too. */
-export function withRescueMarked(
+export function markRescued(
   document: Document,
   edits: readonly NoteCommand[],
   at: string,
@@ -125,10 +129,10 @@ export function withRescueMarked(
 }
 
 /**
- * For a rescue note that another device has created already. Adds the lines that it lacks; the texts have no known base, so that is a
- * conflict. The note leaves the trash, because whoever moved it there had not seen them.
+ * Adds the missing lines of `text` to a rescue note that another device has created. The texts have no known base, so this is a
+ * conflict. The note leaves the trash, because whoever moved it there had not seen these lines.
  */
-export function withRescued(document: Document, text: string, at: string): Document {
+export function addRescuedText(document: Document, text: string, at: string): Document {
   const { fromTheirs: changes, needsReview } = union(
     document.text,
     text,
@@ -137,7 +141,7 @@ export function withRescued(document: Document, text: string, at: string): Docum
   if (isIdle(changes)) return document
   const { pending, client } = document
   const header = { ...nextHeader(document), at }
-  const record = needsReview ? withoutSides(revAfter(pending)) : undefined
+  const record = needsReview ? conflictWithoutSides(revAfter(pending)) : undefined
   const added = {
     ...withSteps(document, [{ author: client, changes }]),
     pending: addChanges(pending, header, changes, record),

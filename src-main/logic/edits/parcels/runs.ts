@@ -15,19 +15,19 @@ export type Screen = 'last-run' | 'merge-with-equal-text' | 'merge'
 
 const mergeClockStep = 1_024
 
-/** The clock of the parcels that `client` seals behind these. */
+/** The logical clock for the parcels that `client` appends to `parcels`. */
 export function clockAfter(parcels: readonly Parcel[], client: DeviceId, screen: Screen): number {
   const last = parcels.at(-1)
   if (last === undefined) return 1
   // Keeping the clock keeps one device's typing together in the order.
   if (last.command.client === client && screen !== 'merge-with-equal-text') return last.clock
-  // Once `last` is committed, another device's parcel with its clock would pass for it.
+  // If another device's parcel has the same clock as `last`, clock + 1 would seem to continue that one once `last` is committed.
   const rival = parcels.findLast((each) => each.command.client !== last.command.client)
   if (screen === 'last-run' && rival?.clock !== last.clock) return last.clock + 1
   return (Math.floor(last.clock / mergeClockStep) + 1) * mergeClockStep
 }
 
-/** The end of the run that begins with the parcel `at`. */
+/** The index after the last parcel of the run that begins at `at`. */
 export function runEnd(parcels: readonly Parcel[], at: number): number {
   let end = at + 1
   while (continuesRun(parcels[end - 1] as Parcel, parcels[end])) end++
@@ -41,7 +41,7 @@ export function continuesRun(last: Parcel, next: Parcel | undefined): boolean {
   return next.clock === last.clock + 1 && next.clock % mergeClockStep !== 0
 }
 
-/** A creation and a review choice may have no effect. */
+/** A creation or a review choice is a run of its own, because it may have no effect if another device's comes first. */
 function standsAlone({ command }: Parcel): boolean {
   return command.kind === 'note.create' || (command.kind === 'note.change' && 'resolves' in command)
 }

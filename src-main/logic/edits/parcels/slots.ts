@@ -14,7 +14,10 @@ export function aliasOf(name: string): DeviceId {
   return String(Number(BigInt(`0x${sha256Hex(`alias ${name}`).slice(0, 14)}`) >> 3n) || 1)
 }
 
-/** `isRemoved`: the group has removed its author, which froze the author's last seq. */
+/**
+ * Normally the parcel's own client and seq. If another command took that seq, the parcel gets an alias of its own. If the group has
+ * removed the author (`isRemoved`), it rejects that id, so the author's unapplied parcels are numbered from 1 under one alias.
+ */
 export function slotOf(
   parcel: Parcel,
   note: Pick<Note, 'seqs'> | null,
@@ -27,14 +30,17 @@ export function slotOf(
   return isRemoved && seq > last ? { client: alias(client), seq: seq - last } : { client, seq }
 }
 
-/** Whether a parcel was applied. `assumed`: its slot is used, but it is unknown by which command. */
-export type Standing = 'waiting' | 'applied' | 'assumed' | 'displaced'
+/**
+ * `waiting`: the parcel's slot is free. `applied`: the parcel is in the log. `displaced`: another command took its slot. `assumed`: the
+ * slot is used by an unknown command, probably the parcel.
+ */
+export type ParcelStatus = 'waiting' | 'applied' | 'assumed' | 'displaced'
 
-/** Judges parcels by the applied note alone [G7]. `stamps`: commands that are known to have been applied to it. */
-export function standingIn(
+/** Returns a function that reads a parcel's status from the applied note alone [G7]. `stamps` are commands known to have been applied. */
+export function createStatusReader(
   note: Pick<Note, 'seqs' | 'recent'>,
   stamps: readonly Stamp[],
-): (parcel: Parcel) => Standing {
+): (parcel: Parcel) => ParcelStatus {
   const lasts = Object.entries(note.seqs).map(([client, last]) => ({ ...last, client }))
   const times = new Map<string, string>()
   for (const each of [...stamps, ...note.recent, ...lasts]) {

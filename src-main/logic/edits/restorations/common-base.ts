@@ -1,4 +1,7 @@
-/** [D7] Text that two devices have both brought back belongs in the base of their merge. Otherwise it would be two additions. */
+/**
+ * Chooses the merge base when an edit restores an old version. Text that two devices have both brought back belongs in the base;
+ * otherwise the merge would see two additions, and could keep it twice [D7].
+ */
 import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
 import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
@@ -15,7 +18,7 @@ import { isWord, tokensOf } from '../../../../src-shared/merging/tokens.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { insertedBy } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Texts } from '../rewrites/follow.ts'
-import { concurrentWith, markOf, type Restoration, restorationOf } from './records.ts'
+import { concurrentWith, type Restoration, restorationOf, shortHash } from './records.ts'
 
 /** The base for merging `command`, which gives the text `ours`, and the edits after it. Only a restoration changes it. */
 export function baseAfter(
@@ -27,21 +30,23 @@ export function baseAfter(
   const own = restorationOf(command, restorations)
   if (own === undefined || base === theirs) return base
   const others = concurrentWith(own, restorations)
-  const mark = markOf(ours)
-  // The other restoration may have been undone, or only its record may have arrived.
+  const hash = shortHash(ours)
+  // An equal hash is not enough: the other restoration may have been undone, or only its record may have arrived.
   const isSame =
-    others.some((other) => other.mark === mark) && distance(ours, theirs) <= distance(base, theirs)
+    others.some((other) => other.hash === hash) && distance(ours, theirs) <= distance(base, theirs)
   if (isSame) return ours
   if (kind || isDrawing(ours) || isDrawing(theirs)) return base
   return withSharedLines([base, theirs, ours], others.length > 0 ? isMostlyShared : hasNothingNew)
 }
 
+/** How many UTF-16 units a diff deletes and inserts. */
 function distance(one: string, other: string): number {
   return diff(one, other)
     .filter((section) => typeof section !== 'number')
     .reduce((sum, section) => sum + section[0] + insertedBy(section).length, 0)
 }
 
+/** `returning` are the lines that we restored at one position, `present` those that the other side has there, `pairs` those that match. */
 function isMostlyShared({ pairs, returning, present }: SharedPlace): boolean {
   return 2 * pairs.length > Math.min(returning.length, present.length)
 }
@@ -50,7 +55,7 @@ function hasNothingNew({ pairs, present }: SharedPlace): boolean {
   return pairs.length === present.length
 }
 
-/** The base gets no line that a side lacks, so the merge removes nothing more than before. */
+/** Adds the lines that both sides have added to the base. It gets no line that a side lacks, which the merge would take for a deletion. */
 function withSharedLines(
   [base, theirs, ours]: Texts,
   isShared: (place: SharedPlace) => boolean,
@@ -67,7 +72,6 @@ function withSharedLines(
   return applyEdits(base, edits)
 }
 
-/** Without blank ones. */
 function linesOf(whole: string): readonly Piece[] {
   return Array.from(whole.matchAll(/[^\r\n]+/g), ({ 0: text, index: from }) => {
     return { from, to: from + text.length, text }
@@ -83,7 +87,10 @@ function breaksBefore(text: string, { from }: Piece): string {
 /** Stands in the base for a word in which the sides differ. Both have then changed it, so the merge lists a conflict. */
 const unknownWord = 'ǂǂǂ'
 
-/** Without a tick, so that the tick of either side stays. */
+/**
+ * The base's version of a line that both sides have. If they differ, its checkbox is cleared, so that either side's check mark
+ * survives.
+ */
 function commonLine({ returning: { text }, present }: Counterparts): string {
   if (text === present.text) return text
   const other = new Set(wordsIn(present.text))

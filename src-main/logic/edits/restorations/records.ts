@@ -1,4 +1,7 @@
-/** Which edits of a note were restorations. The records are note fields, which every release stores and replicates without knowing them. */
+/**
+ * Records which edits of a note restored an old version, so that a merge can recognize two devices restoring the same text [D7]. The
+ * records are note fields, which older releases store and replicate without understanding them.
+ */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
@@ -6,28 +9,28 @@ import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { deviceField } from '../rewrites/records.ts'
 
 export interface Restoration {
-  /** Each device has its own, so that concurrent restorations keep their records. */
+  /** The field that holds the record. Each device has its own, so that concurrent restorations do not overwrite each other's. */
   readonly field: string
   /** The time of its text change, which identifies that command. */
   readonly at: string
-  /** The `markOf` the restored text. */
-  readonly mark: string
+  /** The `shortHash` of the restored text. */
+  readonly hash: string
   /** The times of the restorations that its device knew of. */
   readonly seen: readonly string[]
 }
 
 /** Keeps a record within `fieldLengthMax`. The oldest are dropped. */
 export const seenRestorationsMax = 100
-/** Of a note that was created from a backup: the `markOf` its first text. */
+/** In a note that was created from a backup, this field holds the `shortHash` of its first text. */
 export const backupField = 'backupText'
 
 const prefix = 'restored'
 const version = '1'
-const markLength = 8
+const hashLength = 8
 
-/** A short hash, so that no text outlives the versions that held it. */
-export function markOf(text: string): string {
-  return textHash(text).slice(0, markLength)
+/** Records hold a hash instead of the text, so that deleting a note's history leaves none of its text behind. */
+export function shortHash(text: string): string {
+  return textHash(text).slice(0, hashLength)
 }
 
 /** The restorations of all devices, with those in commands that are still pending. */
@@ -41,8 +44,8 @@ export function restorationsIn(
   ]
   return settings.flatMap(({ field, value }) => {
     if (!field.startsWith(prefix)) return []
-    const [format, at = '', mark = '', ...seen] = String(value).split(' ')
-    return format === version ? [{ field, at, mark, seen }] : []
+    const [format, at = '', hash = '', ...seen] = String(value).split(' ')
+    return format === version ? [{ field, at, hash, seen }] : []
   })
 }
 
@@ -50,7 +53,7 @@ export function restorationFields(fields: FieldMap): FieldMap {
   return Object.fromEntries(Object.entries(fields).filter(([field]) => field.startsWith(prefix)))
 }
 
-/** The setting that goes just before the change to `text`, with the same time. */
+/** The field setting that records a restoration of `text`. Queue it just before the text change, with the same time. */
 export function restorationRecord(
   fields: FieldMap,
   device: DeviceId,
@@ -59,7 +62,7 @@ export function restorationRecord(
 ): FieldSetting {
   const times = restorationsIn(fields).map((each) => each.at)
   const seen = times.sort().slice(-seenRestorationsMax)
-  const value = [version, at, markOf(text), ...seen].join(' ')
+  const value = [version, at, shortHash(text), ...seen].join(' ')
   return { field: deviceField(prefix, device), value }
 }
 
@@ -70,11 +73,11 @@ export function restorationOf(
 ): Restoration | undefined {
   if (command.kind !== 'note.change') return undefined
   const found = all.filter(({ at }) => at === command.at)
-  // A device that has joined another group has a new id.
+  // If the device has joined another group since, its field has the name of its former id. The time alone decides then.
   return found.findLast(({ field }) => field === deviceField(prefix, command.client)) ?? found[0]
 }
 
-/** Those of other devices that neither knew of `own` nor were known to it. */
+/** The restorations of other devices that neither knew of `own` nor were known to it. */
 export function concurrentWith(own: Restoration, all: readonly Restoration[]): Restoration[] {
   return all.filter(
     ({ field, at, seen }) =>

@@ -1,11 +1,14 @@
-/** Follows rewrites card by card, so that a repaired link does not bring back a card that another device has deleted. */
+/**
+ * Prepares the three versions of a canvas for a merge: links that a rename rewrote on one side are rewritten in the other versions too,
+ * card by card. Otherwise a repaired link would count as an edit, and bring back a card that another device has deleted.
+ */
 import { type Item, readCanvas, textOf, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { mapThree, type Three } from '../../../../src-shared/merging/three.ts'
 import type { RewriteGraph } from './records.ts'
 
 type Follow = (values: Three<string>) => Three<string>
 
-/** The same array if no card holds a rewrite that the base lacks. */
+/** Returns `texts` itself if no card holds a rewrite that the base lacks. */
 export function followInCards(
   texts: Three<string>,
   graph: RewriteGraph,
@@ -22,6 +25,7 @@ export function followInCards(
   for (const { id } of base.nodes) {
     for (const key of ['text', 'file', 'subpath', 'background']) {
       const values = mapThree(cards, (side) => textOf(side.get(id) ?? {}, key))
+      // If two of the three versions are equal, the merge cannot conflict.
       if (new Set(values).size < values.length) continue
       const followed = key === 'text' ? followInText(values) : followInPath(values, graph)
       if (followed === values) continue
@@ -38,11 +42,12 @@ export function followInCards(
   )
 }
 
-/** The side that was only rewritten counts as unchanged. An edit of the JSON may have replaced the quotes too. */
+/** Gives the base the rewritten path, so that the side which has it counts as unchanged. A record may include the JSON quotes. */
 function followInPath(paths: Three<string>, graph: RewriteGraph): Three<string> {
   const [base, committed, ours] = paths
   const rewritten = [committed, ours].find(
-    (path) => graph.leads(base, path) || graph.leads(JSON.stringify(base), JSON.stringify(path)),
+    (path) =>
+      graph.hasPath(base, path) || graph.hasPath(JSON.stringify(base), JSON.stringify(path)),
   )
   return rewritten === undefined ? paths : [rewritten, committed, ours]
 }

@@ -1,4 +1,7 @@
-/** Applies each side's automatic rewrites to the base and to the other side too, so that a merge sees only what people wrote. */
+/**
+ * A rename rewrites links and tags in other notes automatically. Before a merge, this file applies each side's rewrites to the base and
+ * to the other side too, so that the merge sees only what people wrote. A site is one such link part or tag in a text (sites.ts).
+ */
 
 import { countsOf } from '../../../../src-shared/base/collections.ts'
 import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
@@ -7,22 +10,22 @@ import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
 import { followInCards } from './follow-cards.ts'
 import { type Rewrite, RewriteGraph } from './records.ts'
-import { counterparts, type Site, tagKey, type Version, versionOf } from './sites.ts'
+import { pairSites, type Site, tagKey, type Version, versionOf } from './sites.ts'
 
 export type Texts = readonly [base: string, committed: string, ours: string]
 
 /** What the rewrites did between the base and one side. */
 interface Side extends Version {
-  /** The base's site for each of this side's that no person has changed. */
+  /** Maps each site of this side that no person has changed to its site in the base. */
   readonly origins: ReadonlyMap<Site, Site>
-  /** What became of those sites of the base. */
+  /** Maps those sites of the base to their text on this side. */
   readonly bySite: ReadonlyMap<Site, string>
-  /** What any other site with such a key would have become. */
+  /** The rewritten text by site key, for sites that this side does not have, such as a link that the other side added. */
   readonly byKey: ReadonlyMap<string, string>
 }
 
-/** The same array if neither side holds a rewrite that the base lacks. */
-export function followingRewrites(
+/** Returns `texts` itself if neither side holds a rewrite that the base lacks. */
+export function followRewrites(
   texts: Texts,
   rewrites: readonly Rewrite[],
   kind: DataKind | null,
@@ -39,46 +42,50 @@ function followInMarkdown(texts: Texts, graph: RewriteGraph): Texts {
   const committed = sideOf(base, versionOf(texts[1], graph), graph)
   const ours = sideOf(base, versionOf(texts[2], graph), graph)
 
-  /** Of two renames of a tag or a heading the first in the log wins, and of two renames of a note the later. */
-  const latest = (source: string, first = source, second = source): string => {
+  /** If both sides renamed a tag or a heading, the committed rename (`first`) wins. If both renamed a note, ours (`second`) wins. */
+  const pickRename = (source: string, first = source, second = source): string => {
     if (first === source || second === source) return first === source ? second : first
-    if (graph.leads(second, first)) return first
-    return source.startsWith('#') && !graph.leads(first, second) ? first : second
+    if (graph.hasPath(second, first)) return first
+    return source.startsWith('#') && !graph.hasPath(first, second) ? first : second
   }
-  const ofSite = (site: Site) => {
+  const nameForSite = (site: Site) => {
     const result = ({ bySite, byKey }: Side) => bySite.get(site) ?? byKey.get(site.key)
-    return latest(site.source, result(committed), result(ours))
+    return pickRename(site.source, result(committed), result(ours))
   }
-  const ofKey = (key: string, source: string) =>
-    latest(source, committed.byKey.get(key), ours.byKey.get(key))
-  const ofTag = (tag: string) => ofKey(tagKey(tag), `#${tag}`).slice(1)
+  const nameForKey = (key: string, source: string) =>
+    pickRename(source, committed.byKey.get(key), ours.byKey.get(key))
+  const nameForTag = (tag: string) => nameForKey(tagKey(tag), `#${tag}`).slice(1)
 
-  const followed = (side: Side): string => {
-    // Who has seen a rename uses the old name on purpose.
-    const ofNew = (key: string, source: string) =>
-      side.byKey.has(key) ? source : ofKey(key, source)
+  const rewriteSide = (side: Side): string => {
+    // If this side has the rename and still adds the old name, the user meant that name.
+    const nameForAdded = (key: string, source: string) =>
+      side.byKey.has(key) ? source : nameForKey(key, source)
     const renamed = new Map(
-      propertyTagsOf(base.text).map((tag) => [side.byKey.get(tagKey(tag)), ofTag(tag)]),
+      propertyTagsOf(base.text).map((tag) => [side.byKey.get(tagKey(tag)), nameForTag(tag)]),
     )
-    const ofOwnSite = (site: Site) => {
+    const nameForOwnSite = (site: Site) => {
       const origin = side.origins.get(site)
-      return origin === undefined ? ofNew(site.key, site.source) : ofSite(origin)
+      return origin === undefined ? nameForAdded(site.key, site.source) : nameForSite(origin)
     }
-    const ofOwnTag = (tag: string) =>
-      renamed.get(`#${tag}`) ?? ofNew(tagKey(tag), `#${tag}`).slice(1)
-    return rewritten(side, ofOwnSite, ofOwnTag)
+    const nameForOwnTag = (tag: string) =>
+      renamed.get(`#${tag}`) ?? nameForAdded(tagKey(tag), `#${tag}`).slice(1)
+    return rewriteText(side, nameForOwnSite, nameForOwnTag)
   }
-  const result = [rewritten(base, ofSite, ofTag), followed(committed), followed(ours)] as const
+  const result = [
+    rewriteText(base, nameForSite, nameForTag),
+    rewriteSide(committed),
+    rewriteSide(ours),
+  ] as const
   return result[0] === base.text ? texts : result
 }
 
-function rewritten(
+function rewriteText(
   { text, sites }: Version,
-  ofSite: (site: Site) => string,
-  ofPropertyTag: (tag: string) => string,
+  nameForSite: (site: Site) => string,
+  nameForPropertyTag: (tag: string) => string,
 ): string {
-  const edits = sites.map((site) => ({ from: site.from, to: site.to, insert: ofSite(site) }))
-  return applyEdits(text, [...tagsPropertyEdits(text, ofPropertyTag), ...edits])
+  const edits = sites.map((site) => ({ from: site.from, to: site.to, insert: nameForSite(site) }))
+  return applyEdits(text, [...tagsPropertyEdits(text, nameForPropertyTag), ...edits])
 }
 
 function sideOf(base: Version, side: Version, graph: RewriteGraph): Side {
@@ -87,16 +94,16 @@ function sideOf(base: Version, side: Version, graph: RewriteGraph): Side {
   const byKey = new Map<string, string>()
   const unchanged = new Set<string>()
   const grown = grownFamilies(base, side)
-  for (const [site, now] of counterparts(base, side)) {
+  for (const [site, now] of pairSites(base, side)) {
     // A label follows only together with its destination.
     const mayFollow =
       grown.has(site.family) &&
       (site.destination === undefined || site.destination !== now.destination)
-    // A label whose link was turned elsewhere counts as new.
+    // A label whose link now has another destination counts as new.
     if (site.source === now.source && site.key !== now.key && site.destination !== undefined)
       continue
     if (site.source === now.source) unchanged.add(site.key)
-    else if (!mayFollow || !graph.leads(site.source, now.source)) continue
+    else if (!mayFollow || !graph.hasPath(site.source, now.source)) continue
     else if (!byKey.has(site.key)) byKey.set(site.key, now.source)
     origins.set(now, site)
     bySite.set(site, now.source)
@@ -105,7 +112,7 @@ function sideOf(base: Version, side: Version, graph: RewriteGraph): Side {
   const after = propertyTagsOf(side.text)
   const added = after.filter((tag) => !before.includes(tag))
   for (const tag of before) {
-    const successor = added.find((each) => graph.leads(`#${tag}`, `#${each}`))
+    const successor = added.find((each) => graph.hasPath(`#${tag}`, `#${each}`))
     if (after.includes(tag) && !byKey.has(tagKey(tag))) unchanged.add(tagKey(tag))
     else if (successor !== undefined && !byKey.has(tagKey(tag))) {
       byKey.set(tagKey(tag), `#${successor}`)
@@ -115,7 +122,10 @@ function sideOf(base: Version, side: Version, graph: RewriteGraph): Side {
   return { ...side, origins, bySite, byKey }
 }
 
-/** Deleting or reordering lines can put one name in the place of another, but only a rewrite gives more of a name. */
+/**
+ * The families in which some name occurs more often on this side than in the base. Only they can have been rewritten: deleting or
+ * reordering lines can put one name in the place of another, but adds no occurrence.
+ */
 function grownFamilies(base: Version, side: Version): ReadonlySet<string> {
   const left = countsOf(base.sites.map(({ source }) => source))
   const grown = new Set<string>()

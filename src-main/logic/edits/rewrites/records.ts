@@ -1,6 +1,6 @@
 /**
- * What Quire has rewritten in a note by itself, so that a merge can tell it from what a person wrote. The records are note fields,
- * which every release stores and replicates without knowing them.
+ * Records the links and tags that renames have rewritten in a note, so that a merge can tell them from what a person wrote. The records
+ * are note fields, which older releases store and replicate without understanding them.
  */
 import { pushTo } from '../../../../src-shared/base/collections.ts'
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
@@ -9,10 +9,10 @@ import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replic
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { folded } from '../../../../src-shared/notes/scope.ts'
 
-/** The `markOf` a link's path or heading, a label or a `#tag`, and that of what replaced it. */
+/** The marks (short hashes) of the old and the new text of a link's path, heading or label, or of a `#tag`. */
 export type Rewrite = readonly [before: string, after: string]
 
-/** For one note and device, so that the field stays within `fieldLengthMax`. The oldest are dropped. */
+/** The most records per note and device, so that the field stays within `fieldLengthMax`. The oldest are dropped. */
 export const rewritesMax = 300
 
 /** A collision is harmless by itself: a rewrite counts only where the texts show that it took place. */
@@ -20,7 +20,7 @@ const markLength = 6
 const prefix = 'rewrites'
 const record = new RegExp(`([0-9a-f]{${markLength}})([0-9a-f]{${markLength}})`, 'g')
 
-/** A hash, so that no text outlives the versions that held it. */
+/** Records hold a hash instead of the text, so that deleting a note's history leaves none of its text behind. */
 function markOf(source: string): string {
   return textHash(folded(source)).slice(0, markLength)
 }
@@ -34,18 +34,20 @@ export function rewritesIn(
   for (const command of pending) {
     if (command.kind === 'note.set') values.set(command.field, command.value ?? '')
   }
-  return [...values].flatMap(([field, value]) => (field.startsWith(prefix) ? decoded(value) : []))
+  return [...values].flatMap(([field, value]) =>
+    field.startsWith(prefix) ? decodeRewrites(value) : [],
+  )
 }
 
 /** The setting that adds these replacements. Each device has its own field, so that concurrent rewrites keep all their records. */
-export function recording(
+export function recordRewrites(
   fields: FieldMap,
   device: DeviceId,
   replaced: readonly (readonly [before: string, after: string])[],
 ): FieldSetting {
   const field = deviceField(prefix, device)
   const added = replaced.map(([before, after]) => markOf(before) + markOf(after))
-  const earlier = decoded(fields[field] ?? '').map((marks) => marks.join(''))
+  const earlier = decodeRewrites(fields[field] ?? '').map((marks) => marks.join(''))
   return { field, value: [...new Set([...added, ...earlier])].slice(0, rewritesMax).join('') }
 }
 
@@ -56,7 +58,7 @@ export function stepRecord(step: string): readonly [before: string, after: strin
 
 export function hasStep(fields: FieldMap, device: DeviceId, step: string): boolean {
   const [first, second] = stepRecord(step).map(markOf)
-  return decoded(fields[deviceField(prefix, device)] ?? '').some(
+  return decodeRewrites(fields[deviceField(prefix, device)] ?? '').some(
     ([before, after]) => before === first && after === second,
   )
 }
@@ -67,14 +69,14 @@ export function deviceField(start: string, device: DeviceId): string {
   return start + letters.slice(0, 8)
 }
 
-function decoded(value: FieldMap[string]): readonly Rewrite[] {
+function decodeRewrites(value: FieldMap[string]): readonly Rewrite[] {
   return Array.from(String(value).matchAll(record), ([, before = '', after = '']) => [
     before,
     after,
   ])
 }
 
-/** The records as a graph of marks. */
+/** The records as a directed graph, with an edge from the mark of each old name to that of its new name. */
 export class RewriteGraph {
   readonly #next = new Map<string, string[]>()
   readonly #families = new Map<string, string>()
@@ -89,18 +91,20 @@ export class RewriteGraph {
     }
     for (const mark of neighbors.keys()) {
       if (this.#families.has(mark)) continue
-      for (const member of reached(neighbors, mark)) this.#families.set(member, mark)
+      for (const member of findReachable(neighbors, mark)) this.#families.set(member, mark)
     }
   }
 
-  /** The same for all sources that rewrites connect; undefined for one that none has touched. */
+  /** An id that is shared by all names which rewrites connect. Undefined for a name that is in no record. */
   familyOf(source: string): string | undefined {
     return this.#families.get(this.#markOf(source))
   }
 
   /** Whether one rewrite, or several in a row, turn `before` into `after`. */
-  leads(before: string, after: string): boolean {
-    return before !== after && reached(this.#next, this.#markOf(before)).has(this.#markOf(after))
+  hasPath(before: string, after: string): boolean {
+    return (
+      before !== after && findReachable(this.#next, this.#markOf(before)).has(this.#markOf(after))
+    )
   }
 
   #markOf(source: string): string {
@@ -110,8 +114,8 @@ export class RewriteGraph {
   }
 }
 
-/** In one step or more. */
-function reached(edges: ReadonlyMap<string, readonly string[]>, start: string): Set<string> {
+/** The marks that can be reached from `start` over one edge or more. */
+function findReachable(edges: ReadonlyMap<string, readonly string[]>, start: string): Set<string> {
   const marks = new Set(edges.get(start))
   for (const mark of marks) for (const next of edges.get(mark) ?? []) marks.add(next)
   return marks

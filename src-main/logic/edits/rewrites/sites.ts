@@ -1,4 +1,4 @@
-/** Finds the links and tags in a text that a rewrite may have changed, and matches them between two versions. */
+/** Finds the sites of a text: the links and tags that a rename may have rewritten. Also pairs the sites of two versions of the text. */
 import { decodePercents } from '../../../../src-shared/markdown/destination.ts'
 import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
@@ -12,11 +12,13 @@ import type { RewriteGraph } from './records.ts'
 
 /** A link's path or label; or, with its `#`, a link's heading or a tag. */
 export interface Site extends Span {
+  /** The site's text. */
   readonly source: string
   /** Equal for sites that a rename rewrites alike. */
   readonly key: string
   /** For a label, the destination of its link. */
   readonly destination?: string
+  /** Equal for all old and new names of one thing. */
   readonly family: string
   /** Where it begins in `masked`. */
   readonly maskedAt: number
@@ -30,7 +32,7 @@ export interface Version {
 }
 
 interface Occurrence extends Span, Pick<Site, 'key' | 'destination'> {
-  /** For a heading, what stands for the linked note. The same words in a link to another are unrelated. */
+  /** For a heading, identifies the linked note. The same heading in a link to another note is unrelated. */
   readonly note?: string
 }
 
@@ -92,7 +94,7 @@ function lettersOf(words: string): string {
 }
 
 /** Maps each site of `base` to the site at the same position in `side`, or in the same line if that line was moved. */
-export function counterparts(base: Version, side: Version): ReadonlyMap<Site, Site> {
+export function pairSites(base: Version, side: Version): ReadonlyMap<Site, Site> {
   const pairs = new Map<Site, Site>()
   if (base.sites.length === 0 || side.sites.length === 0) return pairs
   const unpaired = new Map(side.sites.map((site) => [site.maskedAt, site]))
@@ -116,7 +118,7 @@ export function counterparts(base: Version, side: Version): ReadonlyMap<Site, Si
   return pairs
 }
 
-/** On each side of a site, in UTF-16 units. */
+/** How much of a line is compared on each side of a site, in UTF-16 units. */
 const lineLengthMax = 200
 
 function lineOf({ masked }: Version, { maskedAt }: Site): string {

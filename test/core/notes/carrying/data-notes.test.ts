@@ -9,7 +9,7 @@ import { withRewrites } from '../../../../src-main/core/notes/writes/rewrites.ts
 import { planMerge } from '../../../../src-main/core/notes/writes/text-edits.ts'
 import { carriedConflictsOf } from '../../../../src-main/features/history/carried-conflicts.ts'
 import { openDocument } from '../../../../src-main/logic/edits/opening.ts'
-import { bury } from '../../../../src-main/logic/edits/rejected-commands.ts'
+import { rescuePurged } from '../../../../src-main/logic/edits/rejected-commands.ts'
 import { noOffload } from '../../../../src-main/logic/scheduling/offload.ts'
 import { readCanvas, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { adding, removing, selectionOf, setting } from '../../../../src-shared/canvas/edits.ts'
@@ -209,7 +209,7 @@ test('a pending canvas whose note is not replayed yet is written and rescued as 
   await stage.write(a, () => board(50))
   const { pending } = a.documents.get(id)
   const document = openDocument({ noteId: id, client: a.id, note: null, pending, version: 0 })
-  expect(bury(document).commands[0].fields).toEqual({ dataKind: 'canvas' })
+  expect(rescuePurged(document).commands[0].fields).toEqual({ dataKind: 'canvas' })
   const { work, args, finish } = planMerge(document, { base: board(5), body: board(15) }, 1).value
   const { text } = finish(document, work(...args), stage.note.updatedAt).value
   expect(nodeValues(text, 'text')).toEqual(['Dose 50 mg\nDose 15 mg'])

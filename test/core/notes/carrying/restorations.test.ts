@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest'
 import {
   backupField,
-  markOf,
   restorationRecord,
   restorationsIn,
   seenRestorationsMax,
+  shortHash,
 } from '../../../../src-main/logic/edits/restorations/records.ts'
 import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
 import { fieldLengthMax, recentChangesMax } from '../../../../src-shared/notes/replicated/limits.ts'
@@ -48,7 +48,7 @@ describe.each(Object.entries(ways))('%s', (_, meet) => {
     await stage.lead(a, b, home)
     for (const device of [a, b, home]) device.led(false)
     const restore = ({ writes }, body: string) => {
-      const note = { ...blank, body, createdAt, fields: { [backupField]: markOf(body) } }
+      const note = { ...blank, body, createdAt, fields: { [backupField]: shortHash(body) } }
       return damaged === null ? writes.create(note, now, id) : writes.restoreText(id, body, now)
     }
     for (const device of [a, b]) {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { linePauseMs } from '../../../../src-main/core/notes/carrying/typing.ts'
 import { mapPosition } from '../../../../src-main/logic/edits/text.ts'
-import { missedSince } from '../../../../src-main/logic/edits/window-steps.ts'
+import { stepsSince } from '../../../../src-main/logic/edits/window-steps.ts'
 import { replacing } from '../../../../src-shared/notes/replicated/splice.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
 import { id, Stage } from './stage.ts'
@@ -25,7 +25,7 @@ function typist(device, start: number, sentence: string) {
     isDone: () => typed === sentence.length,
     key(): void {
       const document = device.documents.get(id)
-      for (const { changes } of missedSince(document, version)) {
+      for (const { changes } of stepsSince(document, version)) {
         cursor = mapPosition(changes, cursor, -1)
       }
       const changes = replacing(document.text.length, cursor, cursor++, sentence[typed++])

@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import { threadTriesMax } from '../../../../src-main/core/notes/writes/planned-edit.ts'
-import { rebased } from '../../../../src-main/logic/edits/rebase.ts'
+import { rebaseEdit } from '../../../../src-main/logic/edits/rebase.ts'
 import { noOffload, type Offload } from '../../../../src-main/logic/scheduling/offload.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
@@ -135,7 +135,7 @@ test('a write whose thread returns after the device has closed is not reported a
   onTestFinished(() => house.close())
   let whileWorking = async (): Promise<void> => undefined
   const run: Offload['run'] = async (work, ...args) => {
-    if (Object.is(work, rebased)) await whileWorking()
+    if (Object.is(work, rebaseEdit)) await whileWorking()
     return work(...args)
   }
   const device = await house.start('Laptop', undefined, {
