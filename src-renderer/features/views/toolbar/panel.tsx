@@ -1,9 +1,9 @@
 import type { LucideIcon } from 'lucide-react'
-import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef } from 'react'
+import { type ReactNode, useEffectEvent, useLayoutEffect, useState } from 'react'
 import { classes } from '../../../ui/button.tsx'
 import { formatNumber } from '../../../ui/number-format.ts'
 import { useClosedByBack } from '../../../ui/overlays.ts'
-import { visibleBottom } from '../../../ui/visible-area.ts'
+import { Anchored, focusFirst } from '../../../ui/popup.tsx'
 import './panel.css'
 
 interface PanelButtonProps {
@@ -24,11 +24,11 @@ interface PanelButtonProps {
 /** A button of the toolbar, and the panel that it opens. */
 export function PanelButton(props: PanelButtonProps) {
   const { label, text = label, icon: Icon, className, count = 0, isOpen, onToggle } = props
-  const button = useRef<HTMLButtonElement>(null)
+  const [button, setButton] = useState<HTMLElement | null>(null)
   return (
     <>
       <button
-        ref={button}
+        ref={setButton}
         type="button"
         className={classes('base-button', className, count > 0 && 'is-set')}
         title={label}
@@ -43,7 +43,7 @@ export function PanelButton(props: PanelButtonProps) {
         {count > 0 ? <small> {formatNumber(count)}</small> : null}
         {props.after}
       </button>
-      {isOpen ? (
+      {isOpen && button !== null ? (
         <Panel label={label} className={className} button={button} onClose={() => onToggle(false)}>
           {props.children}
         </Panel>
@@ -53,52 +53,33 @@ export function PanelButton(props: PanelButtonProps) {
 }
 
 interface PanelProps extends Pick<PanelButtonProps, 'label' | 'className' | 'children'> {
-  readonly button: RefObject<HTMLButtonElement | null>
+  readonly button: HTMLElement
   readonly onClose: () => void
 }
 
-/** Between the panel and its button or the window's edge, in CSS pixels. */
-const gap = 6
-/** With less room below its button, the panel opens upwards if there is more there. */
-const roomMin = 280
-
-/** It stays within the view's width if it fits there. */
-function place(panel: HTMLElement, button: HTMLElement): void {
-  const { left, top, bottom } = button.getBoundingClientRect()
-  const frame = (button.closest('.base') ?? button).getBoundingClientRect()
-  const above = top - 2 * gap
-  const below = visibleBottom() - bottom - 2 * gap
-  const isBelow = below >= Math.min(above, roomMin)
-  const { style, offsetWidth } = panel
-  style.left = `${Math.max(gap, Math.min(left, frame.right - offsetWidth, innerWidth - offsetWidth - gap))}px`
-  style.top = isBelow ? `${bottom + gap}px` : 'auto'
-  style.bottom = isBelow ? 'auto' : `${innerHeight - top + gap}px`
-  style.maxHeight = `${Math.min(isBelow ? below : above, 560)}px`
+/** How far a panel moves left from its button, to stay within the view's width. */
+function offsetWithinView(button: HTMLElement, width: number): number {
+  const view = (button.closest('.base') ?? button).getBoundingClientRect()
+  return Math.min(0, view.right - width - button.getBoundingClientRect().left)
 }
 
 function Panel({ label, className, button, onClose, children }: PanelProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const close = useRef(onClose)
-  close.current = onClose
+  const [panel, setPanel] = useState<HTMLElement | null>(null)
   useClosedByBack(onClose)
-  useEffect(() => {
-    const panel = box.current
-    const anchor = button.current
-    if (panel === null || anchor === null) return
+  const closeOutside = useEffectEvent(({ target }: Event): void => {
+    if (![panel, button].some((part) => part?.contains(target as Node))) onClose()
+  })
+  useLayoutEffect(() => {
+    if (panel === null) return
     let frame = 0
-    // The text around the view may move it at any time, and the editor may take it out of the page and put it back.
-    const follow = (): void => {
-      const isHidden = panel.isConnected && !panel.matches(':popover-open')
-      if (isHidden) panel.showPopover()
-      place(panel, anchor)
-      if (isHidden)
-        (panel.querySelector<HTMLElement>('[data-first]') ?? panel).focus({ preventScroll: true })
-      frame = requestAnimationFrame(follow)
+    // The editor may take the view out of the page and put it back, which closes a popover without an event.
+    const keepOpen = (): void => {
+      frame = requestAnimationFrame(keepOpen)
+      if (!panel.isConnected || panel.parentElement?.matches(':popover-open')) return
+      panel.parentElement?.showPopover()
+      focusFirst(panel)
     }
-    follow()
-    const closeOutside = ({ target }: Event): void => {
-      if (![panel, anchor].some((part) => part.contains(target as Node))) close.current()
-    }
+    keepOpen()
     const listening = new AbortController()
     const options = { capture: true, signal: listening.signal }
     addEventListener('pointerdown', closeOutside, options)
@@ -106,31 +87,31 @@ function Panel({ label, className, button, onClose, children }: PanelProps) {
     return () => {
       cancelAnimationFrame(frame)
       listening.abort()
+      if (panel.contains(document.activeElement)) button.focus({ preventScroll: true })
     }
-  }, [button])
-  useLayoutEffect(() => {
-    const panel = box.current
-    const anchor = button.current
-    return () => {
-      if (panel?.contains(document.activeElement)) anchor?.focus({ preventScroll: true })
-    }
-  }, [button])
+  }, [panel, button])
   return (
-    <div
-      ref={box}
+    <Anchored
+      anchor={button}
       popover="manual"
-      role="dialog"
-      aria-label={label}
-      tabIndex={-1}
-      className={classes('base-panel', className)}
-      onKeyDown={(event) => {
-        if (event.key !== 'Escape') return
-        event.preventDefault()
-        event.stopPropagation()
-        onClose()
-      }}
+      roomMin="280px"
+      alignOffset={({ positioner }) => offsetWithinView(button, positioner.width)}
     >
-      {children}
-    </div>
+      <div
+        ref={setPanel}
+        role="dialog"
+        aria-label={label}
+        tabIndex={-1}
+        className={classes('base-panel', className)}
+        onKeyDown={(event) => {
+          if (event.key !== 'Escape') return
+          event.preventDefault()
+          event.stopPropagation()
+          onClose()
+        }}
+      >
+        {children}
+      </div>
+    </Anchored>
   )
 }

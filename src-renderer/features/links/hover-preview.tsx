@@ -3,6 +3,7 @@
 import { syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
+import { createRoot } from 'react-dom/client'
 import { anchorOf, linkNameOf } from '../../../src-shared/links/note-links.ts'
 import { linkInValue } from '../../../src-shared/markdown/front-matter-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
@@ -17,8 +18,6 @@ import { type ContentPorts, linkedContent } from './linked-content.ts'
 const restMs = 450
 /** Time to move the pointer from the link into the preview. */
 const leaveMs = 250
-/** Between the preview and the link or the window's edge, in pixels. */
-const gap = 8
 
 export function hoverPreview(ports: ContentPorts): Extension {
   return scopedPlugin((view, signal) => {
@@ -41,19 +40,25 @@ export function hoverPreview(ports: ContentPorts): Extension {
       const name = link === null ? null : linkNameOf(link)
       if (link === null || name === null) return
       const target = await ports.store.resolve(noteOf(view.state), name)
+      const { Anchored } = await import('../../ui/popup.tsx')
       if (target === null || hovered !== anchor || !anchor.isConnected) return
       const content = linkedContent(ports, view, { target, anchor: anchorOf(link) }, [])
       const box = element('div', 'link-preview', [content.element])
       box.role = 'tooltip'
       box.addEventListener('mouseenter', () => clearTimeout(timer))
       box.addEventListener('mouseleave', leave)
-      const clicked = ({ target }: Event) => (target as Element).closest('[role=link]') && leave()
-      box.addEventListener('click', clicked, true)
-      document.body.append(box)
-      position(box, anchor.getBoundingClientRect())
+      const onClick = ({ target }: Event) => (target as Element).closest('[role=link]') && leave()
+      box.addEventListener('click', onClick, true)
+      // The editor may redraw the link while the preview is open.
+      const rect = anchor.getBoundingClientRect()
+      const at = { getBoundingClientRect: () => rect }
+      const host = document.body.appendChild(element('div', ''))
+      const root = createRoot(host)
+      root.render(<Anchored ref={(parent) => parent?.append(box)} anchor={at} roomMin="40vh" />)
       close = () => {
         content.destroy()
-        box.remove()
+        queueMicrotask(() => root.unmount())
+        host.remove()
       }
     }
     const moved = ({ target, buttons }: MouseEvent): void => {
@@ -86,15 +91,4 @@ function linkBehind(view: EditorView, anchor: Element): MarkdownLink | null {
   const inner = syntaxTree(view.state).resolveInner(view.posAtDOM(anchor), 1)
   const node = closestNode(inner, 'WikiLink', 'WikiEmbed', 'Link')
   return node && linkOf(view.state, node)
-}
-
-/** Below the link, or above it if there is more room. */
-function position(box: HTMLElement, { left, top, bottom }: DOMRect): void {
-  const above = top - 2 * gap
-  const below = innerHeight - bottom - 2 * gap
-  const isBelow = below >= Math.min(above, innerHeight / 2.5)
-  box.style.left = `${Math.max(gap, Math.min(left - gap, innerWidth - box.offsetWidth - gap))}px`
-  box.style.setProperty('--room', `${isBelow ? below : above}px`)
-  if (isBelow) box.style.top = `${bottom + gap}px`
-  else box.style.bottom = `${innerHeight - top + gap}px`
 }
