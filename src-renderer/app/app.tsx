@@ -1,6 +1,8 @@
-import { ChevronLeft, List, Menu, PanelLeftOpen } from 'lucide-react'
-import { type ReactNode, useEffect, useLayoutEffect } from 'react'
+import { ChevronLeft, List, Menu, MonitorSmartphone, PanelLeftOpen, Upload } from 'lucide-react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
+import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { listedMembers, useStatusStore } from '../bridge/status.ts'
 import { type Commands, provideCommands, useCommands, withKeys } from '../commands/commands.ts'
 import { keysIn, listenForCommands } from '../commands/keys.ts'
 import { DevicesScreen } from '../features/devices/devices-screen.tsx'
@@ -13,7 +15,8 @@ import { FailureStrip } from '../features/status/failure-strip.tsx'
 import { Locked } from '../features/status/locked.tsx'
 import { TroubleLine } from '../features/status/trouble-line.tsx'
 import { EditedInTrashBanner } from '../features/trash/edited-banner.tsx'
-import { IconButton } from '../ui/button.tsx'
+import { useNoteStore } from '../notes/notes-store.ts'
+import { Button, IconButton } from '../ui/button.tsx'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { OpenDialog } from '../ui/dialogs.tsx'
 import { NoticeBar } from '../ui/notice.tsx'
@@ -21,18 +24,18 @@ import { useSelected, useStore } from '../ui/store.ts'
 import { isTouch } from '../ui/touch.ts'
 import { type Feature, provideFeatures, Slot } from '../workspace/feature.tsx'
 import { isListDisplaced, useLayout, visiblePanes } from '../workspace/layout-store.ts'
+import { displayTitle } from '../workspace/open-button.tsx'
 import type { Services } from '../workspace/services.ts'
 import { useTrail } from '../workspace/trail.ts'
 import { usePane } from '../workspace/workspace.ts'
 import { WorkspaceView } from '../workspace/workspace-view.tsx'
 import { providersOf } from './create-services.ts'
-import { FirstRun } from './first-run.tsx'
 import { Panes } from './layout.tsx'
 import { followNativeMenus } from './native-menus.ts'
-import { NoticeNote } from './notice-note.tsx'
 import { ReminderNotices } from './reminder-notices.tsx'
 import { Sidebar } from './sidebar.tsx'
 import { UndeliveredKeys, UndeliveredNotice } from './undelivered-keys.tsx'
+import './first-run.css'
 
 interface AppProps {
   readonly services: Services
@@ -184,5 +187,42 @@ function Back({ toNotes }: { readonly toNotes?: boolean }) {
     >
       <ChevronLeft size={20} aria-hidden />
     </IconButton>
+  )
+}
+
+/** Offers two ways to get existing notes into the app, until there is a first note. */
+function FirstRun() {
+  const { has, run } = useCommands()
+  const store = useNoteStore()
+  const isEmpty = useSelected(store, ({ phase, byId }) => phase !== 'loading' && byId.size === 0)
+  const isAlone = useSelected(useStatusStore(), (status) => listedMembers(status).length <= 1)
+  if (!isEmpty || !has('files.import')) return null
+  return (
+    <div className="first-run">
+      <p>{t('Already have notes somewhere else?')}</p>
+      <Button variant="quiet" onClick={() => run('files.import')}>
+        <Upload size={15} aria-hidden /> {t('Import notes')}
+      </Button>
+      <Button variant="quiet" onClick={() => run(isAlone ? 'devices.open' : 'devices.add')}>
+        <MonitorSmartphone size={15} aria-hidden />{' '}
+        {isAlone ? t('Join your other devices') : t('Add a device')}
+      </Button>
+    </div>
+  )
+}
+
+/** Names the note that a notice is about. The name stays as it was first shown, or a screen reader would repeat the notice. */
+function NoticeNote({ id }: { readonly id: NoteId }) {
+  const current = useSelected(useNoteStore(), ({ byId }) => byId.get(id)?.title)
+  const shown = useRef(current)
+  shown.current ??= current
+  if (shown.current === undefined) return null
+  const name = displayTitle(shown.current)
+  return (
+    <>
+      <strong className="notice-subject" title={name}>
+        {name}
+      </strong>{' '}
+    </>
   )
 }

@@ -9,6 +9,8 @@ import {
   highlightSpecialChars,
   keymap,
   placeholder,
+  ViewPlugin,
+  type ViewUpdate,
 } from '@codemirror/view'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { element } from '../markdown/element.ts'
@@ -33,7 +35,6 @@ import { editorPhrases } from './phrases.ts'
 import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
 import { shortenedLines } from './shortened-lines.ts'
-import { steadyCursor } from './steady-cursor.ts'
 import { withRecurrence } from './task-checking.ts'
 
 // On Android, CodeMirror would take input through an EditContext. The DOM then gets no composition events, on which the session, the
@@ -130,3 +131,23 @@ const closed = [
   // A text that cannot be edited can still be reached and read by keyboard.
   EditorView.contentAttributes.of({ 'aria-readonly': 'true' }),
 ]
+
+/** The blinking starts when the cursor has rested this long, in ms. */
+const cursorRestMs = 400
+
+/**
+ * The cursor does not blink while it moves. CodeMirror would start a new animation at each key, which costs the browser
+ * further frames.
+ */
+const steadyCursor = ViewPlugin.define(({ scrollDOM: { classList } }) => {
+  let timer: ReturnType<typeof setTimeout> | undefined
+  return {
+    update: ({ selectionSet }: ViewUpdate): void => {
+      if (!selectionSet) return
+      classList.toggle('is-cursor-moving', true)
+      clearTimeout(timer)
+      timer = setTimeout(() => classList.remove('is-cursor-moving'), cursorRestMs)
+    },
+    destroy: () => clearTimeout(timer),
+  }
+})

@@ -18,7 +18,6 @@ import {
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { throttled } from '../ui/throttle.ts'
-import { loadNotes } from './load-notes.ts'
 import { NoteMap } from './note-map.ts'
 
 export interface NotesStoreState {
@@ -155,3 +154,20 @@ function isTypedFurther(before: NoteSummary | undefined, after: NoteSummary): bo
 }
 
 export const [useNoteStore, provideNoteStore] = createService<NotesStore>()
+
+/**
+ * The summaries of these notes, or of all. They come in parts, so that neither the window nor the device is busy for long, and
+ * keys and other calls get their turn in between.
+ */
+async function loadNotes(
+  bridge: Pick<WindowBridge, 'call'>,
+  only?: readonly NoteId[],
+): Promise<Map<NoteId, NoteSummary>> {
+  const all = only ?? (await bridge.call('notes/ids', { dataNotes: true }))
+  const byId = new Map<NoteId, NoteSummary>()
+  for (let at = 0; at < all.length; at += summariesPerRequestMax) {
+    const ids = all.slice(at, at + summariesPerRequestMax)
+    for (const note of await bridge.call('notes/summaries', { ids })) byId.set(note.id, note)
+  }
+  return byId
+}

@@ -6,11 +6,11 @@ import { applyAppearance } from '../features/settings/appearance.ts'
 import type { Feature } from '../workspace/feature.tsx'
 import type { Services } from '../workspace/services.ts'
 import { phoneFeature } from './feature.tsx'
-import { answerFileRequests } from './file-answers.ts'
 import { followGuest } from './guest-status.ts'
 import { isPlaced, standalone, stayInBrowser } from './home-screen.ts'
 import { lockPage } from './page-lock.ts'
 import { countRestarts } from './restarts.ts'
+import type { FileRequest } from './service-worker/messages.ts'
 import { Elsewhere, HomeScreenFirst, Installing, NotInstalled, Setup } from './setup-screens.tsx'
 import { shareFile } from './share-sheet.tsx'
 import { keepShared } from './shared-text.ts'
@@ -82,4 +82,19 @@ function askForHomeScreen(screen: Root): Promise<unknown> {
     standalone.addEventListener('change', resolve)
     screen.render(<HomeScreenFirst onSkip={skip} />)
   })
+}
+
+/** Gives the service worker the attachments that it is asked for. Only the engine's worker may read the storage. */
+function answerFileRequests(bridge: Pick<WindowBridge, 'call'>): void {
+  /** A player asks for one range after another. */
+  let last: { readonly hash: string; readonly blob: Blob } | null = null
+  const read = async (hash: string): Promise<Blob | null> => {
+    if (last?.hash === hash) return last.blob
+    const file = await bridge.call('guest/file', { hash }).catch(() => null) // shown as a missing file
+    if (file === null) return null
+    last = { hash, blob: new Blob([file.bytes], { type: file.type }) }
+    return last.blob
+  }
+  navigator.serviceWorker.onmessage = async ({ data, ports }: MessageEvent<FileRequest>) =>
+    ports[0]?.postMessage(await read(data.hash))
 }

@@ -1,6 +1,8 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairedGuest } from '../../src-shared/ipc/guest.ts'
+import { undeliveredText } from '../app/undelivered-keys.tsx'
 import { provideBadgeRules } from '../notes/badge.tsx'
+import { holdsText, undelivered } from '../ui/held-keys/held-keys.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import type { Feature } from '../workspace/feature.tsx'
 import type { Services } from '../workspace/services.ts'
@@ -11,7 +13,6 @@ import { ShareDialog } from './share-dialog.tsx'
 import { shareCurrentNote } from './share-note.ts'
 import { waitingShared } from './shared-text.ts'
 import { SyncLine } from './sync-line.tsx'
-import { keepUndelivered } from './undelivered-draft.ts'
 import type { Updates } from './updates.ts'
 
 interface Engine {
@@ -81,4 +82,31 @@ function whilePaired(status: GuestStore): Readable<PairedGuest> {
 
 async function isStorageKept(): Promise<boolean> {
   return (await navigator.storage?.persist?.().catch(() => false)) ?? false
+}
+
+const undeliveredKey = 'undelivered'
+
+/** A phone ends a hidden page without asking. Text that is held or offered then is kept as a draft, which the next page offers [V36]. */
+function keepUndelivered({ drafts, editRecovery }: Services): void {
+  const store = (): void => {
+    const text = undeliveredText()
+    // Keys that have reached their note leave the draft.
+    editRecovery.now()
+    if (text === '') drafts.discard(undeliveredKey)
+    else
+      drafts.type(
+        undeliveredKey,
+        { note: null, field: { kind: 'other', label: t('Typed text') } },
+        text,
+      )
+    void drafts.flush()
+  }
+  /** A moment later, when keys that were given up are on offer. */
+  const follow = (): void => {
+    if (drafts.get().has(undeliveredKey)) queueMicrotask(store)
+  }
+  document.addEventListener('visibilitychange', store)
+  addEventListener('pagehide', store)
+  holdsText.subscribe(follow)
+  undelivered.subscribe(follow)
 }

@@ -1,15 +1,16 @@
+import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import { classes } from '../ui/button.tsx'
+import { useCommands } from '../commands/commands.ts'
+import { classes, IconButton } from '../ui/button.tsx'
 import type { Provider } from '../ui/service.ts'
 import { Splitter } from '../ui/splitter.tsx'
 import { tryToStore } from '../ui/storage.ts'
 import { createStore, useStore } from '../ui/store.ts'
 import { type PageProps, useFeatures } from './feature.tsx'
-import { HistoryButtons } from './history-buttons.tsx'
 import { TabBar, tabId } from './tab-bar.tsx'
-import { activeTab, allTabs, type Pane } from './tabs.ts'
+import { activeTab, allTabs, type Pane, type Tab } from './tabs.ts'
 import { providePane, useWorkspace, type Workspace } from './workspace.ts'
 import './workspace.css'
 
@@ -142,4 +143,29 @@ function PaneSplitter() {
 
 function bounded(share: number): number {
   return Math.min(shares.max, Math.max(shares.min, share || shares.usual))
+}
+
+function HistoryButtons({ tab }: { readonly tab: Tab }) {
+  const { keysOf } = useCommands()
+  const workspace = useWorkspace()
+  return (
+    <div className="history-buttons">
+      <IconButton
+        label={t('Go back')}
+        keys={keysOf('go.back')}
+        blocked={workspace.canGo(tab, -1) ? null : t('There is nothing to go back to.')}
+        onClick={() => workspace.go(-1)}
+      >
+        <ArrowLeft size={16} aria-hidden />
+      </IconButton>
+      <IconButton
+        label={t('Go forward')}
+        keys={keysOf('go.forward')}
+        blocked={workspace.canGo(tab, 1) ? null : t('There is nothing to go forward to.')}
+        onClick={() => workspace.go(1)}
+      >
+        <ArrowRight size={16} aria-hidden />
+      </IconButton>
+    </div>
+  )
 }

@@ -2,6 +2,7 @@
  * Draws tables as grids. The rows are the note's own lines, laid out by CSS with their pipes hidden, so a cell holds no text of its
  * own: typing, composition, undo, search, completion and other devices' cursors work in it as everywhere else.
  */
+
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, Extension, Range, RangeSet } from '@codemirror/state'
 import {
@@ -13,11 +14,11 @@ import {
   type ViewUpdate,
   WidgetType,
 } from '@codemirror/view'
-import type { SyntaxNode } from '@lezer/common'
+import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { modeOf } from '../preview/mode.ts'
 import { element } from '../preview/widgets.ts'
-import { brokenTableNotice } from './broken-table.ts'
 import { activeCell, isGrid, isTypingSource } from './find-table.ts'
 import { wrappersOf } from './grid-wrappers.ts'
 import { type Cell, delimiterRow, type Row, readTable, rowOf, type Table } from './table-model.ts'
@@ -173,3 +174,28 @@ export const grids: Extension = [
   // The editor draws selections as if lines were not divided, so in a grid the browser draws them.
   EditorView.editorAttributes.of(({ state }) => (activeCell(state) ? { class: 'in-grid' } : null)),
 ]
+
+const dashesAndPipes = /^(?=.*\|)(?=.*--)[ \t\r>|:-]+$/
+
+/** A message under a paragraph that was meant as a table. It waits until the cursor has left. */
+function brokenTableNotice(
+  { doc, selection, readOnly }: EditorState,
+  { from, to }: SyntaxNodeRef,
+): readonly Range<Decoration>[] {
+  const first = doc.lineAt(from)
+  if (first.to >= to || !first.text.includes('|')) return []
+  if (!dashesAndPipes.test(doc.line(first.number + 1).text)) return []
+  if (!readOnly && selection.main.head >= from && selection.main.head <= to) return []
+  const table = readTable(doc, from, to)
+  const cells = rowOf(table, 0).cells.length
+  const dashes = table.alignments.length
+  const problem =
+    cells === dashes
+      ? t('Invalid table: each cell in the second line needs dashes.')
+      : t(
+          'Invalid table: the header has {cells, plural, one {# column} other {# columns}}, but the line of dashes has {dashes}.',
+          { cells, dashes },
+        )
+  const attributes = { 'data-problem': problem }
+  return [Decoration.line({ class: 'grid-broken', attributes }).range(doc.lineAt(to).from)]
+}

@@ -13,10 +13,10 @@ import type { NamedBytes } from '../../bridge/upload.ts'
 import { linkWords } from '../../editor/media/embed-switch.ts'
 import { fileInsertion } from '../../editor/media/file-insertion.ts'
 import { type FilesView, namedByTime } from '../../editor/media/file-store.ts'
+import { isOnWeb } from '../../editor/media/web-picture-widget.ts'
 import { element, PropsWidget } from '../../editor/preview/widgets.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
-import { droppedPicture } from './dropped-picture.ts'
 
 interface Waiting {
   readonly id: string
@@ -174,4 +174,27 @@ function markdownFor({ link, name, type }: AddedFile, isAlone: boolean): string 
     isPdf({ type, path: name }) || isBase({ path: name }) || isCanvas({ path: name })
   if (/^(?:image|audio|video)\//.test(type) || (isDocument && isAlone)) return `![](${link})`
   return `[${linkWords(name)}](${link})`
+}
+
+/** The Markdown for a picture that a browser hands over by address only. Null if something else was dragged. */
+function droppedPicture(data: DataTransfer): string | null {
+  const address =
+    pictureIn(data.getData('text/html')) ??
+    data.getData('text/uri-list').split(/\r?\n/).find(namesPicture)
+  if (address === undefined || !isOnWeb(address)) return null
+  const { href, origin } = new URL(address)
+  // The address of one of our own pictures holds this page's key, which must not get into a note.
+  if (origin === location.origin) return null
+  return `![](${href.replaceAll('(', '%28').replaceAll(')', '%29')})`
+}
+
+function pictureIn(html: string): string | null {
+  // A parsed document loads nothing and runs nothing.
+  const { body } = new DOMParser().parseFromString(html, 'text/html')
+  if (body.textContent?.trim()) return null
+  return body.querySelector('img')?.getAttribute('src') ?? null
+}
+
+function namesPicture(address: string): boolean {
+  return /^[^?#]+\.(?:png|jpe?g|gif|webp|avif|svg)(?:[?#]|$)/i.test(address)
 }

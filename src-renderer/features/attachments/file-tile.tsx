@@ -1,8 +1,8 @@
-import { Download, File, Film, Image, Music, Pencil, Trash2, Undo2, X } from 'lucide-react'
+import { Download, File, Film, Image, Music, Pencil, SearchX, Trash2, Undo2, X } from 'lucide-react'
 import { type MouseEvent, useState } from 'react'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { ListedFile } from '../../../src-shared/ipc/files.ts'
+import type { ListedFile, Searchability, UnreadReason } from '../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
@@ -16,7 +16,6 @@ import { type Where, whereFor } from '../../workspace/open-options.ts'
 import { type Router, useRouter } from '../../workspace/router.ts'
 import { Uses } from './file-uses.tsx'
 import { type NoteFiles, useFiles } from './note-files.ts'
-import { SearchMark } from './search-mark.tsx'
 
 interface FileTileProps {
   readonly file: ListedFile
@@ -187,5 +186,28 @@ function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
         />
       )}
     </button>
+  )
+}
+
+const unreadReasons: Readonly<Record<UnreadReason, () => string>> = {
+  damaged: () => t('The PDF is damaged'),
+  encrypted: () => t('It needs a password'),
+  scanned: () => t('It’s a scan without text'),
+  'too-large': () => t('It’s too large to read'),
+  'too-slow': () => t('It takes too long to read'),
+  failed: () => t('Quire couldn’t read it'),
+}
+
+/** On a PDF's tile: that a search misses its words, and why. */
+function SearchMark({ search }: { readonly search: Searchability | undefined }) {
+  if (search === undefined || !('reason' in search)) return null
+  return (
+    <div className="file-search-mark">
+      <b>
+        <SearchX size={12} aria-hidden />
+        {search.state === 'partial' ? t('Partly searchable') : t('Not searchable')}
+      </b>{' '}
+      {unreadReasons[search.reason]()}
+    </div>
   )
 }

@@ -1,4 +1,5 @@
 /** What the toolbar, the menu and the keys do. */
+
 import { useReactFlow } from '@xyflow/react'
 import { type RefObject, useMemo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
@@ -13,15 +14,15 @@ import { linksPerRequestMax } from '../../../src-shared/ipc/links.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import type { NamedBytes } from '../../bridge/upload.ts'
+import type { Size } from '../../editor/media/picture-sizes.ts'
 import { asNoteLink } from '../../editor/preview/link-targets.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { useDialogs } from '../../ui/dialogs.tsx'
 import { useLinkActions } from '../../workspace/link-actions.ts'
-import { gridStep, type Part } from './board.ts'
+import { cardSizeMin, gridStep, type Part } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { elementOf } from './parts.ts'
 import { CardPicker, NotePicker } from './pickers.tsx'
-import { pictureCardSize } from './picture-card.ts'
 
 export const wholeView = { maxZoom: 1, padding: { x: 24, top: 40, bottom: 76 } } as const
 
@@ -138,4 +139,21 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
       showAll: (): void => void flow.fitView(wholeView),
     }
   }, [board, path, ports, canWrite, flow, bridge, dialogs, links, notify, surface])
+}
+
+const pictureSideMax = 400
+
+/** The size of a card with the picture's proportions. Undefined: it has no pixels to count, as an SVG or a damaged file. */
+async function pictureCardSize(file: NamedBytes): Promise<Size | undefined> {
+  try {
+    const bitmap = await createImageBitmap(new Blob([await file.slice(0, file.size).arrayBuffer()]))
+    const { width, height } = bitmap
+    bitmap.close()
+    const scale = Math.min(1, pictureSideMax / Math.max(width, height))
+    const scaled = (side: number): number => Math.max(cardSizeMin, Math.round(side * scale))
+    return { width: scaled(width), height: scaled(height) }
+  } catch (error) {
+    if (error instanceof DOMException) return undefined
+    throw error
+  }
 }

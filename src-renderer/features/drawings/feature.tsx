@@ -1,7 +1,10 @@
+import type { EditorView } from '@codemirror/view'
 import { PenTool } from 'lucide-react'
 import { lazy, Suspense } from 'react'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
-import type { WindowBridge } from '../../bridge/bridge.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
+import { attempt, type WindowBridge } from '../../bridge/bridge.ts'
+import { insertBlock } from '../../editor/formatting/block-commands.ts'
 import { slashEntries } from '../../editor/formatting/slash-menu.ts'
 import { drawingPainter, type PaintDrawing, placeDrawing } from '../../editor/preview/drawings.ts'
 import { element } from '../../markdown/element.ts'
@@ -12,7 +15,6 @@ import type { Feature } from '../../workspace/feature.tsx'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
 import { drawingPorts } from './drawing-ports.ts'
-import { newDrawing } from './new-drawing.ts'
 import type { Painted } from './painting.ts'
 import { SceneFileWidget, sceneFileText } from './scene-file.ts'
 import './drawings.css'
@@ -89,4 +91,23 @@ export function drawingsFeature(services: Services): Feature {
       ),
     },
   }
+}
+
+/** Creates a drawing in the list's notebook, and opens it. With `view`, that note embeds it, and has it in its notebook. */
+async function newDrawing(services: Services, view?: EditorView): Promise<boolean> {
+  const { bridge, browse, layout, notices, router } = services
+  const { date, time } = localTimeOf(new Date())
+  const title = `${t('Drawing')} ${date} ${time.replaceAll(':', '.')}`
+  const { filter } = browse.get()
+  const listed = filter.kind === 'notebook' ? filter.notebook : null
+  const notebook = view === undefined ? listed : (router.current()?.notebook ?? listed)
+  if (view !== undefined) insertBlock(`![[${title}]]\n‸`)(view)
+  const { newDrawingText } = await import('../../../src-shared/drawings/write.ts')
+  const body = newDrawingText()
+  const created = await attempt(bridge.call('notes/create', { title, notebook, body }))
+  if (!created.ok) return notices.report(created.error)
+  if (filter.kind === 'trash' || filter.kind === 'archive') browse.show({ kind: 'all' })
+  layout.showNotes('main')
+  router.openAt(created.value.id, { where: view === undefined ? 'here' : 'tab' })
+  return true
 }

@@ -14,13 +14,13 @@ import { linkPorts } from '../../editor/preview/link-ports.ts'
 import { requestRedraw } from '../../editor/preview/revealing.ts'
 import { propertySuggester } from '../../editor/properties/property-suggester.ts'
 import { suggester } from '../../editor/properties/suggestions.tsx'
+import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
 import { announceRename } from '../../notes/rename-notice.ts'
 import { noteOf } from '../../session/note-of.ts'
 import type { Sessions } from '../../session/sessions.ts'
 import { when } from '../../ui/store.ts'
 import type { LinkActions } from '../../workspace/link-actions.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
-import { droppedNotes } from './dropped-notes.ts'
 import { createFollowing, type FollowingPorts } from './following.ts'
 import { hoverPreview } from './hover-preview.tsx'
 import { isIn, linkCompletion } from './link-completion.ts'
@@ -125,4 +125,34 @@ export async function sent(sessions: NoteLinksPorts['sessions'], id: NoteId): Pr
   await Promise.resolve()
   const isSent = () => !sessions.unconfirmed().some((session) => session.id === id)
   await new Promise<void>((resolve) => when(sessions.unsent, isSent, resolve))
+}
+
+/** Notes that are dragged from the list into the text become links there. `linksTo` resolves to null if it fails. */
+function droppedNotes(
+  linksTo: (ids: readonly NoteId[], from: NoteId | null) => Promise<readonly string[] | null>,
+): Extension {
+  const insertLinks = async (view: EditorView, ids: readonly NoteId[]): Promise<void> => {
+    const note = noteOf(view.state)
+    const links = await linksTo(ids, note)
+    const { state } = view
+    if (links === null || noteOf(state) !== note || state.readOnly) return
+    const from = state.selection.main.head
+    const joined = links.join(' ')
+    const insert = isIn(state, from, /^Table$/) ? joined.replaceAll('|', '\\|') : joined
+    const selection = { anchor: from + insert.length }
+    view.dispatch({ changes: { from, insert }, selection, userEvent: 'input.drop' })
+  }
+  const accepts = (data: DataTransfer | null, view: EditorView): data is DataTransfer =>
+    data !== null && isNotes(data) && !view.state.readOnly
+  return EditorView.domEventHandlers({
+    dragover: ({ dataTransfer }, view) => accepts(dataTransfer, view),
+    drop: ({ dataTransfer, clientX: x, clientY: y }, view) => {
+      if (!accepts(dataTransfer, view)) return false
+      // The cursor keeps the place while the device is asked for the names.
+      view.dispatch({ selection: { anchor: view.posAtCoords({ x, y }, false) } })
+      view.focus()
+      void insertLinks(view, draggedNotes(dataTransfer))
+      return true
+    },
+  })
 }

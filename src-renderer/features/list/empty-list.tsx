@@ -3,6 +3,9 @@
 import { translateText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { unknownOperator } from '../../../src-shared/notes/query.ts'
+import { useCall } from '../../bridge/use-call.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { attachmentFilter } from '../../notes/attachment-filter.ts'
 import { type Filter, titleOf } from '../../notes/browse.ts'
 import { type BrowseState, useBrowse } from '../../notes/browse-store.ts'
 import { isSearching, soughtIn } from '../../notes/search-state.ts'
@@ -10,9 +13,7 @@ import { Button } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
-import { FindDeletedButton } from './find-deleted-button.tsx'
-import { SearchSuggestion } from './search-suggestion.tsx'
-import { UnsearchablePdfs } from './unsearchable-pdfs.tsx'
+import './file-hits.css'
 
 export function EmptyList() {
   const browse = useBrowse()
@@ -118,4 +119,45 @@ function emptyMessage(filter: Filter): readonly [string, string] {
         t('Add tags below a note’s title.'),
       ]
   }
+}
+
+/** After a search without results, offers to search the deleted text. */
+function FindDeletedButton() {
+  const { has, run, labelOf } = useCommands()
+  if (!has('find.deleted')) return null
+  return (
+    <p className="note-list-empty-action">
+      <Button onClick={() => run('find.deleted')}>{labelOf('find.deleted')}</Button>
+    </p>
+  )
+}
+
+/** Under a search without results: the nearest one that has some. */
+function SearchSuggestion() {
+  const browse = useBrowse()
+  const { resultQuery: query, filter: within } = useStore(browse)
+  const { data: near } = useCall('notes/suggest', { query, within, dataNotes: true })
+  return near === null ? null : (
+    <Button variant="quiet" onClick={() => browse.search(near)}>
+      {t('Did you mean “{query}”?', { query: near })}
+    </Button>
+  )
+}
+
+/** After a search that found nothing: the words may be in a scan or an encrypted PDF. */
+function UnsearchablePdfs({ count }: { readonly count: number }) {
+  const { run } = useCommands()
+  if (count === 0) return null
+  const show = (): void => {
+    attachmentFilter.set({ choice: 'unsearchable', query: '' })
+    run('files.list')
+  }
+  return (
+    <div className="unsearchable-pdfs">
+      <p>
+        {t('{count, plural, one {# PDF isn’t} other {# PDFs aren’t}} fully searchable.', { count })}
+      </p>
+      <Button onClick={show}>{t('Show in Attachments')}</Button>
+    </div>
+  )
 }

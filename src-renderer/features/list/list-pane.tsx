@@ -1,18 +1,21 @@
-import { BookmarkPlus, SquarePen, Trash2 } from 'lucide-react'
+import { BookmarkPlus, Ellipsis, SquarePen, Trash2 } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
+import { useStatusStore } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { type Filter, sidebarCountsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { isSearching } from '../../notes/search-state.ts'
+import { useSelection } from '../../notes/selection.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
+import { MenuButton } from '../../ui/menu-button.tsx'
+import type { MenuItem } from '../../ui/menu-items.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
 import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
+import { useMenuItems } from './context-menu.tsx'
 import { OtherFiles } from './file-hits.tsx'
-import { IndexingLine } from './indexing-line.tsx'
-import { ListMenu } from './list-menu.tsx'
 import { NoteList } from './note-list.tsx'
 import { useSearches } from './saved-searches.ts'
 import { SearchField } from './search-field.tsx'
@@ -96,5 +99,44 @@ function FoundWhere() {
         </IconButton>
       ) : null}
     </div>
+  )
+}
+
+/** Below the list while the device indexes many notes, as after an import or a first sync. */
+function IndexingLine() {
+  const count = useSelected(useStatusStore(), (status) => status?.unindexedNotes)
+  if (count === undefined) return null
+  return (
+    <p className="indexing-line">
+      {t(
+        'Catching up on about {count, number} notes. Search is slower for now, and tags are still being collected.',
+        { count },
+      )}
+    </p>
+  )
+}
+
+/** For touch screens, which have no Ctrl-click and no right click: selecting notes, and the menu of the list's sidebar row. */
+function ListMenu() {
+  const browse = useBrowse()
+  const searches = useSearches()
+  const { isSelecting } = useSelection()
+  const itemsAbout = useMenuItems()
+  const items = (): readonly MenuItem[] => {
+    const kind = searches.active() === undefined ? browse.get().filter.kind : 'search'
+    const hasMenu = kind === 'notebook' || kind === 'tag' || kind === 'search'
+    return [
+      { label: t('Select notes'), run: () => isSelecting.set(true) },
+      ...(hasMenu ? itemsAbout(kind) : []).map((item, at) =>
+        at === 0 ? { ...item, startsGroup: true } : item,
+      ),
+    ]
+  }
+  return (
+    <span className="list-menu">
+      <MenuButton label={t('List actions')} items={items}>
+        <Ellipsis size={17} aria-hidden />
+      </MenuButton>
+    </span>
   )
 }

@@ -1,4 +1,4 @@
-import { Regex, Search, X } from 'lucide-react'
+import { ListFilter, Regex, Search, X } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { queryLengthMax } from '../../../src-shared/notes/query.ts'
@@ -6,11 +6,12 @@ import { titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
+import { MenuButton } from '../../ui/menu-button.tsx'
 import { createService } from '../../ui/service.ts'
 import { useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
 import { useOpenPage } from './file-hits.tsx'
-import { SearchOptions } from './search-options.tsx'
+import { operatorLabels } from './search-completion.ts'
 import { useSearchCompletion } from './use-search-completion.tsx'
 
 const [useSearchField, provideSearchField] = createService<Ref<HTMLInputElement>>()
@@ -100,5 +101,22 @@ export function SearchField() {
       )}
       {completion.list}
     </div>
+  )
+}
+
+const examples: Readonly<Record<string, string>> = { '[': '[key:value]', 'line:(': 'line:(a b)' }
+
+/** In the empty search field: what can be typed there. */
+function SearchOptions({ onChoose }: { readonly onChoose: (start: string) => void }) {
+  const items = () =>
+    (['title:', 'tag:', 'notebook:', '[', 'line:(', 'task-todo:'] as const).map((start) => ({
+      label: start === '[' ? t('With a property') : t(operatorLabels[start]),
+      keys: examples[start] ?? start,
+      run: () => onChoose(start),
+    }))
+  return (
+    <MenuButton label={t('Filters')} items={items}>
+      <ListFilter size={14} aria-hidden />
+    </MenuButton>
   )
 }

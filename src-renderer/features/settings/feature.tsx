@@ -1,9 +1,14 @@
+import { commands } from '../../../src-shared/ipc/commands.ts'
+import type { WindowBridge } from '../../bridge/bridge.ts'
+import type { UnconfirmedEdits } from '../../session/unconfirmed.ts'
+import { changedShortcuts, currentKeys } from '../../ui/changed-shortcuts.ts'
 import { deferred } from '../../ui/deferred.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
+import { languageSetting, onLanguageStored } from '../../ui/language.ts'
 import { createStore } from '../../ui/store.ts'
 import type { Feature, SettingsPage } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
-import { followSettings } from './follow-settings.ts'
+import { appearance } from './appearance.ts'
 import { isBackFromLanguageChange } from './language-change.ts'
 
 const loadDialog = async () => (await import('./settings-dialog.tsx')).SettingsDialog
@@ -36,4 +41,27 @@ export function settingsFeature(
       dialogs.open((props) => <Loaded {...props} shown={shown} others={others} />)
     },
   }
+}
+
+/** Tells the desktop shell the settings that its menus show, and follows a change of language in another window. */
+function followSettings(bridge: WindowBridge, unconfirmed: UnconfirmedEdits): void {
+  const sendTheme = (): void => bridge.setTheme(appearance.get().theme)
+  const sendShortcuts = (): void => {
+    // These include the defaults that yield to keys of the user's, which a menu would else still take.
+    const changed = commands.flatMap(({ id, accelerator }) => {
+      const keys = currentKeys({ id, keys: accelerator })
+      return keys === accelerator && !Object.hasOwn(changedShortcuts.get(), id) ? [] : [[id, keys]]
+    })
+    void bridge.desktop?.setShortcuts(Object.fromEntries(changed))
+  }
+  sendTheme()
+  sendShortcuts()
+  void bridge.desktop?.setLanguage(languageSetting())
+  appearance.subscribe(sendTheme)
+  changedShortcuts.subscribe(sendShortcuts)
+  onLanguageStored(async () => {
+    // A window that is busy keeps its language until it is next loaded.
+    const isSaved = (await unconfirmed.handOver()) === null
+    if (isSaved && document.querySelector('dialog[open]') === null) location.reload()
+  })
 }

@@ -2,6 +2,7 @@ import { AlarmClock, CalendarPlus } from 'lucide-react'
 import type { MouseEvent, PointerEvent } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
+import { addDays, localMinuteOf, minutesAfter } from '../../../src-shared/time/local-time.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button, classes, IconButton } from '../../ui/button.tsx'
@@ -13,7 +14,6 @@ import { whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { openPicker } from './dates/open-picker.tsx'
 import { formatDue, formatMinute } from './due-labels.ts'
-import { laterTimes } from './later-times.ts'
 import { TaskDetails } from './task-details.tsx'
 import type { Row } from './task-rows.ts'
 import { TaskWords } from './task-words.tsx'
@@ -126,4 +126,15 @@ function DueButton({ task, tasks, today, namesNote }: TaskRowProps) {
       <time dateTime={due}>{isLate && !namesNote ? t('Overdue, {date}', { date }) : date}</time>
     </Button>
   )
+}
+
+/** The times to which a reminder can be postponed. They count from now, or from the reminder if it is still to come. */
+function laterTimes(remindAt: string, now: Date) {
+  const from = remindAt > localMinuteOf(now) ? new Date(remindAt) : now
+  const nextDay = addDays(localMinuteOf(from).slice(0, 10), 1)
+  return [
+    { label: t('10 minutes later'), until: minutesAfter(from, 10) },
+    { label: t('An hour later'), until: minutesAfter(from, 60) },
+    { label: t('The next day'), until: nextDay + remindAt.slice(10) },
+  ]
 }

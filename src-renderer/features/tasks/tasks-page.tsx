@@ -1,5 +1,8 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
+import { addDays } from '../../../src-shared/time/local-time.ts'
 import { ShowMore } from '../../ui/button.tsx'
 import { useFocusIn, useHeldEntries } from '../../ui/held-entries.ts'
 import { richText } from '../../ui/rich-text.tsx'
@@ -8,7 +11,6 @@ import { useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored.ts'
 import { useToday } from '../../ui/time.ts'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
-import { groupTasks, type Period } from './task-groups.ts'
 import { TaskRow } from './task-row.tsx'
 import type { Row } from './task-rows.ts'
 import { useRowFocus } from './use-row-focus.ts'
@@ -129,5 +131,39 @@ function NoTasks() {
         })}
       </p>
     </div>
+  )
+}
+
+interface TaskGroup {
+  /** A note's id, or the name of a period. */
+  readonly key: string
+  readonly tasks: readonly Row[]
+}
+
+const periods = ['overdue', 'today', 'week', 'later', 'none'] as const
+
+type Period = (typeof periods)[number]
+
+function periodOf(due: string | null, today: string): Period {
+  if (due === null) return 'none'
+  if (due <= today) return due === today ? 'today' : 'overdue'
+  return due <= addDays(today, 7) ? 'week' : 'later'
+}
+
+/** Arranges the rows of the Tasks view. */
+function groupTasks(
+  tasks: readonly Row[],
+  by: TasksRequest['by'],
+  today: string,
+): readonly TaskGroup[] {
+  const groups = new Map<string, Row[]>(by === 'due' ? periods.map((key) => [key, []]) : [])
+  for (const task of tasks) {
+    const key = by === 'note' ? task.noteId : periodOf(agendaScheduleOf(task).day, today)
+    const group = groups.get(key) ?? []
+    groups.set(key, group)
+    group.push(task)
+  }
+  return [...groups].flatMap(([key, groupedTasks]) =>
+    groupedTasks.length === 0 ? [] : { key, tasks: groupedTasks },
   )
 }

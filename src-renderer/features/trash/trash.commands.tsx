@@ -11,14 +11,15 @@ import { useBrowse } from '../../notes/browse-store.ts'
 import { type NotesStore, useNoteStore } from '../../notes/notes-store.ts'
 import { type NoteSelection, useSelection } from '../../notes/selection.ts'
 import { useNotices } from '../../ui/announce.ts'
+import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { listed } from '../../ui/number-format.ts'
-import { useStore } from '../../ui/store.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { useTrash } from '../../workspace/trash.ts'
-import { EditedWarning } from './edited-warning.tsx'
+import { editedInTrash, editedSentence } from './edited-notes.ts'
 import './trash.css'
 
 export function commands(services: Services): CommandTable {
@@ -203,5 +204,38 @@ function EmptyTrashDialog({ onClose }: DialogProps) {
       </p>
       {orphans.offer}
     </Confirm>
+  )
+}
+
+const titlesMax = 10
+
+interface EditedWarningProps {
+  /** The notes that are about to be deleted permanently. */
+  readonly ids: readonly NoteId[]
+  readonly onClose: () => void
+}
+
+/** Names the notes whose latest edits would be deleted unseen. */
+function EditedWarning({ ids, onClose }: EditedWarningProps) {
+  const trash = useTrash()
+  const edited = useSelected(useNoteStore(), ({ byId }) => editedInTrash(byId))
+  const deleted = new Set(ids)
+  const notes = edited.filter(({ id }) => deleted.has(id))
+  if (notes.length === 0) return null
+  const restore = (): void => {
+    onClose()
+    void trash.restore(notes.map(({ id }) => id))
+  }
+  return (
+    <div className="edited-warning" role="status">
+      <p>
+        {editedSentence(notes, titlesMax)} {t('Those edits will be deleted too.')}
+      </p>
+      <Button onClick={restore}>
+        {t('Restore {count, plural, one {this note} other {these # notes}}', {
+          count: notes.length,
+        })}
+      </Button>
+    </div>
   )
 }

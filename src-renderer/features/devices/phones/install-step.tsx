@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { encode } from 'uqr'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { fingerprintRows } from '../../../../src-shared/ipc/fingerprint.ts'
 import type { PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
@@ -6,7 +7,6 @@ import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { Button } from '../../../ui/button.tsx'
 import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
 import { Problem } from '../parts.tsx'
-import { QrCode } from './qr-code.tsx'
 import { StepBody, useStepAction } from './step.tsx'
 
 interface InstallStepProps extends DialogProps {
@@ -99,5 +99,25 @@ export function Fingerprint({ fingerprint }: { readonly fingerprint: string }) {
       </p>
       <code className="fingerprint">{fingerprintRows(fingerprint).join('\n')}</code>
     </>
+  )
+}
+
+/** Black on white in every theme, with the margin that scanners need. */
+function QrCode({ text }: { readonly text: string }) {
+  const { size, data } = encode(text, { ecc: 'M', border: 4 })
+  const squares = data.flatMap((row, y) =>
+    row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')),
+  )
+  return (
+    <svg
+      className="qr-code"
+      role="img"
+      aria-label={t('QR code for {address}', { address: text })}
+      viewBox={`0 0 ${size} ${size}`}
+      shapeRendering="crispEdges"
+    >
+      <rect width={size} height={size} fill="#fff" />
+      <path d={squares.join('')} fill="#000" />
+    </svg>
   )
 }

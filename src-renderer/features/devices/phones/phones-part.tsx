@@ -1,15 +1,16 @@
 import { useState } from 'react'
 import { fieldText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import type { Phone } from '../../../../src-shared/ipc/phones.ts'
+import type { Phone, PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { useCommands } from '../../../commands/commands.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Confirm } from '../../../ui/confirm.tsx'
+import { deferred } from '../../../ui/deferred.tsx'
+import { useDialogs } from '../../../ui/dialogs.tsx'
 import { Dot } from '../../../ui/dot.tsx'
 import { exactTime, relativeTimePhrase, useNow } from '../../../ui/time.ts'
 import { Problem } from '../parts.tsx'
-import { PhoneAddresses } from './phone-addresses.tsx'
 import { turnPhonesOn, usePhones } from './use-phones.ts'
 import './phones.css'
 
@@ -99,5 +100,28 @@ function PhoneRow({ phone, onRevoke }: { readonly phone: Phone; readonly onRevok
         {t('Revoke…')}
       </Button>
     </li>
+  )
+}
+
+/** What a user types on a phone that does not find this device. */
+function PhoneAddresses({ listener }: { readonly listener: PhoneListenerState }) {
+  const dialogs = useDialogs()
+  const { appUrl, addressUrls, uncoveredAddresses, fingerprint } = listener
+  const [address] = uncoveredAddresses
+  const open = (): void =>
+    dialogs.open(deferred(async () => (await import('./certificate-dialog.tsx')).CertificateDialog))
+  return (
+    <details className="phones-addresses">
+      <summary>{t('Addresses for phones')}</summary>
+      <ul>
+        {[appUrl, ...addressUrls].map((url) => (
+          <li key={url}>{new URL(url).host}</li>
+        ))}
+      </ul>
+      {address === undefined ? null : (
+        <p>{t('Phones can use {address} only once you replace the certificate.', { address })}</p>
+      )}
+      {fingerprint === null ? null : <Button onClick={open}>{t('Replace certificate…')}</Button>}
+    </details>
   )
 }

@@ -3,21 +3,28 @@
  * `data-action`, under that label.
  */
 
-import { TriangleAlert } from 'lucide-react'
-import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
+import { Icon, type IconNode, TriangleAlert } from 'lucide-react'
+import {
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, Target, ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { labelOf } from '../../../markdown/link-label.ts'
 import { classes } from '../../../ui/button.tsx'
+import { createStore, useStore } from '../../../ui/store.ts'
 import { cellHtml } from './cell-html.ts'
-import { CellIcon } from './cell-icon.tsx'
 import { CellImage } from './cell-image.tsx'
 import { cellMarkdown } from './cell-markdown.ts'
 import { useCellPorts } from './cell-ports.ts'
 import { cellText, isEmpty, isList } from './cell-text.ts'
-import { useHiddenChips } from './use-hidden-chips.ts'
 import './cell-value.css'
 
 /** More is not drawn of a list, and of a text in UTF-16 units. */
@@ -221,4 +228,48 @@ function asLink(anchor: HTMLElement, onFollow: LinkProps['onFollow']): void {
     event.stopPropagation()
     onFollow(event)
   })
+}
+
+const iconShapes = createStore<ReadonlyMap<string, IconNode> | null>(null)
+
+/** Any of Lucide's icons. They load together, when the first is shown. An unknown name stays text. */
+function CellIcon({ name }: { readonly name: string }) {
+  const all = useStore(iconShapes)
+  useEffect(() => {
+    // Only a lost connection makes it fail, and the window already shows that.
+    import('virtual:icon-shapes').then(
+      (loaded) => iconShapes.set(loaded.shapes),
+      () => undefined,
+    )
+  }, [])
+  if (all === null) return null
+  const shape = all.get(name.replace(/^lucide-/, ''))
+  if (shape === undefined) return <span className="cell-text">{name}</span>
+  return <Icon className="cell-icon" iconNode={shape} size={16} role="img" aria-label={name} />
+}
+
+/** How many of the `count` items have no chip in sight; 0 while all chips are. `content` changes whenever the chips do. */
+function useHiddenChips(
+  box: RefObject<HTMLElement | null>,
+  count: number,
+  content: string,
+): number {
+  const [measured, setMeasured] = useState({ content, hidden: 0 })
+  useEffect(() => {
+    const element = box.current
+    if (element === null || count < 2) return
+    const resizes = new ResizeObserver(() => {
+      const { bottom, height } = element.getBoundingClientRect()
+      const first = [...element.children].findIndex(
+        (chip) => chip.getBoundingClientRect().top >= bottom,
+      )
+      const hidden = height === 0 || first < 0 ? 0 : count - first
+      setMeasured((old) =>
+        old.content === content && old.hidden === hidden ? old : { content, hidden },
+      )
+    })
+    resizes.observe(element)
+    return () => resizes.disconnect()
+  }, [box, count, content])
+  return measured.content === content ? measured.hidden : 0
 }

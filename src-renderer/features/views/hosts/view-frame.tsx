@@ -10,14 +10,15 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { useNotices } from '../../../ui/announce.ts'
 import { classes } from '../../../ui/button.tsx'
 import { matches } from '../../../ui/keys.ts'
+import { createStoredList } from '../../../ui/stored.ts'
 import { ViewBody } from '../layouts/view-body.tsx'
 import { Toolbar, type ToolbarPorts } from '../toolbar/toolbar.tsx'
 import { useView } from '../use-view.ts'
 import type { BaseWriter } from './base-writer.ts'
+import { hashOf, isPair } from './hashed-keys.ts'
 import { useViewActions } from './use-view-actions.ts'
 import { Problem, problemsShownMax } from './view-problems.tsx'
 import './view-frame.css'
-import { storeChoice, storedChoice } from './chosen-views.ts'
 
 export interface ViewFrameProps extends ToolbarPorts {
   readonly source: string
@@ -148,4 +149,20 @@ export function ViewFrame(props: ViewFrameProps) {
       />
     </div>
   )
+}
+
+const choicesMax = 500
+
+/** Which of its views each embedded base showed last on this device. The most recent comes last. */
+const choices = createStoredList('quire.chosen-views', isPair)
+
+function storedChoice(key: string): number | undefined {
+  const hash = hashOf(key)
+  return choices.get().find(([each]) => each === hash)?.[1]
+}
+
+function storeChoice(key: string, index: number): void {
+  const hash = hashOf(key)
+  const others = choices.get().filter(([each]) => each !== hash)
+  choices.set([...others.slice(1 - choicesMax), [hash, index]])
 }

@@ -2,23 +2,27 @@
 
 import {
   type CSSProperties,
+  Fragment,
   type KeyboardEvent,
   type MouseEvent,
+  memo,
   type ReactNode,
   useLayoutEffect,
   useState,
 } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { classes } from '../../../ui/button.tsx'
 import { whereFor, whereForLink } from '../../../workspace/open-options.ts'
 import { useCellPorts } from '../cells/cell-ports.ts'
 import { rowKey } from '../cells/cell-text.ts'
-import { CardContent } from './card.tsx'
+import { CellValue, noteIn } from '../cells/cell-value.tsx'
+import { CardContent, fieldsOf, type RowProps } from './card.tsx'
+import { ConflictMark } from './conflict-mark.tsx'
 import { GridRows } from './grid-rows.tsx'
 import { GroupCell, groupItems } from './group-line.tsx'
 import type { LayoutProps } from './layout-props.ts'
 import type { Line } from './lines.ts'
-import { ListItemContent } from './list-item.tsx'
 import { isMenuKey, linkItems, openingItems, showSections } from './row-menu.ts'
 import { TaskItem, useTaskTicks } from './task-item.tsx'
 import { type Grid, useGrid } from './use-grid.ts'
@@ -158,3 +162,36 @@ function ItemGrid(props: ItemGridProps) {
     </div>
   )
 }
+
+/** `number` counts from 1 in each group. */
+const ListItemContent = memo((props: RowProps & { readonly number: number }) => {
+  const { row, columns, options, number } = props
+  const [first, ...others] = fieldsOf(row, columns)
+  const from = noteIn(row)
+  return (
+    <>
+      {options.markers === 'none' ? null : (
+        <span className="list-marker" aria-hidden>
+          {options.markers === 'number' ? `${number}.` : '•'}
+        </span>
+      )}
+      <div className="list-values">
+        <ConflictMark id={from} />
+        <CellValue cell={first?.cell ?? (row.name || t('Untitled'))} from={from} />
+        {others.map(({ column, cell }) =>
+          options.indentProperties ? (
+            <div key={column.key} className="list-property">
+              <span className="card-label">{column.title}</span>
+              <CellValue cell={cell} from={from} />
+            </div>
+          ) : (
+            <Fragment key={column.key}>
+              <span className="list-separator">{options.separator}</span>
+              <CellValue cell={cell} from={from} />
+            </Fragment>
+          ),
+        )}
+      </div>
+    </>
+  )
+})
