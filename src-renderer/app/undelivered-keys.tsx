@@ -68,22 +68,22 @@ function OfferDialog({ text }: { readonly text: string }) {
   const notices = useNotices()
   const layout = useLayout()
   const router = useRouter()
-  const typed = (): string => field.current?.value ?? text
+  const currentText = (): string => field.current?.value ?? text
   const save = (): void => {
-    const body = typed()
+    const body = currentText()
     flushSync(() => undelivered.set(null))
     layout.showNotes('main')
     router.newNote(body)
   }
   const copy = (): void =>
-    void copyText(typed()).then(
+    void copyText(currentText()).then(
       () => undelivered.set(null),
       () => notices.notify(t('Couldn’t copy')),
     )
   return (
     <Dialog
       title={t('Typed text')}
-      onClose={() => undelivered.set({ text: typed(), isInterrupted: false })}
+      onClose={() => undelivered.set({ text: currentText(), isInterrupted: false })}
     >
       <div className="dialog-body">
         <p>{t('What you typed wasn’t written anywhere.')}</p>

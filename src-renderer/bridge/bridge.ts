@@ -29,7 +29,7 @@ import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { type PickedEntry, pickOnDesktop } from './picked-files.ts'
 import { startHeartbeat } from './process-check.ts'
-import { sharedEvents } from './shared-events.ts'
+import { shareEvents } from './shared-events.ts'
 import {
   type Connection,
   LostConnection,
@@ -131,15 +131,15 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     reminders: desktop.reminders,
     connection,
     call: (name, request) => desktop.call(name, request),
-    subscribe: sharedEvents(desktop),
+    subscribe: shareEvents(desktop),
     retryNow: () => {},
     unlock: () => null,
-    exportNotes: async (ids, title) => exported(await desktop.export(ids, title)),
+    exportNotes: async (ids, title) => toExported(await desktop.export(ids, title)),
     filesAt: desktop.filesAt,
-    saveFile: async (file) => exported(await desktop.saveFile(file)),
+    saveFile: async (file) => toExported(await desktop.saveFile(file)),
     readFile: (hash) => desktop.readFile(hash),
-    saveHtml: async (title, html) => exported(await desktop.saveHtml(title, html)),
-    savePdf: async (title) => exported(await desktop.savePdf(title)),
+    saveHtml: async (title, html) => toExported(await desktop.saveHtml(title, html)),
+    savePdf: async (title) => toExported(await desktop.savePdf(title)),
     print: (title) => desktop.print(title),
     chooseFolder: () => desktop.chooseFolder(),
     pickFiles: (request) => pickOnDesktop(desktop, request),
@@ -158,7 +158,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
   }
 }
 
-function exported(saved: Outcome<string | null, CallError>): Exported {
+function toExported(saved: Outcome<string | null, CallError>): Exported {
   if (!saved.ok) return { kind: 'failed', message: errorText(saved.error) }
   return saved.value === null ? { kind: 'cancelled' } : { kind: 'saved', name: saved.value }
 }

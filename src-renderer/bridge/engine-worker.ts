@@ -25,7 +25,7 @@ export function startWorker(): EngineWorker {
     addEventListener('pageshow', () => location.reload())
   })
   /** See `WorkerSignal`. The other frames may be long, and are parsed by the bridge. */
-  const signaled = (name: 'ready' | 'crashed') =>
+  const waitForSignal = (name: 'ready' | 'crashed') =>
     new Promise<void>((resolve) => {
       worker.addEventListener('message', ({ data }) => {
         if (typeof data !== 'string' || !data.startsWith(`{"${name}"`)) return
@@ -34,7 +34,11 @@ export function startWorker(): EngineWorker {
       })
     })
   const failed = new Promise<void>((resolve) => worker.addEventListener('error', () => resolve()))
-  return { worker, ready: signaled('ready'), crashed: Promise.race([signaled('crashed'), failed]) }
+  return {
+    worker,
+    ready: waitForSignal('ready'),
+    crashed: Promise.race([waitForSignal('crashed'), failed]),
+  }
 }
 
 /** Reads what it can of a storage on which the engine crashes. The worker stays, since a blob may not outlive its maker. */

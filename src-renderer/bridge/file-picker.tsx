@@ -2,7 +2,7 @@ import { type ChangeEvent, type Ref, useImperativeHandle, useRef } from 'react'
 import type { PickRequest } from '../../src-shared/ipc/desktop.ts'
 import { useNotices } from '../ui/announce.ts'
 import { errorMessage, useBridge } from './bridge.ts'
-import { type PickedEntry, pickedInBrowser } from './picked-files.ts'
+import { type PickedEntry, toPickedEntries } from './picked-files.ts'
 
 export interface FilePickerHandle {
   open(): void
@@ -33,7 +33,7 @@ export function FilePicker({ ref, purpose, label, endings = [], onPick }: FilePi
     },
   }))
   const pick = ({ currentTarget }: ChangeEvent<HTMLInputElement>): void => {
-    if (currentTarget.files !== null) onPick(pickedInBrowser(currentTarget.files))
+    if (currentTarget.files !== null) onPick(toPickedEntries(currentTarget.files))
     currentTarget.value = ''
   }
   if (pickFiles !== null) return null

@@ -7,7 +7,7 @@ export interface PickedEntry {
   readonly file: NamedBytes
 }
 
-export function pickedInBrowser(list: FileList): readonly PickedEntry[] {
+export function toPickedEntries(list: FileList): readonly PickedEntry[] {
   return [...list].map((file) => ({ path: file.webkitRelativePath || file.name, file }))
 }
 

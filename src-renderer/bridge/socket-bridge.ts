@@ -143,9 +143,9 @@ class ReconnectingBridge implements SocketBridge {
     const socket = this.#ports.connect(this.#token)
     this.#socket = socket
     // If it has closed already, the next socket retries.
-    socket.onopen = () => void this.#opened(socket).catch(unlessLost)
+    socket.onopen = () => void this.#onOpen(socket).catch(unlessLost)
     socket.onmessage = (event) => this.#onMessage(event.data)
-    socket.onclose = () => void this.#closed(socket)
+    socket.onclose = () => void this.#onClose(socket)
   }
 
   retryNow(): void {
@@ -160,7 +160,7 @@ class ReconnectingBridge implements SocketBridge {
   }
 
   /** Before any other call, checks that the device is the same as on the previous connection. */
-  async #opened(socket: SocketLike): Promise<void> {
+  async #onOpen(socket: SocketLike): Promise<void> {
     const { install } = await this.#send(socket, 'status/alive', null)
     if (socket !== this.#socket) return
     if (this.#install !== null && install !== this.#install) {
@@ -185,7 +185,7 @@ class ReconnectingBridge implements SocketBridge {
     this.connection.set({ kind: 'open', visit: this.#connections })
   }
 
-  async #closed(socket: SocketLike): Promise<void> {
+  async #onClose(socket: SocketLike): Promise<void> {
     if (socket !== this.#socket) return
     this.#stopHeartbeat()
     const wasOpen = this.connection.get().kind === 'open'

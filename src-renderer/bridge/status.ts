@@ -5,7 +5,7 @@ import type { MemberStatus, Status } from '../../src-shared/ipc/status.ts'
 import { countNotes } from '../../src-shared/ipc/status-counts.ts'
 import { createService } from '../ui/service.ts'
 import { createMapOf, createStore, type Readable, useSelected, useStore } from '../ui/store.ts'
-import { throttled } from '../ui/throttle.ts'
+import { throttle } from '../ui/throttle.ts'
 import { type WindowBridge, whenConnected } from './bridge.ts'
 
 /** The group's status as this device knows it; null until first received. */
@@ -32,7 +32,7 @@ function withoutProgress(status: Status | null): string {
 
 export function createStatus(bridge: WindowBridge): StatusStore {
   const status = createStore<Status | null>(null)
-  const updates = throttled<Status>(
+  const updates = throttle<Status>(
     (events) => status.set(replaceEqualDeep(status.get(), events.at(-1) ?? null)),
     (next) => (withoutProgress(next) === withoutProgress(status.get()) ? progressGapMs : 0),
   )
@@ -41,13 +41,13 @@ export function createStatus(bridge: WindowBridge): StatusStore {
   whenConnected(bridge, () => bridge.call('status/get', null).then(receive))
   const deviceNames = createMapOf(
     status,
-    (now) => new Map(namedIn(now).map(({ id, name }) => [id, name])),
+    (now) => new Map(deviceNamesIn(now).map(({ id, name }) => [id, name])),
   )
   return { get: status.get, subscribe: status.subscribe, deviceNames }
 }
 
 /** The members, and this device's phones. */
-export function namedIn(status: Status | null): NonNullable<Status['phoneNames']> {
+export function deviceNamesIn(status: Status | null): NonNullable<Status['phoneNames']> {
   return [...(status?.phoneNames ?? []), ...(status?.members ?? [])]
 }
 

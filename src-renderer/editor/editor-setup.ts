@@ -25,7 +25,7 @@ import { findPanel } from './find/find-panel.tsx'
 import { foundMarks } from './found-marks.ts'
 import { lineDirections } from './line-direction.ts'
 import { lineEnds } from './line-ends.ts'
-import { countedLists, indentAsWritten } from './list-keys.ts'
+import { indentAsWritten, renumberLists } from './list-keys.ts'
 import { longLines } from './long-lines.ts'
 import { markdownKeys, toggleTask } from './markdown-keys.ts'
 import { markerKeys } from './marker-keys.ts'
@@ -34,7 +34,7 @@ import { othersLayer } from './other-cursors.ts'
 import { editorPhrases } from './phrases.ts'
 import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
-import { shortenedLines } from './shortened-lines.ts'
+import { shortenLines } from './shortened-lines.ts'
 import { withRecurrence } from './task-checking.ts'
 
 // On Android, CodeMirror would take input through an EditContext. The DOM then gets no composition events, on which the session, the
@@ -61,10 +61,10 @@ export function editorExtensions(nonce: string): Extension {
     boundedMarkdown(),
     livePreview(),
     longLines,
-    shortenedLines(),
+    shortenLines(),
     lineEnds(),
     lineDirections,
-    countedLists(),
+    renumberLists(),
     indentAsWritten(),
     findPanel,
     editorPhrases,

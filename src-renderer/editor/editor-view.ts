@@ -37,23 +37,23 @@ export function showEditor(
   })
   const report = (withinMs?: number): void =>
     presence.report(() => presenceOf(session, view), withinMs)
-  const moved = (): void => report()
+  const onMove = (): void => report()
   const unsubscribe = presence.subscribe(() => showOthers(session, presence, view))
   session.attach(view)
   restoreCursor(view, stored)
-  const ended = (): void => {
+  const onCompositionEnd = (): void => {
     setTimeout(() => session.compositionEnded(), afterCompositionMs)
   }
-  view.contentDOM.addEventListener('compositionend', ended)
-  view.contentDOM.addEventListener('focus', moved)
-  view.contentDOM.addEventListener('blur', moved)
+  view.contentDOM.addEventListener('compositionend', onCompositionEnd)
+  view.contentDOM.addEventListener('focus', onMove)
+  view.contentDOM.addEventListener('blur', onMove)
   view.scrollDOM.addEventListener('scroll', busy, { capture: true })
   showOthers(session, presence, view)
   report()
   onView(view)
   return () => {
     if (session.id !== null) savePosition(session.id, positionIn(view))
-    view.contentDOM.removeEventListener('compositionend', ended)
+    view.contentDOM.removeEventListener('compositionend', onCompositionEnd)
     unsubscribe()
     unwatch()
     presence.report(() => null)

@@ -109,7 +109,7 @@ export function indentAsWritten(): Extension {
 }
 
 /** Indents or outdents items with their nested content. Inside a list the key counts as handled even if nothing can move. */
-function shifted(isIn: boolean): StateCommand {
+function shiftItems(isIn: boolean): StateCommand {
   return ({ state, dispatch }) => {
     if (state.readOnly) return false
     const { doc } = state
@@ -133,20 +133,20 @@ function shifted(isIn: boolean): StateCommand {
     const changes: ChangeSpec[] = []
     for (let line = first; line <= last; line++) {
       const indent = indentAt(lines, line)
-      if (indent !== null) changes.push(reindented(doc, line, indented(indent + by, isTabbed)))
+      if (indent !== null) changes.push(reindent(doc, line, makeIndent(indent + by, isTabbed)))
     }
     dispatch(state.update({ changes, userEvent: 'input.indent', scrollIntoView: true }))
     return true
   }
 }
 
-function indented(columns: number, isTabbed: boolean): string {
+function makeIndent(columns: number, isTabbed: boolean): string {
   const tabs = isTabbed ? Math.floor(columns / tabStop) : 0
   return '\t'.repeat(tabs) + ' '.repeat(Math.max(0, columns - tabs * tabStop))
 }
 
 /** Changes only the start of the indentation, and keeps the whitespace next to the text. */
-function reindented(doc: Text, line: number, target: string): ChangeSpec {
+function reindent(doc: Text, line: number, target: string): ChangeSpec {
   const { margin, white } = parseLine(doc, line)
   let same = 0
   while (same < white.length && white.at(-1 - same) === target.at(-1 - same)) same++
@@ -154,8 +154,8 @@ function reindented(doc: Text, line: number, target: string): ChangeSpec {
   return { from, to: from + white.length - same, insert: target.slice(0, target.length - same) }
 }
 
-export const nest = shifted(true)
-export const unnest = shifted(false)
+export const nest = shiftItems(true)
+export const unnest = shiftItems(false)
 
 /** How long a keystroke may wait for the text before the cursor to be parsed. */
 const parseMsMax = 100
@@ -180,7 +180,7 @@ export function onParsedText(command: StateCommand): StateCommand {
 const countedMax = 1_000
 
 /** Renumbers an ordered list after items are moved, deleted, nested or pasted, in the same undo step. */
-export function countedLists(): Extension {
+export function renumberLists(): Extension {
   return EditorState.transactionFilter.of((transaction) => {
     const { startState, newDoc, changes } = transaction
     const isLess = transaction.isUserEvent('delete') && newDoc.lines < startState.doc.lines
@@ -202,7 +202,7 @@ export function countedLists(): Extension {
     const begins = itemAt(oldLines, old)?.number ?? null
     // A list pasted into plain text keeps its numbers.
     if ((isMore && begins === null) || isUniform(oldLines, old)) return transaction
-    const counted = recounted(lines, listStart(lines, at), begins)
+    const counted = renumber(lines, listStart(lines, at), begins)
     return counted.length === 0
       ? transaction
       : [transaction, { changes: counted, sequential: true }]
@@ -240,7 +240,7 @@ function isUniform(lines: Lines, first: number): boolean {
 }
 
 /** `begins`: the list's start number before the edit. */
-function recounted(lines: Lines, first: number, begins: number | null): readonly ChangeSpec[] {
+function renumber(lines: Lines, first: number, begins: number | null): readonly ChangeSpec[] {
   const { doc } = lines
   const changes: ChangeSpec[] = []
   const open: { indent: number; next: number }[] = []

@@ -11,7 +11,7 @@ import { lineMarks } from './line-marks.ts'
 import { nest, onParsedText, unnest } from './list-keys.ts'
 import { tableAt } from './tables/find-table.ts'
 import { rowIndexAt, rowOf } from './tables/table-model.ts'
-import { hasOpenBox, selectedBoxes, toggledBoxes } from './task-checking.ts'
+import { hasOpenBox, selectedBoxes, toggleBoxes } from './task-checking.ts'
 
 /**
  * Wraps the selected text in the mark, line by line, or removes the marks if the whole selection is inside marked text. With an
@@ -227,7 +227,7 @@ export const toggleTask: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false
   const boxes = selectedBoxes(state)
   if (boxes.length === 0) return addBoxes({ state, dispatch })
-  const changes = toggledBoxes(state, boxes)
+  const changes = toggleBoxes(state, boxes)
   const selection = state.selection.map(changes, 1)
   const effects = EditorView.announce.of(
     hasOpenBox(state, boxes) ? t('Completed') : t('Not completed'),

@@ -17,7 +17,7 @@ import { element, PropsWidget } from './preview/widgets.ts'
  * Collapses very long lines to their start and the text around each cursor. The browser lays out a line in one step, which takes
  * seconds for a megabyte. The document is unchanged; a click on the placeholder shows more.
  */
-export function shortenedLines(): Extension {
+export function shortenLines(): Extension {
   return [collapsedLines, theme]
 }
 
@@ -51,14 +51,16 @@ const collapsedLines = StateField.define<CollapsedLines>({
     const lines = docChanged ? linesAfter(before.lines, transaction) : before.lines
     if (lines.length === 0)
       return before.lines.length === 0 ? before : collapseLines(state, lines, [])
-    const ranges = docChanged ? before.ranges.map((range) => mapped(range, changes)) : before.ranges
+    const ranges = docChanged
+      ? before.ranges.map((range) => mapSpan(range, changes))
+      : before.ranges
     const more = requested.map((at) => within(lines, at, [0, expandLength]))
     return collapseLines(state, lines, [...ranges, ...more])
   },
   provide: (field) => EditorView.decorations.from(field, ({ decorations }) => decorations),
 })
 
-function mapped({ from, to }: Span, changes: Transaction['changes']): Span {
+function mapSpan({ from, to }: Span, changes: Transaction['changes']): Span {
   return { from: changes.mapPos(from, -1), to: changes.mapPos(to, 1) }
 }
 
@@ -99,7 +101,7 @@ function longLines(text: string, offset: number): readonly Span[] {
 }
 
 function linesAfter(before: readonly Span[], { changes, newDoc }: Transaction): readonly Span[] {
-  let lines = before.map((line) => mapped(line, changes))
+  let lines = before.map((line) => mapSpan(line, changes))
   changes.iterChangedRanges((_fromA, _toA, fromB, toB) => {
     const { from } = newDoc.lineAt(fromB)
     const { to } = newDoc.lineAt(toB)

@@ -31,7 +31,7 @@ export function awaitsRecurrence(line: Line): boolean {
 }
 
 /** Checks the open ones of the tasks, or unchecks all if none is open. */
-export function toggledBoxes(state: EditorState, boxes: readonly Span[]): ChangeSet {
+export function toggleBoxes(state: EditorState, boxes: readonly Span[]): ChangeSet {
   const text = state.doc.toString()
   const isDone = hasOpenBox(state, boxes)
   const calendar: Calendar = {

@@ -64,7 +64,7 @@ export function relinking(
 const sizeAtEnd = /\\?\|\d{1,5}(?:x\d{1,5})?$/
 
 /** Sets the link's width in CSS pixels, in the syntax that other programs use too. `bar` is `\|` in a table. */
-export function sizedTo(link: string, width: number, bar = '|'): string {
+export function resizeLink(link: string, width: number, bar = '|'): string {
   if (link.startsWith('<')) {
     const there = /(\swidth=)(["']?)\d{1,5}(?:px|%)?\2/i
     if (there.test(link)) return link.replace(there, `$1"${width}"`)

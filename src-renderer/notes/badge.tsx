@@ -4,7 +4,7 @@ import type { Durability, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { type NameOf, useNameOf } from '../bridge/status.ts'
 import { type NotSaved, useUnconfirmed } from '../session/unconfirmed.ts'
 import { classes } from '../ui/button.tsx'
-import { listed } from '../ui/number-format.ts'
+import { formatList } from '../ui/number-format.ts'
 import type { Provider } from '../ui/service.ts'
 import { useSelected } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
@@ -26,7 +26,7 @@ export function durabilityLabel(durability: Durability, nameOf = noNames): strin
   const { filesOn, members } = durability
   const carriers = carrierNames(durability, nameOf)
   if (carriers.length > 0)
-    return t('Saved here and on {devices}', { devices: listed(carriers, carriersNamedMax) })
+    return t('Saved here and on {devices}', { devices: formatList(carriers, carriersNamedMax) })
   if (filesOn !== undefined)
     return t('Attachments on {synced} of {total} devices', { synced: filesOn, total: members })
   switch (durability.state) {
@@ -50,7 +50,7 @@ export function durabilitySentence(durability: Durability, nameOf = noNames): st
   if (carriers.length > 0) {
     return t(
       'The latest change is saved on this device and on {devices}. It becomes safe when any of them syncs while more than half of your voting devices are online.',
-      { devices: listed(carriers) },
+      { devices: formatList(carriers) },
     )
   }
   if (state === 'unsaved') {

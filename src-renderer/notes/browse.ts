@@ -7,7 +7,7 @@ import { inListOrder, keepBest } from '../../src-shared/notes/list-order.ts'
 import { isFound, readQuery } from '../../src-shared/notes/query.ts'
 import { folded, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
 import { escapeBidi } from '../ui/number-format.ts'
-import { byName, orderOf, reversed, type Sort, sortedNotes } from './list-sort.ts'
+import { byName, orderOf, reverseNotes, type Sort, sortNotes } from './list-sort.ts'
 import { NoteMap, type NotesById } from './note-map.ts'
 import { isSearching } from './search-state.ts'
 import type { TreeRow } from './sidebar-tree.ts'
@@ -74,8 +74,8 @@ function listedRows(
   const changes = last?.key === key ? NoteMap.changes(last.byId, byId) : null
   if (last === null || changes === null) {
     const notes = [...byId.values()].filter((note) => isListed(note, filter))
-    const sorted = sortedNotes(notes, sort)
-    const rows = (isReversed ? reversed(sorted) : sorted).map((note) => ({ note, hit: null }))
+    const sorted = sortNotes(notes, sort)
+    const rows = (isReversed ? reverseNotes(sorted) : sorted).map((note) => ({ note, hit: null }))
     last = { byId, key, rows }
   } else if (changes.length > 0) {
     const rows = last.rows.slice()

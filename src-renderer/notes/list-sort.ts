@@ -25,19 +25,19 @@ const orders: Readonly<Record<Exclude<Sort, 'edited'>, Compare>> = {
 let previous: readonly NoteSummary[] = []
 
 /** Turns a sorted list around. Pinned notes stay on top. */
-export function reversed(sorted: readonly NoteSummary[]): readonly NoteSummary[] {
+export function reverseNotes(sorted: readonly NoteSummary[]): readonly NoteSummary[] {
   const pinned = sorted.filter((note) => note.pinned)
   return [...pinned.toReversed(), ...sorted.slice(pinned.length).reverse()]
 }
 
-/** The order of `sortedNotes`, or that of `reversed`. No two notes are equal in it. */
+/** The order of `sortNotes`, or that of `reverseNotes`. No two notes are equal in it. */
 export function orderOf(sort: Sort, isReversed = false): Compare {
   const within: Compare =
     sort === 'edited' ? inListOrder : (a, b) => orders[sort](a, b) || inListOrder(a, b)
   return (a, b) => Number(b.pinned) - Number(a.pinned) || (isReversed ? within(b, a) : within(a, b))
 }
 
-export function sortedNotes(notes: readonly NoteSummary[], sort: Sort): readonly NoteSummary[] {
+export function sortNotes(notes: readonly NoteSummary[], sort: Sort): readonly NoteSummary[] {
   if (sort === 'edited') return notes.toSorted(inListOrder)
   const unplaced = new Set(notes)
   const placed = previous.filter((note) => unplaced.delete(note))

@@ -17,7 +17,7 @@ import {
 } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable } from '../ui/store.ts'
-import { throttled } from '../ui/throttle.ts'
+import { throttle } from '../ui/throttle.ts'
 import { NoteMap } from './note-map.ts'
 
 export interface NotesStoreState {
@@ -70,7 +70,7 @@ export function createNotesStore(
     const isTyping = changed.every((note) => isTypedFurther(byId.get(note.id), note))
     return gone.length === 0 && (isTyping || isBulkArrival(byId, changed)) ? typingGapMs : listGapMs
   }
-  const updates = throttled(applyEvents, gapOf)
+  const updates = throttle(applyEvents, gapOf)
   const showFirst = async (): Promise<void> => {
     const first = await bridge.call('notes/first', { dataNotes: true }).catch(() => []) // `loadNotes` reports errors
     if (store.get().phase === 'loading') store.merge({ first })

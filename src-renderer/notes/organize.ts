@@ -207,17 +207,17 @@ export function createOrganize(store: NotesStore, browse: BrowseStore, notices: 
     renameNotebook: (from, to) => rename({ what: 'notebook', from, to }),
     removeNotebook: (name) => {
       const above = name.includes('/') ? name.slice(0, name.lastIndexOf('/')) : null
-      const renamed = (each: string): string =>
+      const moveToParent = (each: string): string =>
         isInNotebook(each, name)
           ? `${above ?? ''}${each.slice(name.length)}`.replace(/^\//, '')
           : each
       const edits = every()
         .filter(({ notebook }) => isInNotebook(notebook, name))
-        .map(({ id, notebook }) => ({ id, notebook: renamed(notebook ?? '') || null }))
+        .map(({ id, notebook }) => ({ id, notebook: moveToParent(notebook ?? '') || null }))
       const scope: Scope = above === null ? { kind: 'all' } : { kind: 'notebook', notebook: above }
       const done = t('Removed the notebook “{name}”. Its notes were kept.', { name })
       const undone = t('The notebook “{name}” is back.', { name })
-      return action(edits, done, { scope, renamed, undone })
+      return action(edits, done, { scope, renamed: moveToParent, undone })
     },
     renameTag: (from, to) => rename({ what: 'tag', from, to }),
     removeTag: async (tag) => {

@@ -34,15 +34,15 @@ function badgeFor({ state, carriedBy }: Durability): GuestBadge {
 }
 
 export function createNoteBadges({ guest, sessions }: Ports): NoteBadges {
-  const typedIn = () => sessions.unconfirmed().map(({ id }) => id)
+  const unconfirmedIds = () => sessions.unconfirmed().map(({ id }) => id)
   /** The worker knows nothing of keys that are on their way to it [V37]. */
   const badgeOf = (id: NoteId): GuestBadge => {
     const reported = guest.get().badges[id] ?? 'synced'
-    return reported !== 'unsaved' && typedIn().includes(id) ? 'only-here' : reported
+    return reported !== 'unsaved' && unconfirmedIds().includes(id) ? 'only-here' : reported
   }
   const countUnsent = (): number => {
     const reported = Object.entries(guest.get().badges).filter(([, badge]) => badge !== 'on-host')
-    return new Set([...reported.map(([id]) => id), ...typedIn()]).size
+    return new Set([...reported.map(([id]) => id), ...unconfirmedIds()]).size
   }
   const subscribe = (listener: () => void): (() => void) => {
     const stops = [guest.subscribe(listener), sessions.unsent.subscribe(listener)]

@@ -1,7 +1,7 @@
 import type { Calls } from '../../src-shared/ipc/calls.ts'
 import type { Presence } from '../../src-shared/ipc/contract.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
-import { listed } from '../ui/number-format.ts'
+import { formatList } from '../ui/number-format.ts'
 import { createService } from '../ui/service.ts'
 import { createMapOf, createStore, type Readable } from '../ui/store.ts'
 
@@ -63,7 +63,7 @@ function openOn({ present }: Presence): ReadonlyMap<string, string> {
   for (const { note, name } of present) {
     names.set(note, (names.get(note) ?? new Set<string>()).add(name))
   }
-  return new Map([...names].map(([note, all]) => [note, listed([...all].sort())]))
+  return new Map([...names].map(([note, all]) => [note, formatList([...all].sort())]))
 }
 
 export const [usePresence, providePresence] = createService<PresenceStore>()

@@ -5,7 +5,7 @@ import { createStore, useStore } from './store.ts'
 const loaders: (() => void)[] = []
 
 /** A component whose code is not part of the start. Unlike `lazy`, it renders at once when loaded, and retries a failed load. Keys wait for it. */
-export function deferred<Props extends object>(
+export function defer<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   { isPreloaded = true }: { readonly isPreloaded?: boolean } = {},
 ): ComponentType<Props> {

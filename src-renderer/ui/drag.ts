@@ -34,14 +34,14 @@ export function dragFrom(press: ReactPointerEvent, begin: () => Drag): void {
     if (isDropped) drag?.move(x, y)
     drag?.end(isDropped)
   }
-  const moved = (event: PointerEvent): void => {
+  const onMove = (event: PointerEvent): void => {
     x = event.clientX
     y = event.clientY
     if (isOver || drag !== null || Math.hypot(x - startX, y - startY) < dragDistanceMin) return
     drag = begin()
     everyFrame()
   }
-  const released = ({ type }: PointerEvent): void => {
+  const onRelease = ({ type }: PointerEvent): void => {
     finish(type === 'pointerup')
     // The click comes in the same task as the release.
     setTimeout(() => listening.abort())
@@ -50,9 +50,9 @@ export function dragFrom(press: ReactPointerEvent, begin: () => Drag): void {
     event.preventDefault()
     event.stopPropagation()
   }
-  addEventListener('pointermove', moved, options)
-  addEventListener('pointerup', released, options)
-  addEventListener('pointercancel', released, options)
+  addEventListener('pointermove', onMove, options)
+  addEventListener('pointerup', onRelease, options)
+  addEventListener('pointercancel', onRelease, options)
   addEventListener('pointerdown', () => isOver && listening.abort(), options)
   addEventListener('click', (event) => drag !== null && swallow(event), options)
   addEventListener(

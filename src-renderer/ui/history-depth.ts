@@ -13,8 +13,8 @@ export function isOwnEntry(): boolean {
  * An entry is added with its step, and not after each Back: Chrome skips entries that were added without a touch.
  */
 export function followSteps(steps: () => readonly (() => void)[]): () => void {
-  const stored = (): number => (isOwnEntry() ? history.state.depth : 0)
-  let depth = stored()
+  const readDepth = (): number => (isOwnEntry() ? history.state.depth : 0)
+  let depth = readDepth()
   let isUnwinding = false
   let isDue = false
   const adjust = (): void => {
@@ -32,17 +32,17 @@ export function followSteps(steps: () => readonly (() => void)[]): () => void {
     }
   }
   // Not at once: a menu that closes to open a dialog leaves the depth as it is.
-  const changed = (): void => {
+  const scheduleAdjust = (): void => {
     if (!isDue) setTimeout(adjust)
     isDue = true
   }
   addEventListener('popstate', () => {
-    const count = isUnwinding || !isOwnEntry() ? 0 : Math.max(0, depth - stored())
+    const count = isUnwinding || !isOwnEntry() ? 0 : Math.max(0, depth - readDepth())
     isUnwinding = false
-    depth = stored()
+    depth = readDepth()
     for (const step of steps().slice(0, count)) step()
-    changed()
+    scheduleAdjust()
   })
-  changed()
-  return changed
+  scheduleAdjust()
+  return scheduleAdjust
 }

@@ -1,5 +1,5 @@
-import { deferred } from './deferred.tsx'
+import { defer } from './deferred.tsx'
 import './menu.css'
 
 /** A context menu. It restores the previous focus when it closes. */
-export const Menu = deferred(async () => (await import('./menu-popup.tsx')).MenuPopup)
+export const Menu = defer(async () => (await import('./menu-popup.tsx')).MenuPopup)

@@ -9,7 +9,7 @@ export function formatNumber(number: number): string {
 }
 
 /** "A", "A and B", "A, B and C"; beyond `max` names, "A, B and 3 more". */
-export function listed(all: readonly string[], max = all.length): string {
+export function formatList(all: readonly string[], max = all.length): string {
   const count = all.length - max
   const names = count > 0 ? [...all.slice(0, max), t('{count, number} more', { count })] : all
   const locale = currentLocale()

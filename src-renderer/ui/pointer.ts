@@ -47,20 +47,20 @@ function point({ target }: Event): void {
 export function watchPointer(): void {
   const options = { capture: true, passive: true }
   let place = ''
-  const moved = (event: MouseEvent): void => {
+  const onMove = (event: MouseEvent): void => {
     const before = place
     place = `${event.screenX} ${event.screenY}`
     const isInList = event.target instanceof Element && event.target.closest(selecting) !== null
     if (place !== before) point(event)
     else if (isInList) event.stopPropagation()
   }
-  addEventListener('mousemove', moved, options)
+  addEventListener('mousemove', onMove, options)
   addEventListener('pointerdown', point, options)
   // The key itself still goes to the entries as they are shown.
-  const pressed = ({ key }: KeyboardEvent): void => {
+  const onKeyDown = ({ key }: KeyboardEvent): void => {
     if (store.get() !== null && !modifiers.has(key)) stopPointingIn(0)
   }
-  addEventListener('keydown', pressed, options)
+  addEventListener('keydown', onKeyDown, options)
   addEventListener('wheel', stopPointing, options)
   addEventListener('pointercancel', stopPointing, options)
   document.documentElement.addEventListener('pointerleave', stopPointing)

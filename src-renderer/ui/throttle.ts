@@ -8,7 +8,7 @@ export interface Throttled<E> {
  * Delivers events in order and in batches. `gapOf` is the time in ms that must have passed since the last delivery before an event
  * is delivered; it then takes along all that wait.
  */
-export function throttled<E>(
+export function throttle<E>(
   deliver: (events: readonly E[]) => void,
   gapOf: (event: E) => number,
 ): Throttled<E> {

@@ -41,13 +41,13 @@ export function toggleDrawing(session: NoteSession): void {
 export function useDrawingMode(session: NoteSession | null): DrawingMode {
   const subscribe = useCallback(
     (listener: () => void) => {
-      const edited = (): void => {
+      const onEdit = (): void => {
         // Whoever types the property stays in the text.
         if (session?.isAttached && holdsDrawing(session.state.doc)) asMarkdown.add(session)
         listener()
       }
       const stops = [
-        session?.edits.subscribe(edited),
+        session?.edits.subscribe(onEdit),
         session?.status.subscribe(listener),
         switches.subscribe(listener),
       ]

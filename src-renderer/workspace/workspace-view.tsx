@@ -115,7 +115,7 @@ const shares = { min: 0.3, usual: 0.5, max: 0.7 } as const
 function PaneSplitter() {
   const box = useRef<HTMLDivElement>(null)
   const [total, setTotal] = useState(0)
-  const [share, setShare] = useState(() => bounded(Number(localStorage.getItem(shareKey))))
+  const [share, setShare] = useState(() => clampShare(Number(localStorage.getItem(shareKey))))
   useEffect(() => {
     const panes = box.current?.parentElement
     if (!panes) return
@@ -134,14 +134,14 @@ function PaneSplitter() {
         width={Math.round(total * share)}
         min={Math.round(total * shares.min)}
         max={Math.round(total * shares.max)}
-        onResize={(width) => setShare(bounded(Math.max(1, width) / total))}
+        onResize={(width) => setShare(clampShare(Math.max(1, width) / total))}
         onReset={() => setShare(shares.usual)}
       />
     </div>
   )
 }
 
-function bounded(share: number): number {
+function clampShare(share: number): number {
   return Math.min(shares.max, Math.max(shares.min, share || shares.usual))
 }
 

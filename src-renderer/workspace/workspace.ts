@@ -139,7 +139,7 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
   }
   const isThere = (page: Page): boolean => page.kind !== 'note' || exists(page.id)
   /** The state with the cursor and scroll position of each visible note. */
-  const placed = (): Tabs =>
+  const capturePositions = (): Tabs =>
     store.get().panes.reduce((state, { key, active }) => {
       const view = editors.viewOf(key)
       if (view === null || !isVisible(view)) return state
@@ -161,7 +161,7 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
     }
   }
   const change = (make: (state: Tabs) => Tabs): void => {
-    const before = placed()
+    const before = capturePositions()
     show(make(before), before)
   }
   const focus = (): void => {
@@ -203,13 +203,13 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
     // On a touch screen a note opens to be read, without the keyboard.
     const isFocused = wantsFocus ?? !(isTouch() && page.kind === 'note')
     change((state) =>
-      opened(state, page, hasTabs ? where : 'here', at !== undefined || hasLocation(page)),
+      openPage(state, page, hasTabs ? where : 'here', at !== undefined || hasLocation(page)),
     )
     if (at !== undefined) reveal(at)
     if (isFocused) focus()
   }
 
-  const save = (): void => saveTabs(placed())
+  const save = (): void => saveTabs(capturePositions())
   afterCursorMoves(save)
   addEventListener('pagehide', () => {
     calm()
@@ -252,7 +252,7 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
         const left = changeTab(state, tab.key, () => travel(tab, -1, isThere) ?? tab)
         return where === 'tab'
           ? addTab(left, left.active, newTab(tab.page))
-          : opened(left, tab.page, where, false)
+          : openPage(left, tab.page, where, false)
       })
       focus()
     },
@@ -296,11 +296,11 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
         return moveTab(state, tab.key, other.key, other.tabs.length)
       }),
     closeMissing: async (evenVisible) => {
-      const unlisted = () => noteTabs(store.get(), evenVisible).filter(({ id }) => !exists(id))
-      const ids = unlisted().map(({ id }) => id)
+      const unlistedTabs = () => noteTabs(store.get(), evenVisible).filter(({ id }) => !exists(id))
+      const ids = unlistedTabs().map(({ id }) => id)
       if (ids.length === 0) return false
       const found = await latest(ids)
-      const missing = unlisted().filter(({ id }) => ids.includes(id) && !found.has(id))
+      const missing = unlistedTabs().filter(({ id }) => ids.includes(id) && !found.has(id))
       if (missing.length === 0) return false
       change((state) => missing.reduce((left, { key }) => removeTab(left, key), state))
       return true
@@ -322,7 +322,7 @@ function hasLocation(page: Page): boolean {
 }
 
 /** `isJump`: the page is opened at a target, which is a step in the history even within the same note. */
-function opened(state: Tabs, page: Page, where: Where, isJump: boolean): Tabs {
+function openPage(state: Tabs, page: Page, where: Where, isJump: boolean): Tabs {
   const pane =
     where === 'beside' ? state.panes.find(({ key }) => key !== state.active) : activePane(state)
   if (pane === undefined) return addBeside(state, newTab(page))

@@ -15,7 +15,7 @@ import {
   addressIn,
   cellsIn,
   columnIn,
-  fitted,
+  fitMarkdown,
   type InlinePicture,
   isWorthConverting,
   markdownCellsIn,
@@ -103,7 +103,7 @@ class Pasting {
     const to = range.to
     const isInCell = activeCell(view.state) !== null
     const whole =
-      items?.text ?? (isInCell ? markdown : fitted(markdown, around(view.state, from, to)))
+      items?.text ?? (isInCell ? markdown : fitMarkdown(markdown, around(view.state, from, to)))
     const { text: insert, pictures } = withoutInlinePictures(whole)
     const isThere = view.state.selection.main.eq(range)
     const length = view.state.doc.length - (to - from)

@@ -38,9 +38,9 @@ export function pastedItems(
     if (text.trim() === '') return quote.trimEnd()
     const indent = countColumn(/^[ \t]*/.exec(text)?.[0] ?? '', tabStop)
     if (!isOver && indent >= item.text) {
-      const tabbed = outdented(text, item.indent)
+      const tabbed = outdent(text, item.indent)
       const keepsTabs = /^\t*$/.test(margin) && tabbed[0] === '\t' && item.marker.length <= tabStop
-      return margin + (keepsTabs ? tabbed : marginBelow(item.marker) + outdented(text, item.text))
+      return margin + (keepsTabs ? tabbed : marginBelow(item.marker) + outdent(text, item.text))
     }
     const start = itemStart.exec(text)?.[0]
     isOver ||= start === undefined || rule.test(text)
@@ -54,7 +54,7 @@ export function pastedItems(
 }
 
 /** Removes columns of indentation. What is left of a tab becomes spaces. */
-function outdented(text: string, columns: number): string {
+function outdent(text: string, columns: number): string {
   let at = 0
   while (countColumn(text, tabStop, at) < columns) at++
   return ' '.repeat(countColumn(text, tabStop, at) - columns) + text.slice(at)

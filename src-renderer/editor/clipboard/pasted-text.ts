@@ -25,7 +25,7 @@ export function cellsIn(text: string): readonly (readonly string[])[] | null {
   if (!text.includes('\t')) return null
   const bare = text.replace(/\n$/, '')
   const isQuoted = bare.includes('"') && bare.length <= quotedLengthMax
-  const rows = isQuoted ? quotedRows(bare) : bare.split('\n').map((line) => line.split('\t'))
+  const rows = isQuoted ? parseQuotedRows(bare) : bare.split('\n').map((line) => line.split('\t'))
   const width = rows[0]?.length ?? 0
   if (width < 2 || rows.some((row) => row.length !== width)) return null
   // Indented lines, and lists whose marks are followed by a tab.
@@ -43,7 +43,7 @@ export function columnIn(text: string): readonly (readonly string[])[] | null {
   if (text.includes('\t')) return null
   const bare = text.replace(/\n$/, '')
   const isQuoted = bare.includes('"') && bare.length <= quotedLengthMax
-  const lines = isQuoted ? quotedRows(bare).flat() : bare.split('\n')
+  const lines = isQuoted ? parseQuotedRows(bare).flat() : bare.split('\n')
   const isNumber = (line: string) => /\d/.test(line) && /^[\d\p{Sc}\p{Zs}.,:/%()+−-]+$/u.test(line)
   const isWords = (line: string) =>
     bare !== text && line.length <= cellLengthMax && !/^\s/.test(line) && !opensBlock.test(line)
@@ -53,7 +53,7 @@ export function columnIn(text: string): readonly (readonly string[])[] | null {
 }
 
 /** A cell with a line break, a tab or a quotation mark stands in quotation marks. */
-function quotedRows(text: string): string[][] {
+function parseQuotedRows(text: string): string[][] {
   const rows: string[][] = [[]]
   for (let at = 0; ; ) {
     const quoted = text[at] === '"' ? closingQuote(text, at) : -1
@@ -99,7 +99,7 @@ export function addressIn(text: string): string | null {
 const opensBlock = /^(?:#{1,6} |[-*+] |\d+[.)] |> |\| |```|---|\$\$)/
 
 /** Adds the line breaks that separate pasted Markdown from the surrounding text, and the marks of the quote that it is pasted into. */
-export function fitted(markdown: string, around: Around): string {
+export function fitMarkdown(markdown: string, around: Around): string {
   const quote = /^(?: {0,3}> ?)*/.exec(around.before)?.[0] ?? ''
   const isBlank = (line: string) => !/[^\s>]/.test(line)
   const last = markdown.slice(markdown.lastIndexOf('\n') + 1)

@@ -40,7 +40,7 @@ export function foldableOn(tree: Tree, line: Line): SyntaxNode | null {
 }
 
 /** What folding the node hides: a list item's further lines, or all up to the next heading of the same or a higher level. */
-function hiddenBy({ doc }: EditorState, node: SyntaxNode): Span {
+function foldSpanOf({ doc }: EditorState, node: SyntaxNode): Span {
   const level = levelOf(node)
   let last = node
   while (level !== null && last.nextSibling !== null && (levelOf(last.nextSibling) ?? 7) > level) {
@@ -68,7 +68,7 @@ function foldableAround(state: EditorState, at: number): SyntaxNode | null {
   const tree = wholeTree(state)
   for (let number = state.doc.lineAt(at).number; number >= 1; number--) {
     const node = foldableOn(tree, state.doc.line(number))
-    if (node !== null && hiddenBy(state, node).to >= at) return node
+    if (node !== null && foldSpanOf(state, node).to >= at) return node
   }
   return null
 }
@@ -89,7 +89,7 @@ export function toggleFoldAt(target: Target, at: number): boolean {
   const node = foldableAround(state, at)
   if (node === null) return false
   const closed = foldBehind(state, node)
-  if (closed === null) return close(target, [hiddenBy(state, node)])
+  if (closed === null) return close(target, [foldSpanOf(state, node)])
   dispatch(state.update({ effects: unfoldEffect.of(closed) }))
   return true
 }
@@ -108,7 +108,7 @@ export const foldAll: StateCommand = (target) => {
       const isTitle = titles.length === 1 && each.from === titles[0]?.from
       const mayFold = each.name === 'ListItem' || (levelOf(each) !== null && !isTitle)
       const node = mayFold ? foldableOn(tree, state.doc.lineAt(each.from)) : null
-      if (node !== null && foldBehind(state, node) === null) spans.push(hiddenBy(state, node))
+      if (node !== null && foldBehind(state, node) === null) spans.push(foldSpanOf(state, node))
       return each.type.is('BlockContext')
     },
   })

@@ -1,6 +1,6 @@
 /** Commands that make headings, lists, quotes and blocks, for people who do not type the marks. */
 import type { ChangeSpec, EditorState, Line, StateCommand } from '@codemirror/state'
-import { fitted } from '../clipboard/pasted-text.ts'
+import { fitMarkdown } from '../clipboard/pasted-text.ts'
 import { tableAt } from '../tables/find-table.ts'
 import { endOf } from '../tables/table-model.ts'
 import { around } from './context.ts'
@@ -80,7 +80,7 @@ export function insertBlock(template: string): StateCommand {
     const { to } = state.selection.main
     const table = tableAt(state, to)
     const from = table === null ? to : endOf(table)
-    const [before = '', ...rest] = fitted(template, around(state, from, from)).split('‸')
+    const [before = '', ...rest] = fitMarkdown(template, around(state, from, from)).split('‸')
     const anchor = from + before.length
     const head = rest.length > 1 ? anchor + (rest[0]?.length ?? 0) : anchor
     const changes = { from, insert: before + rest.join('') }

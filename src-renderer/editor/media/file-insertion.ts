@@ -37,7 +37,7 @@ export function fileInsertion(
   const place = titleDisplayOf(state)
   const isNoteTitle = place.kind === 'line' && place.line.from === line.from && line.length > 0
   if (tableAt(state, at) !== null || (!isPicture && !isFurther && !isNoteTitle)) {
-    return { from: at, insert: spaced(state, at, link) }
+    return { from: at, insert: padLink(state, at, link) }
   }
   const { lead, kind, textFrom } = lineMarks(state, line)
   const end = line.to - (line.text.endsWith('\r') ? 1 : 0)
@@ -62,6 +62,6 @@ function isWord(state: EditorState, at: number): boolean {
   return at >= 0 && /\S/.test(state.sliceDoc(at, at + 1))
 }
 
-function spaced(state: EditorState, at: number, link: string): string {
+function padLink(state: EditorState, at: number, link: string): string {
   return `${isWord(state, at - 1) ? ' ' : ''}${link}${isWord(state, at) ? ' ' : ''}`
 }

@@ -17,7 +17,7 @@ export interface FilesView extends Readable<number> {
   /** The URL of the file's content; null if loading it has failed. */
   url(file: FileInfo): string | null
   /** Records that the file failed to load. The next `files` event or connection retries it. */
-  failed(file: FileInfo): void
+  reportFailure(file: FileInfo): void
   /** False on a phone, which has no device to fetch web pictures for it. */
   readonly reachesWeb: boolean
   /** The URL at which this device proxies a web picture. Use it only after the user has asked for the picture. */
@@ -54,7 +54,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     subscribe: lookup.subscribe,
     info: lookup.target,
     url: ({ hash }) => (broken.has(hash) ? null : bridge.filesAt + hash),
-    failed: ({ hash }) => {
+    reportFailure: ({ hash }) => {
       broken.add(hash)
       lookup.emit()
     },
@@ -86,7 +86,7 @@ export function pastedPictureName(ending: string): string {
 }
 
 /** Every clipboard picture is named `image.png`, so this names it by the current time. */
-export function namedByTime(file: File): File {
+export function nameByTime(file: File): File {
   if (!/^image\.\w+$/.test(file.name)) return file
   return new File([file], pastedPictureName(file.name.slice(5)), { type: file.type })
 }

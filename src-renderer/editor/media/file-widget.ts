@@ -144,7 +144,7 @@ export class FileWidget extends WidgetType {
       view.requestMeasure()
       if (size === null) keepCursorInSight(view, frame)
     })
-    picture.addEventListener('error', () => this.#ports.store.failed(file))
+    picture.addEventListener('error', () => this.#ports.store.reportFailure(file))
     picture.src = url
     const enlarge = element('button', 'embedded-picture', picture)
     enlarge.type = 'button'

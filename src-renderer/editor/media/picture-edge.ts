@@ -2,7 +2,7 @@ import { syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
-import { sizedTo } from '../../markdown/file-links.ts'
+import { resizeLink } from '../../markdown/file-links.ts'
 import { element } from '../preview/widgets.ts'
 
 /** Minimum width of a resized picture, in CSS pixels. */
@@ -36,7 +36,7 @@ export function pictureEdge(
     const bar = closestNode(syntaxTree(view.state).resolveInner(link.from, 1), 'Table')
       ? '\\|'
       : '|'
-    const insert = sizedTo(view.state.sliceDoc(link.from, link.to), picture.width, bar)
+    const insert = resizeLink(view.state.sliceDoc(link.from, link.to), picture.width, bar)
     view.dispatch({ changes: { ...link, insert }, userEvent: 'input.size' })
   }
   handle.addEventListener('pointerdown', (event) => {

@@ -7,7 +7,8 @@ const levels = [1, 2, 3, 4, 5, 6]
 /** The line's class sets the size, so the height is the same with and without the marks, which hang in the margin. */
 export const headings: Construct = {
   nodes: [...levels.map((level) => `ATXHeading${level}`), 'SetextHeading1', 'SetextHeading2'],
-  inline: (node, draw) => (node.name.startsWith('ATX') ? hashed : underlined)(node, draw),
+  inline: (node, draw) =>
+    (node.name.startsWith('ATX') ? drawAtxHeading : drawSetextHeading)(node, draw),
   html: (rendering, node) => {
     const made = document.createElement(`h${node.name.at(-1)}`)
     const marks = node.getChildren('HeaderMark')
@@ -28,7 +29,7 @@ function asHeading(node: SyntaxNode, to: number, draw: InlineDraw): void {
   draw.lines(node.from, to, `md-heading md-h${level}`)
 }
 
-function hashed(node: SyntaxNode, draw: InlineDraw): void {
+function drawAtxHeading(node: SyntaxNode, draw: InlineDraw): void {
   const [open, close] = node.getChildren('HeaderMark')
   if (open === undefined) return
   const line = draw.state.doc.lineAt(node.from)
@@ -51,7 +52,7 @@ function hashed(node: SyntaxNode, draw: InlineDraw): void {
   draw.hide(wordsEnd, close.to)
 }
 
-function underlined(node: SyntaxNode, draw: InlineDraw): void {
+function drawSetextHeading(node: SyntaxNode, draw: InlineDraw): void {
   const mark = node.getChild('HeaderMark')
   if (mark === null) return
   const isRevealed = draw.isRevealed(node.from, node.to)

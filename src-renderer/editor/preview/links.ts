@@ -51,7 +51,7 @@ export const links: Construct = {
   },
   html: (rendering, node) => {
     const found = linkAt(node, rendering.read, rendering.definitions)
-    if (found === null || (found.isLoose && !found.isEmbed)) return unlinked(rendering, node)
+    if (found === null || (found.isLoose && !found.isEmbed)) return renderBrackets(rendering, node)
     if (found.isEmbed) return renderEmbed(rendering, embedOf(found))
     const [open, close] = node.getChildren('LinkMark')
     const hasWords = open !== undefined && close !== undefined && close.from > open.to
@@ -159,7 +159,7 @@ function markdownLabel(node: SyntaxNode): Label {
 }
 
 /** Brackets that link to nothing are text. */
-function unlinked(rendering: Rendering, node: SyntaxNode): Node | string {
+function renderBrackets(rendering: Rendering, node: SyntaxNode): Node | string {
   const [open, close] = node.getChildren('LinkMark')
   if (open === undefined || close === undefined) return sourceOf(rendering, node)
   const content = renderInlines(rendering, node, open.to, close.from)

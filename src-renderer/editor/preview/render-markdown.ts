@@ -42,10 +42,10 @@ export function renderMarkdown(source: string, ports: RenderPorts = {}): Rendere
   const blocks = renderBlocks(rendering, tree.topNode)
   const root = element('div', 'rendered', blocks, footnoteList(rendering))
   if (ports.isDocument === true && links.size > 0) linkWithinPage(root, links)
-  return { element: root, ready: settled(rendering.pending) }
+  return { element: root, ready: waitForParts(rendering.pending) }
 }
 
 /** A part may add further parts while it fills in. */
-async function settled(pending: Promise<unknown>[]): Promise<void> {
+async function waitForParts(pending: Promise<unknown>[]): Promise<void> {
   while (pending.length > 0) await Promise.allSettled(pending.splice(0))
 }

@@ -6,7 +6,7 @@ import { isOpen, statusOf, type TaskStatus } from '../../../src-shared/tasks/lin
 import { renderInlines } from '../../markdown/content.ts'
 import { sourceOf } from '../../markdown/rendering.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
-import { awaitsRecurrence, loadRecurrence, recurrence, toggledBoxes } from '../task-checking.ts'
+import { awaitsRecurrence, loadRecurrence, recurrence, toggleBoxes } from '../task-checking.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { isLocked } from './mode.ts'
 import { element, PropsWidget, TextWidget } from './widgets.ts'
@@ -120,7 +120,7 @@ function toggle(view: EditorView, at: number): number {
   const node = syntaxTree(view.state).resolveInner(at, 1)
   const box = node.name === 'ListMark' ? node.nextSibling?.firstChild : node
   if (box?.name !== 'TaskMarker' || isLocked(view.state)) return at
-  const changes = toggledBoxes(view.state, [{ from: box.from + 1, to: box.to - 1 }])
+  const changes = toggleBoxes(view.state, [{ from: box.from + 1, to: box.to - 1 }])
   view.dispatch(asUndoGroup(view.state, changes, false))
   // On a busy machine the parser would finish later, and the line that is drawn then would lose the focus.
   forceParsing(view)

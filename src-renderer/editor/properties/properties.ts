@@ -98,17 +98,17 @@ function editBehind(transaction: Transaction, source: string) {
 
 /** A note opens with its cursor at the very start, and a change of mode can leave it anywhere. */
 const cursorGuard = scopedPlugin((view, signal) => {
-  const requested = () => {
+  const selectionBehindPanel = () => {
     const { selection } = view.state
     const panel = panelOf(view.state)
     return panel === null ? null : behind(selection, panel.source.length)
   }
   const move = (): void => {
-    const selection = signal.aborted ? null : requested()
+    const selection = signal.aborted ? null : selectionBehindPanel()
     if (selection !== null) view.dispatch({ selection })
   }
   const update = (): void => {
-    if (requested() !== null) queueMicrotask(move)
+    if (selectionBehindPanel() !== null) queueMicrotask(move)
   }
   update()
   return { update }

@@ -134,7 +134,7 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
             data-stop
             onClick={showSource}
           >
-            {outdented(view.state.sliceDoc(property.colon, valueSpan.to))}
+            {outdent(view.state.sliceDoc(property.colon, valueSpan.to))}
           </button>
         ) : (
           <Field view={view} property={property} type={type} edit={edit} report={report} />
@@ -144,7 +144,7 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
   )
 }
 
-function outdented(source: string): string {
+function outdent(source: string): string {
   const indent = /^[ \t]*\r?\n( *)/.exec(source)?.[1] ?? ''
   return source.replaceAll(`\n${indent}`, '\n').trim() || '…'
 }

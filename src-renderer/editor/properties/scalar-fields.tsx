@@ -50,7 +50,7 @@ function showText(field: HTMLTextAreaElement, text: string): void {
 }
 
 /** A field for numbers takes the decimal mark of the window's language. */
-function writtenFor(typed: string, type: PropertyType): string {
+function toWrittenForm(typed: string, type: PropertyType): string {
   const text = typed.trim()
   return type === 'number' && isNumeral(withPoint(text)) ? withPoint(text) : text
 }
@@ -87,7 +87,7 @@ export function TextField({ view, property, type: usual, edit, report }: FieldPr
     // As a number, `01234` would lose its zero, and `1.200` might be another than was meant.
     const staysText = /^0\d+$/.test(typed) || isAmbiguousNumber(typed)
     const how = staysText && style === 'loose' ? 'plain' : style
-    const error = writeScalar(edit, writtenFor(typed, type), how)
+    const error = writeScalar(edit, toWrittenForm(typed, type), how)
     if (error === null && base.current !== shown) {
       report(
         t('“{property}” was changed to “{text}” meanwhile. Your edit has replaced that.', {

@@ -10,7 +10,7 @@ const amount =
 const yearLast = /^(\d\d?)([./-])(\d\d?)\2(\d{4})(?!\d)/
 
 /** The indices of the cells in their new order. Equal cells keep theirs, and empty ones come last in both directions. */
-export function sortedCells(sources: readonly string[], direction: 1 | -1): readonly number[] {
+export function sortCells(sources: readonly string[], direction: 1 | -1): readonly number[] {
   const texts = withYearsFirst(sources.map(plainCell))
   const numbers = numbersOf(texts)
   const cells = texts.map((text, at) => ({ at, text, number: numbers[at] ?? null }))

@@ -4,7 +4,7 @@
  */
 import { ChangeSet, type ChangeSpec } from '@codemirror/state'
 import { lineEndOf } from '../changes.ts'
-import { sortedCells } from './cell-order.ts'
+import { sortCells } from './cell-order.ts'
 import {
   type Alignment,
   type CellAddress,
@@ -152,7 +152,7 @@ export function sortRows(direction: 1 | -1): TableOperation {
   return (table, { row, column }) => {
     const rows = allRows(table).slice(2)
     const cells = rows.map(({ cells }) => cells[column])
-    const order = sortedCells(
+    const order = sortCells(
       cells.map((cell) => (cell ? textOf(table, cell) : '')),
       direction,
     )

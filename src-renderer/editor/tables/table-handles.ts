@@ -93,13 +93,13 @@ const handles = scopedPlugin((view, signal) => {
     const origin = view.scrollDOM.getBoundingClientRect()
     const x = view.scrollDOM.scrollLeft - origin.left
     const y = view.scrollDOM.scrollTop - origin.top
-    const clipped = (of: Element): Box => {
+    const clipBox = (of: Element): Box => {
       const { left, right, top, height } = of.getBoundingClientRect()
       const from = Math.max(left, clip.left)
       return { left: from + x, top: top + y, width: Math.min(right, clip.right) - from, height }
     }
-    const cell = clipped(cellBox)
-    const table = clipped(grid)
+    const cell = clipBox(cellBox)
+    const table = clipBox(grid)
     return [
       cell,
       { ...cell, left: table.left - size, width: size },

@@ -23,7 +23,7 @@ import {
   isProblem,
 } from '../../../src-shared/ipc/activity.ts'
 import { activitySentence } from '../../../src-shared/ipc/activity-sentence.ts'
-import { namedIn, useStatus } from '../../bridge/status.ts'
+import { deviceNamesIn, useStatus } from '../../bridge/status.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { classes } from '../../ui/button.tsx'
 import { useDialogs } from '../../ui/dialogs.tsx'
@@ -69,7 +69,7 @@ export function ActivityRow({ event }: { readonly event: ActivityEvent }) {
   const { kind, notes, count, since, at, assistant } = event
   const dialogs = useDialogs()
   const [isOpen, setOpen] = useState(false)
-  const devices = namedIn(useStatus())
+  const devices = deviceNamesIn(useStatus())
   const only = count === 1 ? notes[0] : undefined
   const title = useTitle(only)
   const names = {

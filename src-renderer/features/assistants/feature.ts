@@ -1,9 +1,9 @@
 import { Bot } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 
-const Content = deferred(async () => (await import('./assistants-page.tsx')).AssistantsPage, {
+const Content = defer(async () => (await import('./assistants-page.tsx')).AssistantsPage, {
   isPreloaded: false,
 })
 

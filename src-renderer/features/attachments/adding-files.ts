@@ -12,7 +12,7 @@ import type { AddedFile } from '../../../src-shared/ipc/files.ts'
 import type { NamedBytes } from '../../bridge/upload.ts'
 import { linkWords } from '../../editor/media/embed-switch.ts'
 import { fileInsertion } from '../../editor/media/file-insertion.ts'
-import { type FilesView, namedByTime } from '../../editor/media/file-store.ts'
+import { type FilesView, nameByTime } from '../../editor/media/file-store.ts'
 import { isOnWeb } from '../../editor/media/web-picture-widget.ts'
 import { element, PropsWidget } from '../../editor/preview/widgets.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -76,7 +76,7 @@ export function addingFiles(addFiles: (files: readonly File[], at: number) => vo
         const isText = !onlyNames(clipboardData?.getData('text/plain') ?? '', files)
         if (files.length === 0 || isText || view.state.readOnly) return false
         event.preventDefault()
-        addFiles(files.map(namedByTime), view.state.selection.main.head)
+        addFiles(files.map(nameByTime), view.state.selection.main.head)
         return true
       },
     }),

@@ -182,7 +182,7 @@ function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
           loading="lazy"
           decoding="async"
           draggable={false}
-          onError={() => store.failed(file)}
+          onError={() => store.reportFailure(file)}
         />
       )}
     </button>

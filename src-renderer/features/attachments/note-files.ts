@@ -116,7 +116,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
     }
   }
   const rename: NoteFiles['rename'] = ({ path }) => {
-    const done = async (to: string): Promise<void> => {
+    const renameTo = async (to: string): Promise<void> => {
       const renamed = await bridge.call('files/rename', { path, to })
       if (!renamed.ok) return notifyError(renamed.error)
       announceRename(
@@ -135,7 +135,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
       clean: (typed) => typed.trim().replace(/^\/+/, ''),
       selection: [path.lastIndexOf('/') + 1, path.replace(/\.[^./]+$/, '').length],
       validate: () => null,
-      done: (to) => done(to).catch(notifyError),
+      done: (to) => renameTo(to).catch(notifyError),
     })
     ports.dialogs.open(dialog)
   }

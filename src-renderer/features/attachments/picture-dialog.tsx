@@ -36,7 +36,7 @@ export function PictureDialog() {
       <DialogActions>
         <span className="file-size">{formatSize(file.size)}</span>
         {url === null ? null : (
-          <Button onClick={() => void copied(url).then((label) => notices.notify(label))}>
+          <Button onClick={() => void copyPicture(url).then((label) => notices.notify(label))}>
             {t('Copy')}
           </Button>
         )}
@@ -62,7 +62,7 @@ export function PictureDialog() {
 }
 
 /** Copies the picture as PNG, which the clipboard requires. Returns a message for the user. */
-async function copied(url: string): Promise<string> {
+async function copyPicture(url: string): Promise<string> {
   const picture = new Image()
   picture.crossOrigin = 'anonymous'
   picture.src = url

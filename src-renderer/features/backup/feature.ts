@@ -1,10 +1,10 @@
 import { DatabaseBackup, FolderSync } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 
-const Backups = deferred(async () => (await import('./backup-settings.tsx')).BackupsPage)
-const Mirror = deferred(async () => (await import('./mirror-settings.tsx')).MirrorPage)
+const Backups = defer(async () => (await import('./backup-settings.tsx')).BackupsPage)
+const Mirror = defer(async () => (await import('./mirror-settings.tsx')).MirrorPage)
 
 export const backupFeature: Feature = {
   settings: [

@@ -54,10 +54,10 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
   }
   /** The user has seen what is missing. */
   const isPartial = damage !== null && damage.missing !== null
-  const restored = (count: number): void => {
+  const reportRestored = (count: number): void => {
     setMessage(t('{count, plural, one {# note} other {# notes}} restored.', { count }))
   }
-  const refused = ({ missing = null, older = null, ...error }: RestoreError): void => {
+  const reportError = ({ missing = null, older = null, ...error }: RestoreError): void => {
     setChosen(chosen)
     setDamage({ missing, older })
     setMessage(missing === null ? errorText(error) : t('Nothing has been restored yet.'))
@@ -68,12 +68,12 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
     setMessage(t('Restoring…'))
     if (!isPartial) {
       const result = await bridge.call('backups/restore', request)
-      return result.ok ? restored(result.value.length) : refused(result.error)
+      return result.ok ? reportRestored(result.value.length) : reportError(result.error)
     }
     const result = await bridge.call('backups/restore-partial', request)
-    if (!result.ok) return refused(result.error)
+    if (!result.ok) return reportError(result.error)
     setDamage({ ...damage, missing: result.value.missing })
-    restored(result.value.restored.length)
+    reportRestored(result.value.restored.length)
   }
   const countLabel = isPartial
     ? t('Restore what is intact')

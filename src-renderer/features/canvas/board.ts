@@ -79,7 +79,7 @@ export function createBoard(source: DataText, notify: (text: string) => void) {
   let kept: Item | undefined
 
   /** Null: the text is not there, or is no canvas. */
-  const stored = (): Canvas | null => {
+  const readStored = (): Canvas | null => {
     const text = source.get()
     const { edited } = state.get()
     const isEdited = ({ id }: Item): boolean => edited?.of === 'nodes' && edited.id === id
@@ -93,9 +93,9 @@ export function createBoard(source: DataText, notify: (text: string) => void) {
     read = { text, canvas: fresh && kept ? adding([kept])(fresh) : fresh }
     return read.canvas
   }
-  const canvas = (): Canvas => stored() ?? emptyCanvas
+  const canvas = (): Canvas => readStored() ?? emptyCanvas
   const change = (edit: Change, gesture: object = {}): boolean => {
-    const before = stored()
+    const before = readStored()
     if (before === null) return false
     const after = edit(before)
     // A gesture without effect must not rewrite a file that has another layout.
@@ -124,15 +124,15 @@ export function createBoard(source: DataText, notify: (text: string) => void) {
   }
   /** Centered at the point, or as near to it as there is room. */
   const freeBox = (at: Point, size: Size): Box => {
-    const snapped = (value: number): number => Math.round(value / gridStep) * gridStep
-    const x = snapped(at.x - size.width / 2)
-    const y = snapped(at.y - size.height / 2)
+    const snap = (value: number): number => Math.round(value / gridStep) * gridStep
+    const x = snap(at.x - size.width / 2)
+    const y = snap(at.y - size.height / 2)
     return freePlace(canvas().nodes, { x, y, ...size }, 2 * gridStep)
   }
   return {
     state,
     source,
-    stored,
+    readStored,
     canvas,
     change,
     selected,

@@ -91,7 +91,7 @@ function Editor({ text, path, ports, canWrite, find, children }: EditorProps) {
   const { notify } = useNotices()
   const board = useMemo(() => createBoard(text, notify), [text, notify])
   const open = useMemo(() => ({ board, path, ports, canWrite }), [board, path, ports, canWrite])
-  const isReadable = useSelected(text, () => board.stored() !== null)
+  const isReadable = useSelected(text, () => board.readStored() !== null)
   if (!isReadable) return <Problem>{children}</Problem>
   return (
     <Contained fallback={<Problem>{t('This canvas couldn’t be shown.')}</Problem>}>

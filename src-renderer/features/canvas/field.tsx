@@ -32,19 +32,19 @@ export function Field({ of, id, name }: FieldProps) {
     /** The field's value before the current key. */
     let shown = ''
     let isComposing = false
-    const stored = (): string => {
+    const readStored = (): string => {
       const item = board.canvas()[of].find((each) => each.id === id)
       return textOf(item ?? {}, name).replace(/\r\n?/g, '\n')
     }
     // A new value would end a composition, so another device's change waits for that.
     const follow = (): void => {
-      if (!isComposing) showKeepingSelection(area, stored())
+      if (!isComposing) showKeepingSelection(area, readStored())
       shown = area.value
     }
     const write = (): void => {
-      const text = withKey(shown, area.value, stored())
+      const text = withKey(shown, area.value, readStored())
       const value = name === 'label' && text === '' ? undefined : text
-      const fields = { [name]: value, ...(isGrowing && grown(area)) }
+      const fields = { [name]: value, ...(isGrowing && measureGrowth(area)) }
       board.change(setting(only({ of, id }), fields), area)
       follow()
       keepDraft()
@@ -132,7 +132,7 @@ function showKeepingSelection(area: HTMLTextAreaElement, text: string): void {
 }
 
 /** The height that the card around `area` needs, if that is more than it has. */
-function grown(area: HTMLTextAreaElement): { readonly height: number } | null {
+function measureGrowth(area: HTMLTextAreaElement): { readonly height: number } | null {
   const missing = area.scrollHeight - area.clientHeight
   const now = area.parentElement?.offsetHeight ?? grownHeightMax
   if (missing <= 0 || now >= grownHeightMax) return null

@@ -150,8 +150,8 @@ async function pictureCardSize(file: NamedBytes): Promise<Size | undefined> {
     const { width, height } = bitmap
     bitmap.close()
     const scale = Math.min(1, pictureSideMax / Math.max(width, height))
-    const scaled = (side: number): number => Math.max(cardSizeMin, Math.round(side * scale))
-    return { width: scaled(width), height: scaled(height) }
+    const scaleSide = (side: number): number => Math.max(cardSizeMin, Math.round(side * scale))
+    return { width: scaleSide(width), height: scaleSide(height) }
   } catch (error) {
     if (error instanceof DOMException) return undefined
     throw error

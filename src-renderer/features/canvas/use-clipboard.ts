@@ -2,7 +2,7 @@ import { type RefObject, useEffect } from 'react'
 import { readCanvas, writeCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { markdownOf } from '../../../src-shared/canvas/cards.ts'
 import { excerptOf, removing, selectionOf } from '../../../src-shared/canvas/edits.ts'
-import { namedByTime } from '../../editor/media/file-store.ts'
+import { nameByTime } from '../../editor/media/file-store.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { isInControl } from './parts.ts'
 import type { Actions } from './use-actions.tsx'
@@ -40,7 +40,7 @@ export function useClipboard(surface: RefObject<HTMLElement | null>, actions: Ac
       // A key on the card that has the focus would select that one again.
       surface.current?.focus()
       if (cards !== null && cards.nodes.length > 0) actions.addCopies(cards)
-      else if (files.length > 0) void actions.attach(files.map(namedByTime))
+      else if (files.length > 0) void actions.attach(files.map(nameByTime))
       else if (text !== '') actions.addCard(actions.center(), text.replaceAll('\r\n', '\n'))
     }
     const listening = new AbortController()

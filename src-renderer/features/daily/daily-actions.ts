@@ -90,7 +90,7 @@ export function applyTemplate(
   opening(notices, async () => {
     const { byId } = store.get()
     const note = byId.get(session?.id ?? '')
-    const { text, cursor, skipped } = await filled(bridge, template, {
+    const { text, cursor, skipped } = await loadAndFillTemplate(bridge, template, {
       title: note?.title ?? '',
       notebook: note?.notebook ?? null,
       created: localTimeOf(new Date(note?.createdAt ?? Date.now())),
@@ -118,7 +118,7 @@ export function createFromTemplate(
   location: { readonly title: string; readonly notebook: string | null },
 ): void {
   opening(notices, async () => {
-    const made = await filled(bridge, template, location)
+    const made = await loadAndFillTemplate(bridge, template, location)
     const tags = store.get().byId.get(template)?.tags ?? []
     const created = await bridge.call('notes/create', { ...location, body: made.text, tags })
     if (!created.ok) return errorText(created.error)
@@ -143,7 +143,7 @@ function notifySkipped(notices: Notices, count: number): void {
   )
 }
 
-async function filled(
+async function loadAndFillTemplate(
   bridge: WindowBridge,
   id: NoteId,
   note: Omit<TemplateValues, keyof LocalTime>,

@@ -1,15 +1,15 @@
 import { flushSync } from 'react-dom'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { openNeighborDay, openToday } from './daily-actions.ts'
 import { openDailyTemplate, openTodayIfEnabled } from './daily-settings.ts'
 
-const DailySection = deferred(async () => (await import('./daily-section.tsx')).DailySection)
-const VaultOffer = deferred(async () => (await import('./vault-offer.tsx')).VaultOffer)
+const DailySection = defer(async () => (await import('./daily-section.tsx')).DailySection)
+const VaultOffer = defer(async () => (await import('./vault-offer.tsx')).VaultOffer)
 
 export function dailyFeature(services: Services): Feature {
   const editTemplate =

@@ -32,7 +32,7 @@ export function exampleOf(setting: PeriodicSetting): string {
   return setting.period === 'day' ? t('Today: {path}', { path }) : t('This week: {path}', { path })
 }
 
-function cleaned(typed: PeriodicSetting): PeriodicSetting {
+function cleanSetting(typed: PeriodicSetting): PeriodicSetting {
   const format = typed.format.trim() || usualFormats[typed.period]
   return { ...typed, format, notebook: cleanPath(typed.notebook ?? '') || null }
 }
@@ -60,11 +60,11 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
     setRefusal(null)
   }
   const checked = useDeferredValue(typed)
-  const problem = useMemo(() => settingProblem(cleaned(checked)), [checked])
+  const problem = useMemo(() => settingProblem(cleanSetting(checked)), [checked])
   const error = problem === null ? refusal : errorText(userError('does-not-fit', problem))
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault()
-    const failure = await errorMessageOf(bridge.call('daily/configure', cleaned(typed)))
+    const failure = await errorMessageOf(bridge.call('daily/configure', cleanSetting(typed)))
     if (failure !== null) return setRefusal(failure)
     await refresh('daily/settings')
     onClose()
@@ -134,7 +134,7 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
         </select>
       </label>
       <output className={error === null ? '' : 'is-error'}>
-        {error ?? exampleOf(cleaned(checked))}
+        {error ?? exampleOf(cleanSetting(checked))}
       </output>
       <p>{t('Applies on all your devices. Existing notes keep their names.')}</p>
       <div>

@@ -1,7 +1,7 @@
 import type { EditorState, Transaction } from '@codemirror/state'
 import { cursorMark, insertTemplate } from '../../../src-shared/daily/templates.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
-import { fitted } from '../../editor/clipboard/pasted-text.ts'
+import { fitMarkdown } from '../../editor/clipboard/pasted-text.ts'
 import { around } from '../../editor/formatting/context.ts'
 import { tableAt } from '../../editor/tables/find-table.ts'
 import { endOf } from '../../editor/tables/table-model.ts'
@@ -21,7 +21,7 @@ export function templateInsertion(
   const text = state.doc.toString()
   const isInProse = tableAt(state, to) === null && to >= (frontMatterOf(text)?.end ?? 0)
   const placed = isInProse
-    ? template.slice(0, end) + fitted(template.slice(end), around(state, to, to))
+    ? template.slice(0, end) + fitMarkdown(template.slice(end), around(state, to, to))
     : template
   const { edits, cursor } = insertTemplate(
     text,

@@ -21,7 +21,7 @@ export function commands(services: Services): CommandTable {
   const pick = (title: string, onChoose: (id: string) => void): void =>
     dialogs.open((props) => <TemplatePicker {...props} title={title} onChoose={onChoose} />)
   const askTitle = (template: string): void => {
-    const done = (title: string): void => {
+    const createWithTitle = (title: string): void => {
       const { filter } = browse.get()
       const listed = filter.kind === 'notebook' ? filter.notebook : null
       const notebook = isOfferedAsTemplate({ notebook: listed, trashed: false }) ? null : listed
@@ -33,7 +33,9 @@ export function commands(services: Services): CommandTable {
         : null
     const naming = { title: t('New note from a template'), label: t('Note title'), name: '' }
     const clean = (typed: string): string => typed.trim()
-    dialogs.open(nameDialog({ ...naming, confirmLabel: 'create', clean, validate, done }))
+    dialogs.open(
+      nameDialog({ ...naming, confirmLabel: 'create', clean, validate, done: createWithTitle }),
+    )
   }
   return {
     'template.insert': {

@@ -1,4 +1,4 @@
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import { focusSoon } from '../../ui/held-keys/focus-soon.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
@@ -11,7 +11,7 @@ export function devicesFeature({ bridge, dialogs, layout }: Services): Feature {
       'devices.open': layout.showDevices,
       // Deferred only now, so that a start does not load it ahead.
       'devices.add-phone': () =>
-        dialogs.open(deferred(async () => (await import('./phones/add-phone.tsx')).AddPhone)),
+        dialogs.open(defer(async () => (await import('./phones/add-phone.tsx')).AddPhone)),
       'devices.add': () => {
         layout.showDevices()
         focusSoon(() => document.querySelector<HTMLElement>('.by-address input'))

@@ -1,6 +1,6 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
-import { listed } from '../../ui/number-format.ts'
+import { formatList } from '../../ui/number-format.ts'
 
 type Member = Pick<MemberStatus, 'name' | 'role' | 'isSelf' | 'isSharing'>
 
@@ -36,5 +36,5 @@ function safetyRule(voters: readonly Member[]): string {
 }
 
 function namesOf(members: readonly Member[]): string {
-  return listed(members.map(({ name }) => name).sort())
+  return formatList(members.map(({ name }) => name).sort())
 }

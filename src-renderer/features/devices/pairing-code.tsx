@@ -68,7 +68,7 @@ export function PairingCode({ pairing, children }: PairingCodeProps) {
 export function CodeDigits({ code }: { readonly code: string }) {
   return (
     <p className="pairing-code-digits" tabIndex={-1} ref={focusWhenShown}>
-      <span aria-hidden="true">{grouped(code)}</span>
+      <span aria-hidden="true">{groupDigits(code)}</span>
       <span className="visually-hidden">
         {t('Code: {digits}', { digits: [...code].join(' ') })}
       </span>
@@ -100,7 +100,7 @@ export function PairingEnded({ pairing }: { readonly pairing: PairingState }) {
 }
 
 /** "123 456", or "123 456 7890". */
-function grouped(code: string): string {
+function groupDigits(code: string): string {
   return [code.slice(0, 3), code.slice(3, 6), code.slice(6)].join(' ').trim()
 }
 

@@ -10,7 +10,7 @@ import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { isTouch } from '../../ui/touch.ts'
 import { useLinkActions } from '../../workspace/link-actions.ts'
-import { backgroundOf, restored } from './library/elements.ts'
+import { backgroundOf, restoreCopies } from './library/elements.ts'
 import { picturesOf } from './library/pictures.ts'
 import { loadFonts } from './library/text-sizes.ts'
 import { useBoardKeys } from './use-board-keys.ts'
@@ -54,9 +54,9 @@ export function Board({ drawing, note, isWritable, onLoaded, onLink }: BoardProp
   const [api, setApi] = useState<ExcalidrawImperativeAPI | null>(null)
   const [initialData] = useState(() => {
     // A drawing that cannot be restored must fail here: the library would show it as an empty one.
-    restored(drawing.elements)
+    restoreCopies(drawing.elements)
     return loadFonts(drawing.elements).then(() => ({
-      elements: restored(drawing.elements),
+      elements: restoreCopies(drawing.elements),
       appState: { viewBackgroundColor: backgroundOf(drawing) },
     }))
   })

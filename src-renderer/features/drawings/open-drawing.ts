@@ -13,7 +13,7 @@ import { pastedPictureName, upload } from '../../editor/media/file-store.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { replacingText } from '../../session/text-change.ts'
 import type { DrawingPorts } from './drawing-ports.ts'
-import { backgroundOf, restored } from './library/elements.ts'
+import { backgroundOf, restoreCopies } from './library/elements.ts'
 import { SceneDraft, type Screen } from './scene-draft.ts'
 
 /** A change is saved after so long, or when the gesture ends. The badge allows an edit a second before it says "Not saved yet". */
@@ -81,7 +81,7 @@ export function followDrawing(
   const show = (): void => {
     isBehind = false
     const text = session.state.doc.toString()
-    const read = draft.follow(text, screen, restored, (elements, shown) => {
+    const read = draft.follow(text, screen, restoreCopies, (elements, shown) => {
       const background = backgroundOf(shown)
       if (elements !== screen.elements || background !== screen.background) {
         api.updateScene({

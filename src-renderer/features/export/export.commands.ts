@@ -6,7 +6,7 @@ import { embedderOf } from '../../editor/media/embedded-files.ts'
 import { basePrinter } from '../../editor/preview/bases.ts'
 import { drawingPainter } from '../../editor/preview/drawings.ts'
 import { titleOf } from '../../notes/browse.ts'
-import { listed } from '../../ui/number-format.ts'
+import { formatList } from '../../ui/number-format.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
 import type { Services } from '../../workspace/services.ts'
 import { activePage } from '../../workspace/tabs.ts'
@@ -101,7 +101,7 @@ const namedMax = 5
 function missingText(paths: readonly string[]): readonly string[] {
   const count = paths.length
   if (count === 0) return []
-  const names = listed(paths, namedMax)
+  const names = formatList(paths, namedMax)
   return [
     t(
       '{count, plural, one {# attachment isn’t on this device and was} other {# attachments aren’t on this device and were}} left out: {names}.',

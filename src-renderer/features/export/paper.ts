@@ -11,7 +11,7 @@ import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
 import { base64Of } from '../../bridge/upload.ts'
 import { meansDrawing } from '../../editor/preview/drawings.ts'
 import type { Notices } from '../../ui/announce.ts'
-import { listed } from '../../ui/number-format.ts'
+import { formatList } from '../../ui/number-format.ts'
 import { mountSheet, printSheet } from '../../ui/print-sheet.ts'
 import { htmlFile } from './html-file.ts'
 import { type NoteText, notePage, type PagePorts } from './note-page.ts'
@@ -85,7 +85,7 @@ async function runJob(
 ): Promise<void> {
   const { bridge, notices } = ports
   const { element: page, missing } = await notePage(note, title, pagePorts(ports, format))
-  const names = listed(missing, namedMax)
+  const names = formatList(missing, namedMax)
   const lacks =
     missing.length === 0
       ? ''

@@ -14,7 +14,7 @@ const scales = { min: 0.01, max: 6, fittedMax: 1.7 } as const
 /** Leaves room for the labels at the edge. */
 const margin = 56
 
-export function fitted(positions: Float32Array, { width, height }: Size): Camera {
+export function fitCamera(positions: Float32Array, { width, height }: Size): Camera {
   let left = Infinity
   let top = Infinity
   let right = -Infinity
@@ -41,7 +41,7 @@ export function fitted(positions: Float32Array, { width, height }: Size): Camera
 }
 
 /** The point (x, y) of the canvas stays where it is. */
-export function zoomed(camera: Camera, factor: number, x: number, y: number): Camera {
+export function zoomCamera(camera: Camera, factor: number, x: number, y: number): Camera {
   const scale = Math.max(scales.min, Math.min(scales.max, camera.scale * factor))
   const by = scale / camera.scale
   return { scale, x: x - (x - camera.x) * by, y: y - (y - camera.y) * by }

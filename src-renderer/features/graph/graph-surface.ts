@@ -1,6 +1,6 @@
 /** A canvas that shows a graph: it runs the layout, and handles pointer, wheel and keys. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type Camera, fitted, nodeAt, zoomed } from './camera.ts'
+import { type Camera, fitCamera, nodeAt, zoomCamera } from './camera.ts'
 import { type GraphModel, hasSameShape } from './graph-model.ts'
 import type { LayoutRequest } from './layout.ts'
 import type { LayoutProgress } from './layout-worker.ts'
@@ -83,7 +83,7 @@ export class GraphSurface {
 
   /** Around the middle of the canvas, unless a point is given. */
   zoom(factor: number, x = this.#size.width / 2, y = this.#size.height / 2): void {
-    this.#setCamera(zoomed(this.#camera, factor, x, y))
+    this.#setCamera(zoomCamera(this.#camera, factor, x, y))
   }
 
   fit(): void {
@@ -95,7 +95,7 @@ export class GraphSurface {
   }
 
   get #camera(): Camera {
-    return this.#moved ?? fitted(this.#positions, this.#size)
+    return this.#moved ?? fitCamera(this.#positions, this.#size)
   }
 
   #layOut(request: LayoutRequest): void {

@@ -130,7 +130,7 @@ function drawLabels({ context, model, size, x, y, radius }: Frame, nodes: readon
   context.lineJoin = 'round'
   context.lineWidth = 3
   for (const node of nodes.slice(0, labelTriesMax)) {
-    const text = shortened(displayTitle(model.nodes[node]?.title ?? ''))
+    const text = shorten(displayTitle(model.nodes[node]?.title ?? ''))
     const { width } = context.measureText(text)
     const left = Math.max(4, Math.min(x(node) - width / 2, size.width - width - 4))
     const right = left + width + 8
@@ -144,7 +144,7 @@ function drawLabels({ context, model, size, x, y, radius }: Frame, nodes: readon
   }
 }
 
-function shortened(title: string): string {
+function shorten(title: string): string {
   return title.length <= labelLengthMax
     ? title
     : `${title.slice(0, labelLengthMax - 1).replace(/[\ud800-\udbff]$/, '')}…`

@@ -1,10 +1,10 @@
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 import { conflictButtons } from './conflict-buttons.ts'
 import { conflictMarks } from './conflict-marks.ts'
 import { ReviewStrip } from './review-strip.tsx'
 
-const AssistantChanges = deferred(
+const AssistantChanges = defer(
   async () => (await import('./assistant/changes-dialog.tsx')).ChangesDialog,
   { isPreloaded: false },
 )

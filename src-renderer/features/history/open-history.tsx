@@ -1,9 +1,9 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
 import type { OpenNoteProps } from './history-dialog.tsx'
 
-const HistoryOfOpenNote = deferred<OpenNoteProps>(
+const HistoryOfOpenNote = defer<OpenNoteProps>(
   async () => (await import('./history-dialog.tsx')).HistoryOfOpenNote,
 )
 

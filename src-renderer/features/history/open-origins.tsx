@@ -6,12 +6,12 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { shortcutOf } from '../../../src-shared/ipc/commands.ts'
 import { tracedLengthMax } from '../../../src-shared/ipc/history-limits.ts'
 import { selectionActions } from '../../editor/formatting/selection-actions.ts'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { openHistory } from './open-history.tsx'
 import type { OriginsProps } from './origins-dialog.tsx'
 
-const Origins = deferred<OriginsProps>(
+const Origins = defer<OriginsProps>(
   async () => (await import('./origins-dialog.tsx')).OriginsDialog,
 )
 

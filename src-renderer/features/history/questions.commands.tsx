@@ -2,13 +2,13 @@
 
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandTable } from '../../commands/commands.ts'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
 import type { DeletedTextProps } from './deleted-text-dialog.tsx'
 import { openHistory } from './open-history.tsx'
 import { openOrigins } from './open-origins.tsx'
 
-const DeletedText = deferred<DeletedTextProps>(
+const DeletedText = defer<DeletedTextProps>(
   async () => (await import('./deleted-text-dialog.tsx')).DeletedTextDialog,
 )
 

@@ -6,7 +6,7 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Review } from '../../../src-shared/ipc/history.ts'
 import type { NameOf } from '../../bridge/status.ts'
-import { listed } from '../../ui/number-format.ts'
+import { formatList } from '../../ui/number-format.ts'
 import { relativeTimePhrase } from '../../ui/time.ts'
 import { isEarlier, shortTime, timePhrase } from './merge-times.ts'
 import { sideInUse } from './reviews.ts'
@@ -103,7 +103,7 @@ export function timingSentence(
 
 function sidesOf(review: Review, nameOf: NameOf): Omit<ReviewLabels, 'current' | 'inUse'> {
   const sideOf = (devices: readonly string[]): SideLabels => {
-    const device = listed(devices.map((id) => nameOf(id) ?? t('Removed device')))
+    const device = formatList(devices.map((id) => nameOf(id) ?? t('Removed device')))
     return { name: device, action: t('Keep version from {device}', { device }) }
   }
   const mine = sideOf([review.deviceId])

@@ -13,7 +13,7 @@ import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { type NoticeAction, useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import { useKeysWait } from '../../ui/held-keys/use-keys-wait.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
@@ -34,7 +34,7 @@ import { timingSentence } from './review-labels.ts'
 import { carriedSentence, reviewSentence, useCarriedConflicts, useReviews } from './reviews.ts'
 import { undoTextAction } from './undo-text-action.ts'
 
-const ReviewDialog = deferred<ReviewDialogProps>(
+const ReviewDialog = defer<ReviewDialogProps>(
   async () => (await import('./review-dialog.tsx')).ReviewDialog,
 )
 

@@ -4,7 +4,7 @@ import type { NameOf } from '../../bridge/status.ts'
 import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/dialog.tsx'
 import { rowForKey } from '../../ui/keys.ts'
-import { escapeBidi, listed } from '../../ui/number-format.ts'
+import { escapeBidi, formatList } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import { clockRange, earliestMergeTimes, shortTime, timePhrase } from './merge-times.ts'
@@ -115,5 +115,5 @@ function authorsOf(versionGroup: VersionGroup, nameOf: NameOf): string {
 
 export function namesOf({ devices }: Pick<VersionGroup, 'devices'>, nameOf: NameOf): string {
   const names = devices.map((device) => nameOf(device) ?? t('Removed device'))
-  return listed([...new Set(names)])
+  return formatList([...new Set(names)])
 }

@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { longLines } from '../../editor/long-lines.ts'
 import { editorPhrases } from '../../editor/phrases.ts'
-import { shortenedLines } from '../../editor/shortened-lines.ts'
+import { shortenLines } from '../../editor/shortened-lines.ts'
 import { difference, textOf } from '../../session/difference.ts'
 import { classes } from '../../ui/button.tsx'
 import { nonceOfPage } from '../../ui/nonce.ts'
@@ -64,7 +64,7 @@ export function VersionText({ before, after, onPart = null }: VersionTextProps) 
         EditorView.lineWrapping,
         editorPhrases,
         longLines,
-        shortenedLines(),
+        shortenLines(),
         before === null || !isCompared
           ? []
           : unifiedMergeView({

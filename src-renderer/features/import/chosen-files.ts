@@ -23,7 +23,7 @@ export const exportEndings = [
 
 /** The name of each chosen folder becomes the source; paths are relative to that folder. */
 export function fromPicker(picked: readonly PickedEntry[]): readonly ChosenFile[] {
-  return picked.flatMap(({ path, file }) => chosen(path, file))
+  return picked.flatMap(({ path, file }) => toChosenFiles(path, file))
 }
 
 export async function fromDrop(items: DataTransferItemList): Promise<readonly ChosenFile[]> {
@@ -38,7 +38,7 @@ async function filesIn(entry: FileSystemEntry, folder: string): Promise<readonly
     const file = await new Promise<File>((resolve, reject) => {
       ;(entry as FileSystemFileEntry).file(resolve, reject)
     })
-    return chosen(path, file)
+    return toChosenFiles(path, file)
   }
   // Excluded folders are not traversed: `.git` may hold a hundred thousand files.
   const below = `${belowSource(path)}/`
@@ -64,7 +64,7 @@ async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemE
 }
 
 /** Empty for excluded paths: the trash, settings and caches of other programs. */
-export function chosen(path: string, file: ChosenFile['file']): readonly ChosenFile[] {
+export function toChosenFiles(path: string, file: ChosenFile['file']): readonly ChosenFile[] {
   const below = belowSource(path)
   if (!isReadByImport(below)) return []
   return [{ source: path.slice(0, Math.max(0, path.length - below.length - 1)), path: below, file }]

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { usePane } from '../../workspace/workspace.ts'
-import { chosen, exportEndings, fromDrop } from './chosen-files.ts'
+import { exportEndings, fromDrop, toChosenFiles } from './chosen-files.ts'
 import { useImports } from './imports.ts'
 
 export interface ImportDropProps {
@@ -22,7 +22,7 @@ export function ImportDrop({ attach }: ImportDropProps) {
         const into = dropTargetOf(event, editor.get())
         if (into === null) return void fromDrop(items).then(imports.import)
         attach(into.files, into.at)
-        const imported = into.imported.flatMap((file) => chosen(file.name, file))
+        const imported = into.imported.flatMap((file) => toChosenFiles(file.name, file))
         if (imported.length > 0) void imports.import(imported)
       }),
     [imports, editor, attach],

@@ -3,7 +3,7 @@ import type { CodePageGuess, ImportPreview } from '../../../src-shared/ipc/impor
 import { notebookProblem } from '../../notes/name-problems.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
-import { escapeBidi, formatNumber, listed } from '../../ui/number-format.ts'
+import { escapeBidi, formatList, formatNumber } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
 import { Destination } from './import-destination.tsx'
@@ -25,7 +25,7 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
     ? t('Nothing to import')
     : apps.length === 0
       ? t('Import Markdown')
-      : t('Import from {apps}', { apps: listed(apps) })
+      : t('Import from {apps}', { apps: formatList(apps) })
   const figure = (count: number) => [{ number: <b>{formatNumber(count)}</b> }, { count }] as const
   return (
     <Dialog title={title} onClose={imports.cancel}>

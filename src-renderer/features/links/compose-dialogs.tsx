@@ -20,7 +20,7 @@ import { isTouch } from '../../ui/touch.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { prepareUndo } from './compose-undo.ts'
-import { sent } from './note-links.ts'
+import { waitUntilSent } from './note-links.ts'
 
 const choicesMax = 50
 const suggestedWordsMax = 10
@@ -31,15 +31,15 @@ export function askToExtract(services: Services): boolean {
   const view = workspace.editors.editor.get()
   const note = router.current()
   if (view === null || note === undefined) return false
-  const selected = () => {
+  const readSelection = () => {
     const { from, to } = view.state.selection.main
     // More is refused in any case.
     return { from, text: view.state.sliceDoc(from, Math.min(to, from + composedLengthMax)) }
   }
-  if (selected().text.trim() === '') return notices.report(t('Select some text first.'))
+  if (readSelection().text.trim() === '') return notices.report(t('Select some text first.'))
   const extract = async (title: string): Promise<boolean> => {
     // Read again, because another device may have typed while the dialog was open.
-    const selection = selected()
+    const selection = readSelection()
     // The next key must not replace the words.
     view.dispatch({ selection: { anchor: view.state.selection.main.to } })
     const announce = await prepareUndo(services, note.id)
@@ -63,7 +63,7 @@ export function askToExtract(services: Services): boolean {
   const dialog = nameDialog({
     title: t('Extract to a new note'),
     label: t('Title'),
-    name: derivedTitle(selected().text)
+    name: derivedTitle(readSelection().text)
       .split(' ', suggestedWordsMax)
       .join(' ')
       .replace(/[.,:;]$/, ''),
@@ -125,7 +125,7 @@ export function askToMerge(services: Services): boolean {
 
 async function merge(services: Services, source: FirstRow, into: NoteId): Promise<boolean> {
   const { bridge, layout, notices, router, sessions, store } = services
-  await sent(sessions, source.id)
+  await waitUntilSent(sessions, source.id)
   const announce = await prepareUndo(services, into)
   const result = await bridge.call('links/merge', { id: source.id, into })
   if (!result.ok) return notices.report(errorText(result.error))

@@ -9,14 +9,14 @@ import { whenOpened } from '../../session/when-opened.ts'
 import { undoAction } from '../../ui/announce.ts'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import type { Services } from '../../workspace/services.ts'
-import { sent } from './note-links.ts'
+import { waitUntilSent } from './note-links.ts'
 
 /** Call it before the device edits the note, and its result afterward, which announces what was done. */
 export async function prepareUndo(
   { bridge, notices, sessions }: Services,
   id: NoteId,
 ): Promise<(done: string, result: Renamed) => void> {
-  await Promise.all([whenOpened(sessions.open(id)), sent(sessions, id)])
+  await Promise.all([whenOpened(sessions.open(id)), waitUntilSent(sessions, id)])
   const owner = (): HistoryOwner => {
     const session = sessions.open(id)
     return historyOwner(session.state) ?? session
@@ -28,7 +28,7 @@ export async function prepareUndo(
     let isSpent = false
     const takeBack = async (): Promise<ErrorMessage> => {
       isSpent = true
-      await sent(sessions, id)
+      await waitUntilSent(sessions, id)
       const error = await errorMessageOf(bridge.call('links/undo', { undo }))
       owner().change((state) => rewindHistory(state, step, before))
       return error

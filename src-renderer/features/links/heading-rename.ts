@@ -10,7 +10,7 @@ import { nameDialog } from '../../notes/name-dialog.tsx'
 import { announceRename } from '../../notes/rename-notice.ts'
 import { noteOf } from '../../session/note-of.ts'
 import type { Services } from '../../workspace/services.ts'
-import { sent } from './note-links.ts'
+import { waitUntilSent } from './note-links.ts'
 
 export function headingRename({ bridge, dialogs, notices, sessions, workspace }: Services) {
   const rename = async (
@@ -18,7 +18,7 @@ export function headingRename({ bridge, dialogs, notices, sessions, workspace }:
     heading: HeadingName,
     words: string,
   ): Promise<string | null> => {
-    await sent(sessions, id)
+    await waitUntilSent(sessions, id)
     const renamed = await bridge.call('links/rename-heading', { id, heading, words })
     if (renamed.ok)
       announceRename(bridge, notices, id, t('Renamed the heading.'), renamed.value, [id])

@@ -61,7 +61,7 @@ export function hoverPreview(ports: ContentPorts): Extension {
         host.remove()
       }
     }
-    const moved = ({ target, buttons }: MouseEvent): void => {
+    const onMove = ({ target, buttons }: MouseEvent): void => {
       const found =
         target instanceof Element && buttons === 0 ? target.closest('.md-link, [data-link]') : null
       const link = found?.closest('.note-embed, .is-source') === null ? found : null
@@ -74,7 +74,7 @@ export function hoverPreview(ports: ContentPorts): Extension {
     // The editor's own handlers get no events from inside widgets, such as the properties.
     const options = { signal, capture: true }
     const text = view.contentDOM
-    text.addEventListener('mousemove', moved, options)
+    text.addEventListener('mousemove', onMove, options)
     text.addEventListener('mouseleave', ({ target }) => target === text && leave(), options)
     text.addEventListener('mousedown', hide, options)
     view.scrollDOM.addEventListener('wheel', hide, { ...options, passive: true })

@@ -93,7 +93,7 @@ async function completeLink(ports: Ports, context: CompletionContext) {
     mark === '#'
       ? headingOptions(text, `${name}#${above}`)
       : blockOptions(ports, { id: target, name, text, typed: typed.text })
-  return result(from, ranked(options, part.slice(above.length)))
+  return result(from, rankOptions(options, part.slice(above.length)))
 }
 
 async function nameOptions({ bridge }: Ports, query: string, from: NoteId | null) {
@@ -142,11 +142,11 @@ function withFiles(
 
 function headingOptions(text: string, start: string): Completion[] {
   const headings = headingsOf(text)
-  const reached = (chain: string) => followChain(headings, chain)?.at(-1)?.index
+  const resolveChain = (chain: string) => followChain(headings, chain)?.at(-1)?.index
   const spell = (heading: string): string => {
     const plain = wikiSpelling(heading).replace(/^\^+/, '')
     // Beside `C`, only its number sign leads to `C#`.
-    return /^[^|[\]^]*#[^|[\]^]*$/.test(heading) && reached(plain) !== reached(heading)
+    return /^[^|[\]^]*#[^|[\]^]*$/.test(heading) && resolveChain(plain) !== resolveChain(heading)
       ? heading
       : plain
   }
@@ -230,13 +230,13 @@ async function completeTag({ bridge }: Ports, context: CompletionContext) {
     .toSorted((a, b) => b.count - a.count)
     .map(({ tag, count }) => ({ label: tag, detail: String(count), apply: `${tag} ` }))
   // Enter must not turn a finished tag into a longer or a similar one.
-  const fitting = ranked(options, typed).filter(({ label }) =>
+  const fitting = rankOptions(options, typed).filter(({ label }) =>
     searchForm(label).includes(searchForm(typed)),
   )
   return fitting[0]?.label === typed ? null : result(context.pos - typed.length, fitting)
 }
 
-function ranked(options: readonly Completion[], query: string): Completion[] {
+function rankOptions(options: readonly Completion[], query: string): Completion[] {
   if (query.trim() === '') return options.slice(0, optionsMax)
   const rankOf = nameRanker(query)
   return options

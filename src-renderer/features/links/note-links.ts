@@ -45,7 +45,7 @@ export function noteLinks(
   const content = { store, following, summary, showTag: ports.showTag }
 
   const titleLeft = async (id: NoteId, isPartOfStep: boolean): Promise<void> => {
-    await sent(ports.sessions, id)
+    await waitUntilSent(ports.sessions, id)
     const renamed = await bridge.call('links/title-left', { id })
     if (!renamed.ok) return notices.notify(errorText(renamed.error), null, [id])
     const { updated, undo } = renamed.value
@@ -98,7 +98,7 @@ export function noteLinks(
     linkCompletion({ bridge, store, notices }),
     suggester.of(propertySuggester(bridge)),
     hoverPreview(content),
-    droppedNotes((ids, from) =>
+    linkDroppedNotes((ids, from) =>
       Promise.all(ids.map((id) => linkTo(id, from))).catch((error) => {
         notices.notify(errorMessage(error))
         return null
@@ -120,7 +120,10 @@ export function noteLinks(
 }
 
 /** Resolves when the device has all that was typed into the note. */
-export async function sent(sessions: NoteLinksPorts['sessions'], id: NoteId): Promise<void> {
+export async function waitUntilSent(
+  sessions: NoteLinksPorts['sessions'],
+  id: NoteId,
+): Promise<void> {
   // The editor calls during an update, before the session has counted the last keystroke.
   await Promise.resolve()
   const isSent = () => !sessions.unconfirmed().some((session) => session.id === id)
@@ -128,7 +131,7 @@ export async function sent(sessions: NoteLinksPorts['sessions'], id: NoteId): Pr
 }
 
 /** Notes that are dragged from the list into the text become links there. `linksTo` resolves to null if it fails. */
-function droppedNotes(
+function linkDroppedNotes(
   linksTo: (ids: readonly NoteId[], from: NoteId | null) => Promise<readonly string[] | null>,
 ): Extension {
   const insertLinks = async (view: EditorView, ids: readonly NoteId[]): Promise<void> => {

@@ -8,10 +8,12 @@ import { startBehindTitle } from '../../../src-shared/notes/title.ts'
 export function copyTitle(original: string, titles: Iterable<string>): string {
   const taken = new Set(Array.from(titles, folded))
   for (let number = 1; ; number++) {
-    const named = (title: string): string =>
+    const nameCopy = (title: string): string =>
       number === 1 ? t('{title} copy', { title }) : t('{title} copy {number}', { title, number })
-    const room = titleLengthMax - named('').length
-    const name = named(original.slice(0, isInsidePair(original, room) ? room - 1 : room).trimEnd())
+    const room = titleLengthMax - nameCopy('').length
+    const name = nameCopy(
+      original.slice(0, isInsidePair(original, room) ? room - 1 : room).trimEnd(),
+    )
     if (!taken.has(folded(name))) return name
   }
 }

@@ -16,7 +16,7 @@ import { useStore } from '../../ui/store.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
-import { highlighted } from './highlighted.tsx'
+import { highlightMatches } from './highlighted.tsx'
 import './file-hits.css'
 
 /** The PDF page that a row opens instead of its note, when only the PDF matches. */
@@ -68,7 +68,7 @@ export function pdfItems(
   return files.map((hit) => ({
     key: `pdf:${hit.path}`,
     label: locationOf(hit),
-    detail: highlighted(escapeBidi(hit.excerpt), highlights),
+    detail: highlightMatches(escapeBidi(hit.excerpt), highlights),
     run: () => open(hit),
   }))
 }
@@ -137,7 +137,7 @@ export function OtherFiles() {
               </span>{' '}
               {isByName(hit) ? null : (
                 <span className="note-row-preview" dir="auto">
-                  {highlighted(escapeBidi(hit.excerpt), patterns)}
+                  {highlightMatches(escapeBidi(hit.excerpt), patterns)}
                 </span>
               )}
             </button>

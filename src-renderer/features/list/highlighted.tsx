@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { type Highlight, matchesOf } from '../../../src-shared/notes/search-matches.ts'
 
 /** Highlights the search terms in the text. */
-export function highlighted(text: string, highlights: readonly Highlight[]): ReactNode[] {
+export function highlightMatches(text: string, highlights: readonly Highlight[]): ReactNode[] {
   const parts: ReactNode[] = []
   let at = 0
   for (const { from, to } of matchesOf(highlights, text)) {

@@ -18,7 +18,7 @@ import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { useMenu } from './context-menu.tsx'
 import { pageInstead, pdfItems, RowFiles } from './file-hits.tsx'
-import { highlighted } from './highlighted.tsx'
+import { highlightMatches } from './highlighted.tsx'
 import { Thumbnail } from './thumbnail.tsx'
 
 interface NoteRowProps {
@@ -95,7 +95,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         <span className="note-row-title" dir="auto">
           {note.icon === null ? null : <bdi>{note.icon}</bdi>}
           {note.icon === null ? null : ' '}
-          {highlighted(displayTitle(note.title), highlights)}
+          {highlightMatches(displayTitle(note.title), highlights)}
         </span>
         {note.editedInTrash ? (
           <span
@@ -113,7 +113,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       {props.isCompact ? null : (
         <>
           <span className="note-row-preview" dir="auto">
-            {highlighted(escapeBidi(hit?.excerpt || note.preview), highlights)}
+            {highlightMatches(escapeBidi(hit?.excerpt || note.preview), highlights)}
           </span>
           <Thumbnail note={note} />
         </>

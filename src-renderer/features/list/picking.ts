@@ -49,10 +49,10 @@ export function usePicking(inSight: RefObject<readonly Row[]>) {
         )
         return pick(new Set([...range].filter((each) => listed.has(each))))
       }
-      if (isSelecting) return pick(toggled(store.get(), null, id))
+      if (isSelecting) return pick(togglePicked(store.get(), null, id))
       if (event.ctrlKey || event.metaKey) {
         const listed = selection.inList().find((each) => each === current) ?? null
-        return pick(toggled(store.get(), listed, id))
+        return pick(togglePicked(store.get(), listed, id))
       }
       store.set(new Set())
       if (page !== undefined) return openPageOf(id, page)
@@ -68,7 +68,8 @@ export function usePicking(inSight: RefObject<readonly Row[]>) {
     const step = event.shiftKey ? { ArrowDown: 1, ArrowUp: -1 }[event.key] : undefined
     if (isAll) void pickAll(selection)
     else if (event.key === 'Escape' && isPicking) store.set(new Set())
-    else if (step !== undefined) store.set(extended(store.get(), browse.get().current, rows, step))
+    else if (step !== undefined)
+      store.set(extendPicked(store.get(), browse.get().current, rows, step))
     else return false
     event.preventDefault()
     event.stopPropagation()
@@ -81,7 +82,7 @@ async function pickAll({ picked, inList, ensureWholeList }: NoteSelection): Prom
   if (await ensureWholeList()) picked.set(new Set(inList()))
 }
 
-function toggled(
+function togglePicked(
   picked: ReadonlySet<NoteId>,
   current: NoteId | null,
   id: NoteId,
@@ -101,7 +102,7 @@ function idsBetween(
 }
 
 /** Extends or shrinks the selection by one row. The open note is the anchor. */
-function extended(
+function extendPicked(
   picked: ReadonlySet<NoteId>,
   current: NoteId | null,
   rows: readonly Row[],

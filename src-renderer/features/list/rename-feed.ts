@@ -5,7 +5,7 @@ import { unlessLost, whenConnected } from '../../bridge/bridge.ts'
 import { renamer } from '../../notes/name-changes.ts'
 import { storedArray, tryToStore } from '../../ui/storage.ts'
 import type { Services } from '../../workspace/services.ts'
-import { renamedSearch } from './renamed-search.ts'
+import { renameInSearch } from './renamed-search.ts'
 
 /** Holds the device's id, and those of the renames that the stored names have followed. All windows share it. */
 const key = 'quire.renames'
@@ -38,12 +38,13 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
     )
     const others = renames.filter((rename) => rename !== skipped)
     // What was renamed before the first start in a group is older than any name that is kept here.
-    const missedBy = (ids: readonly unknown[]) => (ids.includes(device) ? missed(others, ids) : [])
+    const changesMissedBy = (ids: readonly unknown[]) =>
+      ids.includes(device) ? findMissed(others, ids) : []
     const shown = { ...browse.get() }
-    for (const change of missedBy(shownIds))
-      Object.assign(shown, renamedSearch(shown, change.what, renamer(change)))
+    for (const change of changesMissedBy(shownIds))
+      Object.assign(shown, renameInSearch(shown, change.what, renamer(change)))
     const { query, filter } = shown
-    const due = missedBy(storedArray(localStorage, key))
+    const due = changesMissedBy(storedArray(localStorage, key))
     shownIds = [device, ...renames.map(({ id }) => id)]
     tryToStore(localStorage, key, JSON.stringify(shownIds))
     for (const change of due) organize.follow(change.what, renamer(change))
@@ -69,12 +70,12 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
 }
 
 /** A rename made offline is followed before those that precede it in the log, so these apply to its result. */
-function missed(renames: readonly Rename[], ids: readonly unknown[]): readonly NameChange[] {
+function findMissed(renames: readonly Rename[], ids: readonly unknown[]): readonly NameChange[] {
   const followed = new Set(ids)
   return renames.flatMap(({ id, what, from, to }, at) => {
     if (followed.has(id)) return []
     const ahead = renames.slice(at).filter((each) => each.what === what && followed.has(each.id))
-    const renamed = (name: string) => ahead.reduce((now, each) => renamer(each)(now), name)
-    return { what, from: renamed(from), to: renamed(to) }
+    const applyRenames = (name: string) => ahead.reduce((now, each) => renamer(each)(now), name)
+    return { what, from: applyRenames(from), to: applyRenames(to) }
   })
 }

@@ -10,7 +10,7 @@ interface Search {
 const terms = /(?<=^-?|[\s(]-?)(?:(tag:|notebook:)(?:"([^"]*)"|([^\s"]+))|#([^\s"]+))|"[^"]*"/gi
 
 /** The search after a rename. Invariant: only names that `renamed` changes are touched; one that becomes "" stays. A regular expression has none. */
-export function renamedSearch(
+export function renameInSearch(
   { query, isRegex, filter }: Search & { readonly isRegex?: boolean },
   what: NameChange['what'],
   renamed: (name: string) => string,

@@ -7,7 +7,7 @@ import { type Notices, undoAction } from '../../ui/announce.ts'
 import { createService } from '../../ui/service.ts'
 import type { Readable } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
-import { renamedSearch } from './renamed-search.ts'
+import { renameInSearch } from './renamed-search.ts'
 
 interface SavedSearch {
   readonly name: string
@@ -33,12 +33,12 @@ export const searchNameLengthMax = 100
 
 export function createSavedSearches(browse: BrowseStore, notices: Notices): SavedSearches {
   const list = createStoredList('quire.searches', isSavedSearch)
-  const typedAs = (name: string): SavedSearch => {
+  const toSavedSearch = (name: string): SavedSearch => {
     const { isRegex, filter } = browse.get()
     return { name, query: soughtIn(browse.get()), filter, ...(isRegex && { isRegex }) }
   }
   const active = (): SavedSearch | undefined =>
-    list.get().find((each) => isSameSearch(each, typedAs('')))
+    list.get().find((each) => isSameSearch(each, toSavedSearch('')))
   return {
     get: list.get,
     subscribe: list.subscribe,
@@ -48,7 +48,7 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
       browse.search(query, isRegex)
     },
     save: (name) => {
-      const search = typedAs(name)
+      const search = toSavedSearch(name)
       const old = active()
       const all = list.get()
       list.set(old === undefined ? [...all, search] : all.with(all.indexOf(old), search))
@@ -62,7 +62,10 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
     },
     follow: (what, renamed) => {
       const before = list.get()
-      const moved = before.map((search) => ({ ...search, ...renamedSearch(search, what, renamed) }))
+      const moved = before.map((search) => ({
+        ...search,
+        ...renameInSearch(search, what, renamed),
+      }))
       // A search that is named after its query follows it, unless only its name tells it from another.
       const after = moved.map((search, at) =>
         search.name === before[at]?.query &&
@@ -72,9 +75,9 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
       )
       list.set(after)
       const typed = browse.get().query
-      const { query } = renamedSearch(browse.get(), what, renamed)
+      const { query } = renameInSearch(browse.get(), what, renamed)
       if (query !== typed) browse.search(query)
-      const restored = (search: SavedSearch): SavedSearch => {
+      const restoreSearch = (search: SavedSearch): SavedSearch => {
         // By name first, because a merge can make two searches alike.
         const alike = after.filter((each) => isSameSearch(each, search))
         const named = alike.find(({ name }) => name === search.name)
@@ -84,8 +87,8 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
       return () => {
         const shown = active()
         const now = browse.get().query
-        const old = now === query ? typed : shown && restored(shown).query
-        list.set(list.get().map(restored))
+        const old = now === query ? typed : shown && restoreSearch(shown).query
+        list.set(list.get().map(restoreSearch))
         if (old !== undefined && old !== now) browse.search(old)
       }
     },

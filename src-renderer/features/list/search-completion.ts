@@ -56,7 +56,7 @@ export function completionsAt(
   const rest = quoted === undefined ? after : after.replace(/^"/, '')
   const isInPhrase = start.split(/["“”„]/).length % 2 === 0
   if (isInPhrase || /^[^\s)]/.test(rest)) return []
-  const completed = (text: string) => {
+  const completeWith = (text: string) => {
     const end = /[:(]$/.test(text) || rest !== '' ? '' : ' '
     return { query: start + text + end + rest, cursor: start.length + text.length + end.length }
   }
@@ -66,13 +66,13 @@ export function completionsAt(
     if (word.length < operatorStartMin) return []
     return Object.entries(operatorLabels)
       .filter(([operator]) => operator.startsWith(word) && operator !== word)
-      .map(([label, detail]) => ({ label, detail, ...completed(label) }))
+      .map(([label, detail]) => ({ label, detail, ...completeWith(label) }))
   }
   const kind = key?.toLowerCase() === 'notebook' ? 'notebook' : 'tag'
   return matchingNames(names(kind), typed).map((name) => {
     const needsQuotes = /[\s()]/.test(name)
     const prefix = key === undefined && !needsQuotes ? '#' : `${kind}:`
-    return { label: name, ...completed(needsQuotes ? `${prefix}"${name}"` : prefix + name) }
+    return { label: name, ...completeWith(needsQuotes ? `${prefix}"${name}"` : prefix + name) }
   })
 }
 

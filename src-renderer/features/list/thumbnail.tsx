@@ -62,13 +62,13 @@ function useFirstFit(first: Picture | null, filesAt: string): Picture | null {
   useEffect(() => {
     if (unchecked === null) return
     const image = new Image()
-    const done = (isFit: boolean): void => {
+    const recordFitness = (isFit: boolean): void => {
       if (fitness.size >= cachedMax) fitness.clear()
       fitness.set(unchecked, isFit)
       setChecked({})
     }
-    image.onload = () => done(!isIconSize(image.naturalWidth, image.naturalHeight))
-    image.onerror = () => done(false)
+    image.onload = () => recordFitness(!isIconSize(image.naturalWidth, image.naturalHeight))
+    image.onerror = () => recordFitness(false)
     image.src = filesAt + unchecked
   }, [unchecked, filesAt])
   return unchecked === null ? picture : null

@@ -2,7 +2,7 @@ import { commands } from '../../../src-shared/ipc/commands.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
 import type { UnconfirmedEdits } from '../../session/unconfirmed.ts'
 import { changedShortcuts, currentKeys } from '../../ui/changed-shortcuts.ts'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { languageSetting, onLanguageStored } from '../../ui/language.ts'
 import { createStore } from '../../ui/store.ts'
@@ -12,7 +12,7 @@ import { appearance } from './appearance.ts'
 import { isBackFromLanguageChange } from './language-change.ts'
 
 const loadDialog = async () => (await import('./settings-dialog.tsx')).SettingsDialog
-const SettingsDialog = deferred(loadDialog)
+const SettingsDialog = defer(loadDialog)
 
 export function settingsFeature(
   { bridge, unconfirmed, dialogs }: Services,

@@ -6,7 +6,7 @@ import type { Shortcut } from '../../commands/shortcut-table.ts'
 import { Button, classes, IconButton } from '../../ui/button.tsx'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../../ui/changed-shortcuts.ts'
 import { acceleratorOf, formatShortcut, isApple } from '../../ui/keys.ts'
-import { listed } from '../../ui/number-format.ts'
+import { formatList } from '../../ui/number-format.ts'
 import { type Assignment, assignKeys } from './shortcut-changes.ts'
 
 interface ShortcutRowProps {
@@ -138,7 +138,7 @@ function problemText(problem: Assignment, keys: string): string {
         name: problem.owner.label,
       })
     case 'possible': {
-      const names = listed(problem.owners.map(({ label }) => t('“{name}”', { name: label })))
+      const names = formatList(problem.owners.map(({ label }) => t('“{name}”', { name: label })))
       return t('{keys} is already used by {names}.', { keys, names })
     }
   }

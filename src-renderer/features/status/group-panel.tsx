@@ -80,7 +80,7 @@ const checking: Summary = { state: 'syncing', sentence: t('Checking your devices
 function linesOf(status: Status): readonly MemberLineProps[] {
   const members = listedMembers(status)
   return members.map((member) => ({
-    member: displayed(member, status, members.length),
+    member: describeMember(member, status, members.length),
     total: status.notes.total,
     unsent: member.isSelf && members.length > 1 ? unsentOf(status) : null,
   }))
@@ -119,7 +119,7 @@ function MemberDot({ member, total }: Omit<MemberLineProps, 'unsent'>) {
   )
 }
 
-function displayed(
+function describeMember(
   member: MemberStatus,
   { steady, notes, cluster }: Status,
   members: number,

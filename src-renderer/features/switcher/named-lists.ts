@@ -12,15 +12,15 @@ export function namedLists(
   typed: string,
 ): readonly Filter[] {
   const rankOf = nameRanker(tightPath(typed))
-  const ranked = (filter: Filter, path: string, sign = '') => {
+  const rankList = (filter: Filter, path: string, sign = '') => {
     const form = tightPath(searchForm(path))
     const names = [form, form.slice(form.lastIndexOf('/') + 1)]
     return { filter, rank: Math.min(...names.map((name) => rankOf(sign + name) ?? pathRank)) }
   }
   const sign = typed.trimStart().startsWith('#') ? '#' : ''
   return [
-    ...notebooks.map((notebook) => ranked({ kind: 'notebook', notebook }, notebook)),
-    ...tags.map((tag) => ranked({ kind: 'tag', tag }, tag, sign)),
+    ...notebooks.map((notebook) => rankList({ kind: 'notebook', notebook }, notebook)),
+    ...tags.map((tag) => rankList({ kind: 'tag', tag }, tag, sign)),
   ]
     .filter(({ rank }) => rank < pathRank)
     .sort((a, b) => a.rank - b.rank)

@@ -2,7 +2,7 @@ import type { EditorView } from '@codemirror/view'
 import { CalendarClock } from 'lucide-react'
 import { msg } from '../../../src-shared/i18n/translate.ts'
 import { slashEntries } from '../../editor/formatting/slash-menu.ts'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
@@ -12,7 +12,7 @@ import { dateCompletion } from './dates/completion.ts'
 import { changesWhilePicking, pickInEditor } from './dates/pick-in-editor.ts'
 import { TasksPage } from './tasks-page.tsx'
 
-const CalendarPage = deferred(async () => (await import('./calendar-page.tsx')).CalendarPage)
+const CalendarPage = defer(async () => (await import('./calendar-page.tsx')).CalendarPage)
 
 export function tasksFeature(
   services: Pick<Services, 'dialogs' | 'notices' | 'workspace'>,

@@ -38,14 +38,14 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
   const { rows, total, more } = tasks
   const list = useRef<HTMLDivElement>(null)
   const [focused, setFocused] = useState<string | null>(null)
-  const grouped = (some: readonly Row[]) => groupTasks(some, by, today)
+  const groupRows = (some: readonly Row[]) => groupTasks(some, by, today)
   const { entries, order } = useHeldEntries(
-    grouped(rows ?? []).flatMap((group) => group.tasks),
+    groupRows(rows ?? []).flatMap((group) => group.tasks),
     {
       list,
       asked: `${by} ${limit} ${tasks.ownChanges}`,
       keyOf: ({ id }) => id,
-      headingsAbove: (all, index) => grouped(all.slice(0, index + 1)).length,
+      headingsAbove: (all, index) => groupRows(all.slice(0, index + 1)).length,
       cursor: useFocusIn(list) ? focused : null,
     },
   )
@@ -80,7 +80,7 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
         onFocus={({ target }) => setFocused(target.closest('li')?.dataset.entry ?? null)}
       >
         {rows !== null && entries.length === 0 ? <NoTasks /> : null}
-        {grouped(order).map(({ key, tasks: groupedTasks }) => (
+        {groupRows(order).map(({ key, tasks: groupedTasks }) => (
           <section key={key}>
             <h3>
               {by === 'due' ? (

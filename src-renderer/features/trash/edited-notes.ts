@@ -3,7 +3,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { byAge } from '../../../src-shared/notes/list-order.ts'
 import { NoteMap, type NotesById } from '../../notes/note-map.ts'
-import { listed } from '../../ui/number-format.ts'
+import { formatList } from '../../ui/number-format.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 
 let last: { readonly byId: NotesById; readonly notes: readonly NoteSummary[] } | null = null
@@ -24,7 +24,7 @@ export function editedInTrash(byId: NotesById): readonly NoteSummary[] {
 
 /** Further notes are only counted. */
 export function editedSentence(notes: readonly NoteSummary[], titlesMax: number): string {
-  const titles = listed(
+  const titles = formatList(
     notes.map(({ title }) => t('“{title}”', { title: displayTitle(title) })),
     titlesMax,
   )

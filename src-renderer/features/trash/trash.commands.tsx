@@ -14,7 +14,7 @@ import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
-import { listed } from '../../ui/number-format.ts'
+import { formatList } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
@@ -123,7 +123,7 @@ function useOrphanedFiles(ids: readonly NoteId[]) {
       !file.canvases &&
       file.notes.every((id) => deleted.has(id)),
   )
-  const names = listed(
+  const names = formatList(
     files.map((file) => `“${nameOf(file)}”`),
     filesNamedMax,
   )

@@ -34,13 +34,13 @@ export function usualTitle(id: string): string {
 
 /** The device calls a file's fields `file name`, `file mtime` and so on, whatever the window's language. */
 export function withUsualTitles(result: ViewResult): ViewResult {
-  const titled = (column: ViewColumn): ViewColumn =>
+  const retitle = (column: ViewColumn): ViewColumn =>
     column.title === `file ${bareName(column.id)}`
       ? { ...column, title: usualTitle(column.id) }
       : column
   return {
     ...result,
-    columns: result.columns.map(titled),
-    groupBy: result.groupBy && titled(result.groupBy),
+    columns: result.columns.map(retitle),
+    groupBy: result.groupBy && retitle(result.groupBy),
   }
 }

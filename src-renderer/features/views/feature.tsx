@@ -43,7 +43,7 @@ export const baseViewer = ({ bridge }: Services): FileViewer => ({
     const file = content ?? (await bridge.call('files/text', { path }))
     if (file.kind !== 'text') return null
     const view = fragment.trim() || undefined
-    return (await loadPrinting()).printedView(bridge, { source: file.text, view, note }, picture)
+    return (await loadPrinting()).printView(bridge, { source: file.text, view, note }, picture)
   },
   Page: BasePage,
 })
@@ -67,7 +67,7 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
       inlineValues,
       fenceBlocks,
       basePrinter.of(async (source, note, picture, language) =>
-        (await loadPrinting()).printedView(bridge, { source, language, note }, picture),
+        (await loadPrinting()).printView(bridge, { source, language, note }, picture),
       ),
       slashEntries.of([
         { label: msg('Table view'), icon: Table2, run: insertView('table'), also },

@@ -9,7 +9,7 @@ import type { WindowBridge } from '../../bridge/bridge.ts'
 export const printedRowsMax = 2_000
 
 /** The view with all the rows that go on paper. */
-export async function printedRows(
+export async function loadPrintedRows(
   bridge: Pick<WindowBridge, 'call'>,
   request: ViewRequest,
 ): Promise<ViewResult> {

@@ -23,7 +23,7 @@ import { summaryLabel } from './layouts/column-menu.ts'
 import { groupName } from './layouts/group-line.tsx'
 import { inOrder, laneFor } from './layouts/lane-order.ts'
 import { lanesOf } from './layouts/lanes.ts'
-import { printedRows } from './printed-rows.ts'
+import { loadPrintedRows } from './printed-rows.ts'
 
 interface Printing {
   readonly view: ViewResult
@@ -31,7 +31,7 @@ interface Printing {
   draw(cell: Cell): Node | string
 }
 
-export async function printedView(
+export async function printView(
   bridge: Pick<WindowBridge, 'call'>,
   {
     note,
@@ -40,8 +40,8 @@ export async function printedView(
   picture: PrintPicture,
 ): Promise<HTMLElement> {
   const request = { ...base, this: note === null ? undefined : subjectOf(note) }
-  const view = withUsualTitles(await printedRows(bridge, request))
-  if (base.language === 'inline') return printedValue(view, base.source, picture)
+  const view = withUsualTitles(await loadPrintedRows(bridge, request))
+  if (base.language === 'inline') return printValue(view, base.source, picture)
   if (view.failure !== null) return element('div', 'page-view', remark(errorText(view.failure)))
   const { rows } = view
   const pending: Promise<unknown>[] = []
@@ -80,7 +80,7 @@ export async function printedView(
 }
 
 /** An inline query that fails stays code. */
-async function printedValue(
+async function printValue(
   view: ViewResult,
   source: string,
   picture: PrintPicture,
@@ -167,7 +167,7 @@ function table({ view, draw }: Printing, sections: readonly Section[]): HTMLElem
 
 function items({ view, draw }: Printing, rows: readonly ViewRow[]): HTMLElement {
   const { markers, separator, imageFit, imageAspectRatio } = view.options
-  const filled = ({ cells }: ViewRow) =>
+  const drawFilledCells = ({ cells }: ViewRow) =>
     view.columns.flatMap((column, at) => {
       const cell = cells[at] ?? null
       return isEmpty(cell) ? [] : { column, value: draw(cell) }
@@ -185,7 +185,7 @@ function items({ view, draw }: Printing, rows: readonly ViewRow[]): HTMLElement 
       element(
         'li',
         '',
-        filled(row).flatMap(({ value }, at) => (at === 0 ? [value] : [separator, value])),
+        drawFilledCells(row).flatMap(({ value }, at) => (at === 0 ? [value] : [separator, value])),
       ),
     )
     return element(markers === 'number' ? 'ol' : 'ul', `is-${markers}`, lines)
@@ -202,7 +202,7 @@ function items({ view, draw }: Printing, rows: readonly ViewRow[]): HTMLElement 
     return [box]
   }
   const cards = rows.map((row) => {
-    const fields = filled(row).map(({ column, value }) =>
+    const fields = drawFilledCells(row).map(({ column, value }) =>
       column.id === 'file.name'
         ? element('div', '', element('b', '', value))
         : element('div', '', element('small', '', column.title), ' ', value),

@@ -1,5 +1,5 @@
 import { EditorView, tooltips } from '@codemirror/view'
-import { deferred } from '../../ui/deferred.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { KeyboardBarProps } from './keyboard-bar.tsx'
 
@@ -14,7 +14,7 @@ const endsReplacedWord = EditorView.updateListener.of(({ view, transactions }) =
 
 /** Only for touch screens, so that no other window loads the bar. */
 export function keyboardBarFeature(attach: KeyboardBarProps['attach']): Feature {
-  const KeyboardBar = deferred(async () => (await import('./keyboard-bar.tsx')).KeyboardBar)
+  const KeyboardBar = defer(async () => (await import('./keyboard-bar.tsx')).KeyboardBar)
   return {
     editor: [aboveBar, endsReplacedWord],
     slots: { belowFooter: () => <KeyboardBar attach={attach} /> },

@@ -30,7 +30,7 @@ function perform({ press, text, pasted }: HeldInput): boolean {
     const paste = new ClipboardEvent('paste', { clipboardData: pasted, ...likeReal })
     return !send(paste) || type(text)
   }
-  if (text === ' ' && focused().matches(pressable)) focused().click()
+  if (text === ' ' && keyTarget().matches(pressable)) keyTarget().click()
   else if (text !== '') return type(text)
   else if (press !== null) actOn(press)
   return true
@@ -38,18 +38,18 @@ function perform({ press, text, pasted }: HeldInput): boolean {
 
 const pressable = 'button, summary, input[type="checkbox"], input[type="radio"]'
 
-function focused(): HTMLElement {
+function keyTarget(): HTMLElement {
   const element = document.activeElement
   return element instanceof HTMLElement ? element : document.body
 }
 
 /** False: a listener has handled it. */
 function send(event: Event): boolean {
-  return focused().dispatchEvent(event)
+  return keyTarget().dispatchEvent(event)
 }
 
 function isEditing(): boolean {
-  return focused().matches(':read-write')
+  return keyTarget().matches(':read-write')
 }
 
 function type(text: string): boolean {
@@ -66,29 +66,29 @@ function actOn(press: Press): void {
 }
 
 function enter(): void {
-  const element = focused()
+  const element = keyTarget()
   if (element instanceof HTMLInputElement) element.form?.requestSubmit()
   else if (isEditing()) document.execCommand('insertLineBreak')
   else if (element.matches('button, summary, a[href]')) element.click()
 }
 
 function tab(step: -1 | 1): void {
-  const scope = focused().closest('dialog') ?? document.body
+  const scope = keyTarget().closest('dialog') ?? document.body
   const stops = [...scope.querySelectorAll<HTMLElement>('*')].filter(
     (each) =>
-      each === focused() ||
+      each === keyTarget() ||
       ((each.tabIndex >= 0 || each.contentEditable === 'true') &&
         !each.matches(':disabled, [inert] *') &&
         each.getClientRects().length > 0),
   )
-  const next = stops.at((stops.indexOf(focused()) + step) % stops.length)
+  const next = stops.at((stops.indexOf(keyTarget()) + step) % stops.length)
   next?.focus()
   if (next instanceof HTMLInputElement) next.select()
 }
 
 function cancel(): void {
   const popover = document.querySelector<HTMLElement>('[popover="auto"]:popover-open')
-  const dialog = focused().closest('dialog')
+  const dialog = keyTarget().closest('dialog')
   if (popover !== null) popover.hidePopover()
   else dialog?.dispatchEvent(new Event('cancel', { cancelable: true }))
 }

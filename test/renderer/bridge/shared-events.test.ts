@@ -1,10 +1,10 @@
 import { EventEmitter } from 'node:events'
 import { expect, test } from 'vitest'
-import { sharedEvents } from '../../../src-renderer/bridge/shared-events.ts'
+import { shareEvents } from '../../../src-renderer/bridge/shared-events.ts'
 
 test('the listeners of an event share one subscription, and each gets it until it unsubscribes', () => {
   const source = new EventEmitter()
-  const subscribe = sharedEvents({
+  const subscribe = shareEvents({
     subscribe: (name, listener) => {
       source.on(name, listener)
       return () => source.off(name, listener)

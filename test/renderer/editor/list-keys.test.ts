@@ -7,9 +7,9 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { pastedItems } from '../../../src-renderer/editor/clipboard/pasted-items.ts'
 import { isRightToLeft } from '../../../src-renderer/editor/line-direction.ts'
 import {
-  countedLists,
   indentAsWritten,
   nest,
+  renumberLists,
   unnest,
 } from '../../../src-renderer/editor/list-keys.ts'
 import { markdownKeys, toggleMark, toggleTask } from '../../../src-renderer/editor/markdown-keys.ts'
@@ -23,7 +23,7 @@ function after(command: StateCommand, marked: string, times = 1): string {
   let state = EditorState.create({
     doc: marked.replaceAll('|', ''),
     selection: EditorSelection.single(from, to - 1),
-    extensions: [markdown({ base: markdownLanguage }), countedLists(), indentAsWritten()],
+    extensions: [markdown({ base: markdownLanguage }), renumberLists(), indentAsWritten()],
   })
   for (let n = 0; n < times; n++) {
     command({ state, dispatch: (transaction) => (state = transaction.state) })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import {
   cellsIn,
   columnIn,
-  fitted,
+  fitMarkdown,
   htmlLengthMax,
   isWorthConverting,
 } from '../../../src-renderer/editor/clipboard/pasted-text.ts'
@@ -52,9 +52,9 @@ test('HTML is converted up to its limit, unless it is one cell of a spreadsheet'
 
 test('pasted blocks are separated from the text around them, and stay in their quote', () => {
   const around = { lineAbove: '', before: '> said', after: ' more', lineBelow: '' }
-  expect(fitted('**word**', around)).toBe('**word**')
-  expect(fitted('- a\n- b', around)).toBe('\n> \n> - a\n> - b\n> \n> ')
-  expect(fitted('| a |\n| - |', { lineAbove: 'x', before: '', after: '', lineBelow: 'y' })).toBe(
-    '\n| a |\n| - |\n',
-  )
+  expect(fitMarkdown('**word**', around)).toBe('**word**')
+  expect(fitMarkdown('- a\n- b', around)).toBe('\n> \n> - a\n> - b\n> \n> ')
+  expect(
+    fitMarkdown('| a |\n| - |', { lineAbove: 'x', before: '', after: '', lineBelow: 'y' }),
+  ).toBe('\n| a |\n| - |\n')
 })

@@ -1,10 +1,7 @@
 import { EditorState } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { expect, test } from 'vitest'
-import {
-  shortenedLines,
-  uncollapsedLengthMax,
-} from '../../../src-renderer/editor/shortened-lines.ts'
+import { shortenLines, uncollapsedLengthMax } from '../../../src-renderer/editor/shortened-lines.ts'
 
 /** What of the text is not on the screen. */
 function hidden(state: EditorState): [number, number][] {
@@ -17,7 +14,7 @@ function hidden(state: EditorState): [number, number][] {
 }
 
 function opened(doc: string): EditorState {
-  return EditorState.create({ doc, extensions: [shortenedLines()] })
+  return EditorState.create({ doc, extensions: [shortenLines()] })
 }
 
 const long = 'x'.repeat(uncollapsedLengthMax + 1)

@@ -4,24 +4,24 @@ import {
   foundLink,
   picturesIn,
   relinking,
-  sizedTo,
+  resizeLink,
 } from '../../../src-renderer/markdown/file-links.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 
 test('a width is written in the syntax of each kind of link', () => {
-  expect(sizedTo('![](a.png)', 300)).toBe('![|300](a.png)')
-  expect(sizedTo('![Red door|120x80](a.png "b|c")', 300)).toBe('![Red door|300](a.png "b|c")')
-  expect(sizedTo('![[a.png]]', 300)).toBe('![[a.png|300]]')
-  expect(sizedTo('![[a.png|door|120]]', 300)).toBe('![[a.png|door|300]]')
-  expect(sizedTo('![door][1]', 300)).toBe('![door|300][1]')
-  expect(sizedTo('![][1]', 300)).toBe('![|300][1]')
-  expect(sizedTo('![door]', 300)).toBe('![door|300][door]')
-  expect(sizedTo('<img src="a.png" alt="">', 300)).toBe('<img width="300" src="a.png" alt="">')
-  expect(sizedTo('<img src="a.png" width=120>', 300)).toBe('<img src="a.png" width="300">')
+  expect(resizeLink('![](a.png)', 300)).toBe('![|300](a.png)')
+  expect(resizeLink('![Red door|120x80](a.png "b|c")', 300)).toBe('![Red door|300](a.png "b|c")')
+  expect(resizeLink('![[a.png]]', 300)).toBe('![[a.png|300]]')
+  expect(resizeLink('![[a.png|door|120]]', 300)).toBe('![[a.png|door|300]]')
+  expect(resizeLink('![door][1]', 300)).toBe('![door|300][1]')
+  expect(resizeLink('![][1]', 300)).toBe('![|300][1]')
+  expect(resizeLink('![door]', 300)).toBe('![door|300][door]')
+  expect(resizeLink('<img src="a.png" alt="">', 300)).toBe('<img width="300" src="a.png" alt="">')
+  expect(resizeLink('<img src="a.png" width=120>', 300)).toBe('<img src="a.png" width="300">')
 })
 
 test('a width in a table keeps its bar escaped', () => {
-  expect(sizedTo('![[a.png\\|120]]', 300, '\\|')).toBe('![[a.png\\|300]]')
+  expect(resizeLink('![[a.png\\|120]]', 300, '\\|')).toBe('![[a.png\\|300]]')
 })
 
 test('replacing a file updates every embed of it, except in code', () => {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { renamedSearch } from '../../../src-renderer/features/list/renamed-search.ts'
+import { renameInSearch } from '../../../src-renderer/features/list/renamed-search.ts'
 import { createSavedSearches } from '../../../src-renderer/features/list/saved-searches.ts'
 import type { BrowseStore } from '../../../src-renderer/notes/browse-store.ts'
 import type { NotesStore } from '../../../src-renderer/notes/notes-store.ts'
@@ -210,7 +210,7 @@ test.each([
   ['notebook', 'A/food', 'notebook:"food" tag:food #food', 'notebook:A/food tag:food #food'],
 ] as const)('a query follows the %s to “%s”', (what, to, query, expected) => {
   const renamed = (name: string) => renamedName(name, { from: 'food', to })
-  expect(renamedSearch({ query, filter: { kind: 'tag', tag: 'food' } }, what, renamed)).toEqual({
+  expect(renameInSearch({ query, filter: { kind: 'tag', tag: 'food' } }, what, renamed)).toEqual({
     query: expected,
     filter: { kind: 'tag', tag: what === 'tag' ? to : 'food' },
   })
@@ -237,11 +237,11 @@ test('renaming there and back gives the same query', () => {
       query: Array.from({ length: 5 }, word).join(' '),
       filter: { kind: 'all' } as const,
     }
-    const there = renamedSearch(search, 'tag', (name) =>
+    const there = renameInSearch(search, 'tag', (name) =>
       renamedName(name, { from: 'food', to: 'a/b' }),
     )
     expect(
-      renamedSearch(there, 'tag', (name) => renamedName(name, { from: 'a/b', to: 'food' })),
+      renameInSearch(there, 'tag', (name) => renamedName(name, { from: 'a/b', to: 'food' })),
     ).toEqual(search)
   }
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { renamedSearch } from '../../../src-renderer/features/list/renamed-search.ts'
+import { renameInSearch } from '../../../src-renderer/features/list/renamed-search.ts'
 import {
   completionsAt,
   completionsMax,
@@ -43,7 +43,7 @@ test('only a few names are offered', () => {
 
 test('renaming a tag changes the place of a regular expression, but not its text', () => {
   const search = { query: '#old \\d', isRegex: true, filter: { kind: 'tag', tag: 'old' } } as const
-  expect(renamedSearch(search, 'tag', () => 'new')).toEqual({
+  expect(renameInSearch(search, 'tag', () => 'new')).toEqual({
     query: search.query,
     filter: { kind: 'tag', tag: 'new' },
   })

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { printedRows, printedRowsMax } from '../../../src-renderer/features/views/printed-rows.ts'
+import {
+  loadPrintedRows,
+  printedRowsMax,
+} from '../../../src-renderer/features/views/printed-rows.ts'
 
 test.each([0, printedRowsMax - 1, printedRowsMax, printedRowsMax + 1])(
   'of %i rows, paper gets those up to the limit, in order',
@@ -9,7 +12,7 @@ test.each([0, printedRowsMax - 1, printedRowsMax, printedRowsMax + 1])(
       total,
       rows: all.slice(offset, offset + limit),
     })
-    expect(await printedRows({ call }, { source: '' })).toEqual({
+    expect(await loadPrintedRows({ call }, { source: '' })).toEqual({
       total,
       rows: all.slice(0, printedRowsMax),
     })

@@ -6,7 +6,7 @@ import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { useCommands } from '../../../commands/commands.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Confirm } from '../../../ui/confirm.tsx'
-import { deferred } from '../../../ui/deferred.tsx'
+import { defer } from '../../../ui/deferred.tsx'
 import { useDialogs } from '../../../ui/dialogs.tsx'
 import { Dot } from '../../../ui/dot.tsx'
 import { exactTime, relativeTimePhrase, useNow } from '../../../ui/time.ts'
@@ -109,7 +109,7 @@ function PhoneAddresses({ listener }: { readonly listener: PhoneListenerState })
   const { appUrl, addressUrls, uncoveredAddresses, fingerprint } = listener
   const [address] = uncoveredAddresses
   const open = (): void =>
-    dialogs.open(deferred(async () => (await import('./certificate-dialog.tsx')).CertificateDialog))
+    dialogs.open(defer(async () => (await import('./certificate-dialog.tsx')).CertificateDialog))
   return (
     <details className="phones-addresses">
       <summary>{t('Addresses for phones')}</summary>

@@ -8,7 +8,7 @@ import { linkOf } from '../element-links.ts'
 import { withFittedTexts } from './text-sizes.ts'
 
 /** Excalidraw changes elements in place, so it gets copies. May throw for values that make no sense. */
-export function restored(elements: readonly DrawingElement[]): readonly ExcalidrawElement[] {
+export function restoreCopies(elements: readonly DrawingElement[]): readonly ExcalidrawElement[] {
   const prepared = elements.map((each) => ({
     ...structuredClone(each),
     link: linkOf(each),

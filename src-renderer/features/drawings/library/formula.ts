@@ -12,20 +12,20 @@ export interface Size {
 export async function formulaSvg(latex: string, size: Size): Promise<string> {
   const typeset = element('div')
   await renderMath(typeset, latex, true)
-  return fitted(typeset.querySelector('math') ?? latex, size)
+  return fitIntoSvg(typeset.querySelector('math') ?? latex, size)
 }
 
 /** Stands for a picture that cannot be shown. */
 export function placeholderSvg(name: string, size: Size): string {
   const frame = `<rect width="100%" height="100%" fill="none" stroke="#868e96" stroke-width="2" stroke-dasharray="6 4"/>`
-  return fitted(`\u2003${name}\u2003`, size, frame)
+  return fitIntoSvg(`\u2003${name}\u2003`, size, frame)
 }
 
 const stretchMax = 1.35
 const svgStart = '<svg xmlns="http://www.w3.org/2000/svg"'
 
 /** The content is a picture inside the picture, because the policy reports its styles when Excalidraw parses an SVG. */
-function fitted(content: Element | string, { width, height }: Size, behind = ''): string {
+function fitIntoSvg(content: Element | string, { width, height }: Size, behind = ''): string {
   const box = element('div', '', content)
   box.style.cssText = 'width: max-content; padding: 1px; color: #1e1e1e; font: 20px serif'
   document.body.append(box)

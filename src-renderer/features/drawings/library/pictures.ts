@@ -11,7 +11,7 @@ import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
 import type { WindowBridge } from '../../../bridge/bridge.ts'
 import { base64OfBytes } from '../../../bridge/upload.ts'
 import { invertSvgPhotos } from './dark-photos.ts'
-import { backgroundOf, restored } from './elements.ts'
+import { backgroundOf, restoreCopies } from './elements.ts'
 import { formulaSvg, placeholderSvg, type Size, svgUrl } from './formula.ts'
 import { loadFonts } from './text-sizes.ts'
 
@@ -110,7 +110,7 @@ export async function drawnScene(drawing: Drawing, source: PictureSource): Promi
   await loadFonts(drawing.elements)
   const background = backgroundOf(drawing)
   const svg: SVGSVGElement = await exportToSvg({
-    elements: restored(drawing.elements).filter(({ isDeleted }) => !isDeleted),
+    elements: restoreCopies(drawing.elements).filter(({ isDeleted }) => !isDeleted),
     files: Object.fromEntries([...found, ...placeholders].map((file) => [file.id, file])),
     appState: {
       viewBackgroundColor: background,

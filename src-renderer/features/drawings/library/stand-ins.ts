@@ -33,10 +33,10 @@ export function fileSave(): never {
 /** For `pica` and `image-blob-reduce`, which scale pictures with WebAssembly. */
 // biome-ignore lint/style/noDefaultExport: Excalidraw imports these two packages that way.
 export default function pictureScaler() {
-  return { toBlob: scaledDown }
+  return { toBlob: scaleDown }
 }
 
-async function scaledDown(picture: Blob, { max }: { readonly max: number }): Promise<Blob> {
+async function scaleDown(picture: Blob, { max }: { readonly max: number }): Promise<Blob> {
   const bitmap = await createImageBitmap(picture)
   const scale = max / Math.max(bitmap.width, bitmap.height)
   if (scale >= 1) return picture

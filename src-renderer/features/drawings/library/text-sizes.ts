@@ -25,25 +25,28 @@ export function withFittedTexts(
 ): readonly ExcalidrawElement[] {
   const byId = new Map(elements.map((each) => [each.id, each]))
   return elements.map((each) =>
-    each.type === 'text' && isMisfit(each) ? fitted(each, byId.get(each.containerId ?? '')) : each,
+    each.type === 'text' && isMisfit(each) ? fitText(each, byId.get(each.containerId ?? '')) : each,
   )
 }
 
 /** A text that was changed outside the editor is never wrapped. Fonts differ a little between apps, which is no misfit. */
 function isMisfit(text: ExcalidrawTextElement): boolean {
   if (text.text !== text.originalText) return false
-  const { width, height } = measured({ ...text, containerId: null, autoResize: true })
+  const { width, height } = measureText({ ...text, containerId: null, autoResize: true })
   const slack = text.fontSize / 2
   return width > text.width + slack || Math.abs(height - text.height) > slack
 }
 
-function fitted(text: ExcalidrawTextElement, container?: ExcalidrawElement): ExcalidrawTextElement {
-  const { text: wrapped, x, y, width, height } = measured(text, container)
+function fitText(
+  text: ExcalidrawTextElement,
+  container?: ExcalidrawElement,
+): ExcalidrawTextElement {
+  const { text: wrapped, x, y, width, height } = measureText(text, container)
   const above = container === undefined ? 0 : (shareAbove[text.verticalAlign] ?? 0)
   return { ...text, text: wrapped, x, y: y - above * (height - text.height), width, height }
 }
 
-function measured(text: ExcalidrawTextElement, container?: ExcalidrawElement) {
+function measureText(text: ExcalidrawTextElement, container?: ExcalidrawElement) {
   const scene = structuredClone(container === undefined ? [text] : [container, text])
   return restoreElements(scene, null, measuring).find((each) => each.type === 'text') ?? text
 }

@@ -8,7 +8,7 @@ import type {
   UndoResult,
 } from '../../../../src-shared/ipc/assistants.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
-import { escapeBidi, listed } from '../../../ui/number-format.ts'
+import { escapeBidi, formatList } from '../../../ui/number-format.ts'
 
 export function stateLabel({ undo, isCreated }: ChangedNote, isTrashed: boolean): string {
   switch (undo) {
@@ -70,8 +70,8 @@ export function fieldChanges({ before, after }: NoteDifference): readonly string
     old.title !== after.title &&
       t('Renamed from “{from}” to “{to}”', { from: old.title, to: after.title }),
     notebookChange(old.notebook, after.notebook),
-    added.length > 0 && t('Tags added: {tags}', { tags: listed(added) }),
-    removed.length > 0 && t('Tags removed: {tags}', { tags: listed(removed) }),
+    added.length > 0 && t('Tags added: {tags}', { tags: formatList(added) }),
+    removed.length > 0 && t('Tags removed: {tags}', { tags: formatList(removed) }),
     old.icon !== after.icon && t('Icon changed'),
     old.pinned !== after.pinned && (after.pinned ? t('Pinned') : t('Unpinned')),
     old.archived !== after.archived && (after.archived ? t('Archived') : t('Unarchived')),

@@ -1,9 +1,9 @@
 import type { CommandTable } from '../../../commands/commands.ts'
-import { deferred } from '../../../ui/deferred.tsx'
+import { defer } from '../../../ui/deferred.tsx'
 import type { Services } from '../../../workspace/services.ts'
 import type { TimeTravelProps } from './time-travel.tsx'
 
-const TimeTravel = deferred<TimeTravelProps>(
+const TimeTravel = defer<TimeTravelProps>(
   async () => (await import('./time-travel.tsx')).TimeTravel,
 )
 

@@ -2,7 +2,7 @@
 
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Aspect, HistoryMark, PastChange } from '../../../../src-shared/ipc/past.ts'
-import { listed } from '../../../ui/number-format.ts'
+import { formatList } from '../../../ui/number-format.ts'
 import { exactTime } from '../../../ui/time.ts'
 
 export interface ChosenMoment {
@@ -71,5 +71,5 @@ export function effectLabel({ kind, aspects, arrivedLater }: PastChange): string
 }
 
 function aspectsLabel(aspects: readonly Aspect[]): string {
-  return listed(aspects.map((aspect) => aspectLabels[aspect]))
+  return formatList(aspects.map((aspect) => aspectLabels[aspect]))
 }

@@ -82,7 +82,7 @@ const retryMs = 50
 /** More of a text is not quoted in a notice, in UTF-16 units. */
 const quotedLengthMax = 80
 
-export function quoted(text: string): string {
+export function shortenQuote(text: string): string {
   return text.length > quotedLengthMax ? `${text.slice(0, quotedLengthMax)}…` : text
 }
 
@@ -115,12 +115,12 @@ function replacedText({ edit: { change, seen, property }, back }: Saved): string
   if (!isNews || found.length === 0 || isSameValue(found, textsIn(change))) return null
   return t('“{property}” was changed to “{text}” meanwhile. Your edit has replaced that.', {
     property,
-    text: quoted(found.join(', ')),
+    text: shortenQuote(found.join(', ')),
   })
 }
 
 function failedText({ draft, shown, property }: Write, reason: string): string {
-  const text = draft === null ? '' : quoted(cellText(shown))
+  const text = draft === null ? '' : shortenQuote(cellText(shown))
   return text === ''
     ? t('Couldn’t change “{property}”. {reason}', { property, reason })
     : t('Couldn’t save “{text}”. {reason}', { text, reason })
@@ -150,12 +150,12 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
   const views = new Set<() => Promise<void>>()
   const refresh = () => Promise.all([...views].map((each) => each()))
 
-  const connected = (): Promise<void> =>
+  const waitForConnection = (): Promise<void> =>
     new Promise((resolve) => when(connection, () => connection.get().kind === 'open', resolve))
   /** A change may be sent twice, because the second time changes nothing. */
   const deliver = async (...request: Parameters<typeof send>): Promise<Response> => {
     for (;;) {
-      await connected()
+      await waitForConnection()
       const response = await send(...request)
       if (response !== null) return response
       // A socket's calls may fail before the connection says that it is lost.

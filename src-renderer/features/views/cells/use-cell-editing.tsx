@@ -12,7 +12,7 @@ import { rowKey } from './cell-text.ts'
 import {
   type CellWrites,
   cellKey,
-  quoted,
+  shortenQuote,
   type Unsaved,
   type UnsavedCells,
   type Write,
@@ -20,7 +20,7 @@ import {
 
 interface EditorHost extends Pick<Editing, 'within' | 'anchor' | 'paste'> {
   /** Called when the editor has gone. */
-  left(leaving: Leaving): void
+  onLeave(leaving: Leaving): void
 }
 
 /** What can be done to one property of one note. */
@@ -93,7 +93,7 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
       const run = () => writes.get().get(key)?.draft === kept && insist?.()
       notices.notify(
         t('Couldn’t save “{text}” in “{name}”. {reason}', {
-          text: quoted(text),
+          text: shortenQuote(text),
           name: row.name,
           reason,
         }),
@@ -109,7 +109,7 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
         if (refusal !== null) report(refusal)
         return refusal === null
       },
-      edit: ({ left, ...place }, isReplacing = false) => {
+      edit: ({ onLeave, ...place }, isReplacing = false) => {
         const kept = (waiting?.error && waiting.draft) || before
         const isText = kept.type === 'text' || kept.type === 'number'
         const editing: Editing = {
@@ -129,7 +129,7 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
           cancel: () => writes.discard(key),
           close: (leaving) => {
             if (openEditor.get() === editor) openEditor.set(null)
-            left(leaving)
+            onLeave(leaving)
           },
         }
         const editor = <CellEditor key={++editors} editing={editing} />

@@ -11,7 +11,7 @@ export interface BaseWriter {
 }
 
 /** The new YAML, or a message for the user. */
-export function changed(source: string, change: BaseChange): Outcome<string, string> {
+export function applyBaseChange(source: string, change: BaseChange): Outcome<string, string> {
   const text = rewrite(source, change)
   return text === null ? fail(cannotChange()) : ok(text)
 }

@@ -84,7 +84,7 @@ function guardMove(transaction: Transaction): Filtered {
 }
 
 /** The view after the changes. Null if they have broken it or changed its YAML. */
-function kept(view: Fence, before: EditorState, changes: ChangeDesc, after: EditorState) {
+function mapFence(view: Fence, before: EditorState, changes: ChangeDesc, after: EditorState) {
   const tree = ensureSyntaxTree(after, changes.mapPos(view.to, 1), parseMsMax) ?? syntaxTree(after)
   const now = fenceAt(after, changes.mapPos(view.node.from, 1), tree)
   const yaml = (state: EditorState, { node }: Fence) =>
@@ -121,7 +121,7 @@ function guardEdit(transaction: Transaction): Filtered {
   })
   const [first] = views
   if (first === undefined) return transaction
-  const after = views.map((view) => kept(view, state, changes, transaction.state))
+  const after = views.map((view) => mapFence(view, state, changes, transaction.state))
   const isDeleteKey = main.empty && ranges.length === 1 && is('delete')
   if (!after.includes(null)) {
     // An empty line beside the view was deleted.
@@ -140,7 +140,7 @@ function guardEdit(transaction: Transaction): Filtered {
   })
   const repair = { changes: breaks, sequential: true }
   const repaired = state.update({ changes, filter: false }, repair)
-  const isWhole = views.every((view) => kept(view, state, repaired.changes, repaired.state))
+  const isWhole = views.every((view) => mapFence(view, state, repaired.changes, repaired.state))
   return isWhole ? [transaction, repair] : []
 }
 

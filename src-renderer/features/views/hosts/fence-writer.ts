@@ -11,7 +11,7 @@ import { codeOf } from '../../../editor/preview/code-text.ts'
 import { isLocked, modeOf, setMode } from '../../../editor/preview/mode.ts'
 import { undoWithGroups } from '../../../session/undo-groups.ts'
 import { undoStepsMax } from '../../../ui/announce.ts'
-import { type BaseWriter, cannotChange, changed } from './base-writer.ts'
+import { applyBaseChange, type BaseWriter, cannotChange } from './base-writer.ts'
 import { fenceStart } from './fence-ids.ts'
 import { endOf } from './fence-span.ts'
 
@@ -54,7 +54,7 @@ export function fenceWriter(view: EditorView, fence: number): BaseWriter {
   return {
     change: (change) =>
       write((before) => {
-        const after = changed(before, change)
+        const after = applyBaseChange(before, change)
         if (after.ok && after.value !== before)
           steps = [...steps, { before, after: after.value }].slice(-undoStepsMax)
         return after

@@ -14,7 +14,7 @@ import { useNoteText } from '../../../workspace/data-text/note-text.ts'
 import { ConflictCopies, SaveFailure } from '../../../workspace/data-text/notices.tsx'
 import { useFileText } from '../../../workspace/data-text/use-file-text.ts'
 import { openSource } from '../overlays.tsx'
-import { type BaseWriter, changed } from './base-writer.ts'
+import { applyBaseChange, type BaseWriter } from './base-writer.ts'
 import { SourceDialog } from './source-dialog.tsx'
 import { ViewFrame, type ViewFrameProps } from './view-frame.tsx'
 
@@ -126,7 +126,7 @@ function writerOf(text: DataText): BaseWriter {
     change: (change) => {
       const source = text.get()
       if (source === null) return t('File not found')
-      const after = changed(source, change)
+      const after = applyBaseChange(source, change)
       if (after.ok) text.write(after.value)
       return after.ok ? null : after.error
     },

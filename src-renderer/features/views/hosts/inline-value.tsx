@@ -22,7 +22,7 @@ export function InlineValue({ source, note, editor }: InlineValueProps) {
   // The value may change where its line wraps.
   useEffect(() => editor?.requestMeasure())
   const row = rowAt(0)
-  if (row !== undefined) return provideCellPorts(ports)(drawn(row.cells[0] ?? null, note))
+  if (row !== undefined) return provideCellPorts(ports)(drawCell(row.cells[0] ?? null, note))
   const cause = result?.failure ? errorText(result.failure) : error
   if (cause === null) return '…'
   return (
@@ -32,7 +32,7 @@ export function InlineValue({ source, note, editor }: InlineValueProps) {
   )
 }
 
-function drawn(cell: Cell, from: NoteId | null): ReactNode {
+function drawCell(cell: Cell, from: NoteId | null): ReactNode {
   if (cell !== '' && isEmpty(cell)) return '–'
   if (typeof cell === 'string' && cell.length > shownLengthMax) return cell
   if (!isList(cell)) return <CellValue cell={cell} from={from} />
@@ -40,7 +40,7 @@ function drawn(cell: Cell, from: NoteId | null): ReactNode {
     // biome-ignore lint/suspicious/noArrayIndexKey: items may be equal
     <Fragment key={at}>
       {at === 0 ? null : ', '}
-      {drawn(item, from)}
+      {drawCell(item, from)}
     </Fragment>
   ))
 }

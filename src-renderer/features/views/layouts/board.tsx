@@ -87,9 +87,9 @@ export function Board(props: LayoutProps) {
     })
     const editable = editing.editable(row, groupBy, lanes[from]?.value ?? null)
     if (editable === null || editable.isCheckbox) return items
-    const left = (step: number | null) => step === null || stop()?.focus({ preventScroll: true })
+    const onLeave = (step: number | null) => step === null || stop()?.focus({ preventScroll: true })
     const anchor = () => stop()?.querySelector('.card-title') ?? null
-    const run = () => editable.edit({ within, anchor, left }, true)
+    const run = () => editable.edit({ within, anchor, onLeave }, true)
     return [...items, { label: t('New value…'), run }]
   }
   const showMenu = (near: Element, position: BoardPosition, point?: MouseEvent): void => {

@@ -27,7 +27,7 @@ function widthOf(cell: Cell): number {
 }
 
 /** Wide enough for the heading and for nine cells in ten. */
-function fittedWidth({ title, type }: ViewColumn, cells: readonly Cell[]): number {
+function fitWidth({ title, type }: ViewColumn, cells: readonly Cell[]): number {
   const widths = cells
     .map(widthOf)
     .filter(Boolean)
@@ -55,7 +55,7 @@ export function useColumnWidths({ columns, rows, summaries }: ViewResult) {
     if (chosen !== null) return { least: clampWidth(chosen), most: clampWidth(chosen) }
     const width =
       fitted.current.get(column.id) ??
-      fittedWidth(
+      fitWidth(
         column,
         rows.map(({ cells }) => cells[at] ?? null),
       )

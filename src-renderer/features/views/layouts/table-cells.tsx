@@ -61,7 +61,7 @@ export const RowCells = memo(({ idStart, columns, cursor, row, unsaved }: RowCel
 )
 
 /** An average's many digits would hide the figure. */
-function rounded(value: Cell): Cell {
+function roundCell(value: Cell): Cell {
   if (typeof value !== 'number') return value
   return Number(Math.abs(value) < 1 ? value.toPrecision(3) : value.toFixed(2))
 }
@@ -82,7 +82,7 @@ export function SummaryCells(props: LineProps & { readonly summaries: readonly S
         {summary === null ? null : (
           <>
             <span className="table-title">{summaryLabel(summary.name)}</span>
-            <CellValue cell={rounded(summary.value) ?? '–'} from={null} />
+            <CellValue cell={roundCell(summary.value) ?? '–'} from={null} />
           </>
         )}
       </div>

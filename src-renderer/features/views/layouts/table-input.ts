@@ -42,7 +42,7 @@ export function useTableInput(
   const shown = waiting === undefined ? stored : waiting.shown
   const editable = row && column ? editing.editable(row, column, stored) : null
 
-  const copied = (): string => clipboardText(copiedText(shown))
+  const textToCopy = (): string => clipboardText(copiedText(shown))
   const paste = (block: Block): void => {
     if (editable === null && isSingle(block)) return notices.notify(t('This cell can’t be edited.'))
     const targets = pasteTargets(block, grid, result.columns, editing.editable)
@@ -78,7 +78,7 @@ export function useTableInput(
       const isShown = result.columns[grid.cursor.column]?.id === column?.id
       return isShown ? within.querySelector('.table-cell.is-cursor') : null
     }
-    const left = (step: number | null): void => {
+    const onLeave = (step: number | null): void => {
       if (step === null) return
       within.focus({ preventScroll: true })
       const { grid, result } = latest.current
@@ -90,7 +90,7 @@ export function useTableInput(
       grid.moveTo(grid.lines[position.line]?.kind === 'rows' ? position : grid.cursor)
     }
     editable.edit(
-      { within, anchor, left, paste: (block) => latest.current.paste(block) },
+      { within, anchor, onLeave, paste: (block) => latest.current.paste(block) },
       isReplacing,
     )
   }
@@ -104,7 +104,7 @@ export function useTableInput(
       return
     }
     if (row === undefined) return
-    const copy = () => void copyText(copied()).catch(() => undefined)
+    const copy = () => void copyText(textToCopy()).catch(() => undefined)
     const cellItems: MenuItem[] = [
       { label: t('Edit'), isDisabled: editable === null, run: () => edit() },
       { label: t('Copy'), run: copy },
@@ -139,7 +139,7 @@ export function useTableInput(
       if (block !== null) paste(block)
       return
     }
-    event.clipboardData?.setData('text/plain', copied())
+    event.clipboardData?.setData('text/plain', textToCopy())
     if (event.type === 'cut') paste([['']])
   }
   const latest = useRef({ grid, result, transfer, paste })

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { articleOf } from '../../../../src-main/features/import/clip/article.ts'
 import { convertHtml } from '../../../../src-main/features/import/text/html-note.ts'
-import { fitted } from '../../../../src-renderer/editor/clipboard/pasted-text.ts'
+import { fitMarkdown } from '../../../../src-renderer/editor/clipboard/pasted-text.ts'
 import { withoutInlineStyles } from '../../../../src-renderer/markdown/sanitize.ts'
 import { toolbarLengthMax } from '../../../../src-shared/html/code-listings.ts'
 import { texLengthMax } from '../../../../src-shared/html/tex-sources.ts'
@@ -190,8 +190,8 @@ test('a pasted footnote takes no label that the note has', () => {
 
 test('the text after the cursor does not join a pasted footnote', () => {
   const around = { lineAbove: '', before: '', after: '', lineBelow: '' }
-  expect(fitted(noted, { ...around, after: 'Mine' })).toBe(`${noted}\n\n`)
-  expect(fitted(noted, { ...around, lineBelow: 'Mine' })).toBe(`${noted}\n`)
+  expect(fitMarkdown(noted, { ...around, after: 'Mine' })).toBe(`${noted}\n\n`)
+  expect(fitMarkdown(noted, { ...around, lineBelow: 'Mine' })).toBe(`${noted}\n`)
 })
 
 const mathJax = '<script src="/js/MathJax.js"></script>'

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import { uploadBatchBytes } from '../../../../src-renderer/bridge/upload.ts'
-import { type ChosenFile, chosen } from '../../../../src-renderer/features/import/chosen-files.ts'
+import {
+  type ChosenFile,
+  toChosenFiles,
+} from '../../../../src-renderer/features/import/chosen-files.ts'
 import { createImports } from '../../../../src-renderer/features/import/imports.ts'
 import { batchesOf, importBatchFiles } from '../../../../src-renderer/features/import/sending.ts'
 import { fileName } from '../../../../src-renderer/notes/drag-out.ts'
@@ -118,7 +121,7 @@ test('a zip that unpacks to far more than its size needs confirmation, and is no
 
 test('paths start below the folder that was chosen, which is their source; bins and settings are left out', () => {
   const paths = ['notes/a.md', 'notes/sub/b.md', 'notes/.git/config', 'notes/.trash/c.md', 'd.md']
-  const files = paths.flatMap((path) => chosen(path, new Blob([])))
+  const files = paths.flatMap((path) => toChosenFiles(path, new Blob([])))
   expect(files.map(({ source, path }) => [source, path])).toEqual([
     ['notes', 'a.md'],
     ['notes', 'sub/b.md'],
