@@ -1,6 +1,6 @@
 /**
- * Tracks the editor's unconfirmed steps and rebases them over remote ones. It has the interface of `@codemirror/collab`, which
- * offers no way to take an equal replacement out of an unconfirmed step.
+ * Tracks the editor's steps that the main process has not confirmed, and rebases them over remote ones. It replaces
+ * `@codemirror/collab`, with the same interface, because that would apply a replacement twice if both sides have made it.
  */
 
 import {

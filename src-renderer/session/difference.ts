@@ -1,3 +1,4 @@
+/** Diffs between editor texts, and the conversion of a note's string to the editor's `Text`, whatever its line ends. */
 import { ChangeSet, Text } from '@codemirror/state'
 import { diff } from '../../src-shared/merging/diff.ts'
 import type { Changes } from '../../src-shared/notes/replicated/splice.ts'

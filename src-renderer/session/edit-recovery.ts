@@ -1,3 +1,7 @@
+/**
+ * Keeps a page reload from losing keystrokes that the device has not confirmed. They are written to the browser's storage, and the
+ * next page resends them. If their note was permanently deleted meanwhile, they become a new note.
+ */
 import { pushTo } from '../../src-shared/base/collections.ts'
 import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
@@ -24,7 +28,7 @@ export interface EditRecovery {
   readonly otherDevice: Readable<string | null>
 }
 
-/** What stays the same each time that an author's edits are stored. */
+/** The values that stay the same each time that one session's edits are stored. */
 type Marks = Pick<StoredEdits, 'rescue' | 'order'>
 
 interface Ports {
@@ -37,13 +41,13 @@ interface Ports {
 }
 
 /**
- * Preserves unconfirmed edits across a page reload, and resends them to the device on which they were typed. They keep their
- * author id, so that the device and any duplicate of this tab recognize them.
+ * Edits are resent only to the device on which they were typed. They keep their session's author id, so that the device and any
+ * duplicate of this tab recognize them.
  */
 export function preserveUnsentEdits(ports: Ports): EditRecovery {
   const { bridge, sessions, editStorage, status, notices } = ports
   const otherDevice = createStore<string | null>(null)
-  /** For each author whose stored edits this page sends. */
+  /** By author id, for the sessions whose stored edits this page is responsible for. */
   const marks = new Map<string, Marks>()
   let lastOrder = 0
   const rescuing = new Set<NoteSession>()
@@ -87,7 +91,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     isDue = true
   }
   sessions.unsent.subscribe(() => {
-    // At once: a phone may end the page before the next poll, and the stored edits would be taken for unsent.
+    // Drop confirmed edits from the storage at once: a phone may end the page before the next poll, and they would be resent.
     if (sessions.unsent.get() === 0 && marks.size > 0) save(saveAfterMs)
     schedulePoll()
   })
@@ -113,13 +117,13 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     }
   }
 
-  /** Later edits of a note wait for the earlier ones, but not for those that a sound device rejects, which it may do for ever. */
+  /** Later edits of a note wait for the earlier ones, unless a healthy device rejects those, which it may do forever. */
   const makesWay = (session: NoteSession): boolean => {
     const { unsent, problem } = session.status.get()
     const steps = unsent - (session.title.get() === null ? 0 : 1)
     return steps <= 0 || (problem !== null && status.get()?.trouble === null)
   }
-  /** The stored edits of one note, one after the other: text that is typed at the same place goes behind what is there. */
+  /** Resends the stored edits of one note in order, so that texts that were typed at the same position keep their order. */
   const resend = async ([edits, ...later]: readonly StoredEdits[]): Promise<void> => {
     if (edits === undefined) return
     marks.set(edits.author, { rescue: edits.rescue, order: edits.order })
@@ -153,7 +157,10 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   return { now: () => save(Number.NEGATIVE_INFINITY), otherDevice }
 }
 
-/** Finds out which of a note's edits have not arrived, before any is sent: afterwards, the earlier ones could pass for the later. */
+/**
+ * Marks which of a note's stored edits the device lacks. This must precede any resending, because the text of the earlier edits
+ * could then be mistaken for the later ones.
+ */
 async function withArrivalChecked(
   bridge: WindowBridge,
   ofNote: readonly StoredEdits[],
@@ -170,7 +177,7 @@ async function withArrivalChecked(
   })
 }
 
-/** A new note with the session's text. A canvas or a base stays one, and has no first line to name it. */
+/** The request for a new note with the session's text. A canvas or a base keeps its kind, and needs its title stated. */
 export function copyOfSession({ text: body, summary }: NoteSession): {
   body: string
   title?: string

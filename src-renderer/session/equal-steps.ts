@@ -1,3 +1,4 @@
+/** Rebases an unconfirmed local step and a concurrent remote step over each other: by positions, or as data where that is needed. */
 import { ChangeSet, type Text } from '@codemirror/state'
 import { insertsFirst } from '../../src-shared/merging/line-order.ts'
 

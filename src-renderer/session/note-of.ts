@@ -1,8 +1,9 @@
+/** Lets an editor extension find out which note its state belongs to, and whether that is a canvas or a base. */
 import { type EditorState, Facet } from '@codemirror/state'
 import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 
-/** A function, because a draft gets its id while its editor is open. */
+/** The value is a function, because a new note (a draft) gets its id while its editor is open. */
 export const sessionNote = Facet.define<() => NoteId | null>()
 
 /** The note that an editor shows; null for a draft. Two panes share one set of extensions, so they must ask the state. */
@@ -10,7 +11,7 @@ export function noteOf(state: EditorState): NoteId | null {
   return state.facet(sessionNote)[0]?.() ?? null
 }
 
-/** A function, because a session learns it when the note opens. */
+/** The value is a function, because a session learns the kind only when the note opens. */
 export const sessionDataKind = Facet.define<() => DataKind | null>()
 
 export function dataKindOfState(state: EditorState): DataKind | null {

@@ -1,4 +1,7 @@
-/** Gives an action that the device made, and that only it can take back, a place among the steps of a note's undo history. */
+/**
+ * Puts an action that the device has made outside the editor into a note's undo history. The editor cannot invert such an action, so
+ * its step holds a callback that asks the device to undo it.
+ */
 import { invertedEffects, isolateHistory, redo, undo } from '@codemirror/commands'
 import {
   type EditorState,
@@ -9,11 +12,11 @@ import {
 } from '@codemirror/state'
 import { takeOver } from './shared-history.ts'
 
-/** Starts to take the action back. False: that was done before, so the step below is next. */
+/** Starts undoing the action. False: it was undone already, so Undo goes on to the step before it. */
 export type OutsideStep = () => boolean
 
 const made = StateEffect.define<OutsideStep>()
-/** It has no inverse, because there is no redo. */
+/** The effect of undoing the step. It has no inverse, because the action cannot be redone. */
 const reached = StateEffect.define<OutsideStep>()
 
 export const outsideSteps: Extension = invertedEffects.of(({ effects }) =>
@@ -29,8 +32,8 @@ export function outsideStepOf(undoing: Transaction | undefined): OutsideStep | u
 }
 
 /**
- * Call it after `step` was taken back. The history has forgotten the edits in the text that the action removed, so that of
- * `before` returns, unless there are newer steps. What could be redone still can.
+ * Call after the device has undone `step`. CodeMirror dropped the undo steps within the text that the action removed, so this
+ * restores the history of `before`, the state before the action, and keeps the redo steps. Does nothing if there are newer steps.
  */
 export function rewindHistory(
   state: EditorState,

@@ -1,3 +1,4 @@
+/** The window's side of presence: it reports its own note and cursors to the device, and holds those of the other devices. */
 import type { Calls } from '../../src-shared/ipc/calls.ts'
 import type { Presence } from '../../src-shared/ipc/contract.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
@@ -57,7 +58,7 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
   }
 }
 
-/** "Desktop", "Desktop and NAS". */
+/** For each note, the devices that have it open, as a text such as "Desktop and NAS". */
 function openOn({ present }: Presence): ReadonlyMap<string, string> {
   const names = new Map<string, Set<string>>()
   for (const { note, name } of present) {

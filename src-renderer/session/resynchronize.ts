@@ -1,4 +1,7 @@
-/** Finds out which unconfirmed edits have arrived, when version numbers cannot tell. */
+/**
+ * Finds out, by comparing texts, which of a window's unconfirmed edits the main process already has. This is needed when version
+ * numbers cannot tell, as after a restart of the main process.
+ */
 import { ChangeSet, type Text } from '@codemirror/state'
 import { difference, sizeOf, undoes } from './difference.ts'
 
@@ -13,8 +16,9 @@ export interface Resynchronized {
 }
 
 /**
- * Edits that were sent without a reply may already be in `text`; `counts` says how many of them. The case with the smallest diff is
- * assumed, because another user is unlikely to have typed exactly the same words.
+ * `edits` were made on `base`, and `text` is the main process's text. Those that were sent without a reply may be in it; `counts`
+ * lists how many that could be. The count that leaves the smallest diff is assumed, because another user is unlikely to have typed
+ * exactly the same words.
  */
 export function resynchronize(
   base: Text,

@@ -4,7 +4,7 @@ import { drawingStartLengthMax, isDrawing } from '../../src-shared/drawings/layo
 import { mergeLiveData } from '../../src-shared/merging/live-data.ts'
 import { mayRepeat } from '../../src-shared/tasks/fields.ts'
 
-/** Like `mapOnce`, for two concurrent changes of a data note, a drawing's scene or a repeating task, which merge as data. Null for all other changes. */
+/** Like `mapOnce`, for changes of a canvas, a base, a drawing or a repeating task, which merge as data. Null for all others. */
 export function mergeOnce(
   text: Text,
   local: ChangeSet,
@@ -22,7 +22,7 @@ export function mergeOnce(
   }
 }
 
-/** Spares all other typing a copy of the text. */
+/** Whether a changed line may hold a repeating task. Checking only those lines spares ordinary typing a copy of the whole text. */
 function reachesRule(text: Text, changes: ChangeSet): boolean {
   let isReached = false
   changes.iterChangedRanges((from, to) => {

@@ -57,7 +57,7 @@ export interface UnsentEdits {
   readonly steps: readonly Changes[]
   /** How many of the steps were sent without a reply. */
   readonly sent: number
-  /** It is known that the device has none of the steps. Never stored. */
+  /** Set when the device is known to have none of the steps. It is never stored. */
   readonly hasNotArrived?: boolean
   readonly title: string | null
 }

@@ -176,7 +176,7 @@ export class NoteSession {
     this.#isPrefilling = false
   }
 
-  /** Steps from the main process, in any order, known ones and own ones included. */
+  /** Accepts steps from the main process. They may come in any order, be repeated, or be this session's own. */
   receive(batch: StepBatch): void {
     this.#sync.receive(batch)
   }

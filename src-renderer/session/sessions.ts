@@ -1,3 +1,7 @@
+/**
+ * All note sessions of a window. Routes the device's steps to them, resumes them after a reconnect, and decides how long each lives.
+ * A session with unsent edits is never dropped.
+ */
 import type { EditorState, Extension, Transaction } from '@codemirror/state'
 import { toHex } from '../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
@@ -21,13 +25,16 @@ export interface Sessions {
   hold(id: NoteId): { readonly session: NoteSession; release(): void }
   /** A draft becomes a note at its first keystroke. `created` then gets the id. */
   draft(created: (id: NoteId) => void): NoteSession
-  /** Names the sessions that panes and tabs use. Other drafts and second sessions end once their edits are sent, and another session has their undo history. */
+  /**
+   * Names the sessions that panes and tabs use. Any other draft or second session ends once its edits are sent and no other session
+   * needs its undo history.
+   */
   retain(used: readonly NoteSession[]): void
   /** Edits the note of a session. If that has ended meanwhile, the note's current session makes the edit. */
   change(session: NoteSession, make: (state: EditorState) => Transaction): Promise<void>
   /** Resends edits that were stored before a reload. This session is never shown; use `open` for that. */
   restore(edits: UnsentEdits): NoteSession
-  /** Steps of all notes that the main process does not have durably. */
+  /** The number of edits, in all notes, that the main process has not made durable. */
   readonly unsent: Readable<number>
   /** The sessions that have unsent edits. */
   unconfirmed(): readonly NoteSession[]
@@ -83,7 +90,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
       close(oldId)
     }
   }
-  /** Such a session goes on following the note, so that its history fits the text when another takes it over. */
+  /** Whether another session may still adopt this one's undo history. It must then keep following the note, so that the history fits. */
   const ownsHistory = (session: NoteSession): boolean =>
     all().some(
       (other) =>

@@ -1,4 +1,7 @@
-/** The exchange of steps with the main process: opens the note, pushes local steps, receives remote ones, and catches up. */
+/**
+ * One session's exchange of steps (text changes) with the main process: it opens the note, pushes local steps, receives remote ones,
+ * and catches up after a gap. A local step counts as confirmed only when the main process has made it durable.
+ */
 import type { EditorState, Text } from '@codemirror/state'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
@@ -37,6 +40,7 @@ export class StepSync {
   readonly #document: SyncedDocument
   /** What `openEarly` showed, until the note is open. Mostly the text is then the same, and need not be split and compared. */
   #early: { readonly text: string; readonly doc: Text } | null = null
+  /** Received batches that cannot be applied yet; see `#mustHold`. */
   #held: StepBatch[] = []
   #pushing = false
   #isPurgedDuringPush = false
@@ -77,6 +81,7 @@ export class StepSync {
     return true
   }
 
+  /** Shows the stored text, read-only, while the device is still starting. */
   async openEarly(id: NoteId): Promise<void> {
     if (!this.#isOpening) return
     const text = await this.#ports.call('notes/first-text', { id }).catch(() => null) // `resume` reports errors
@@ -155,7 +160,10 @@ export class StepSync {
     })
   }
 
-  /** Waits for the answer to a push: the device saves the steps that it has taken, and the window must not save them again. */
+  /**
+   * Marks the note as permanently deleted. If a push is in flight, this waits for its response: the device rescues the steps that it
+   * has accepted, and the window must not rescue them a second time.
+   */
   purged(): void {
     this.#isPurgedDuringPush = this.#pushing
     if (this.#pushing) return

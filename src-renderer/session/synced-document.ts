@@ -1,4 +1,4 @@
-/** The editor's state, and the main process's text that its unconfirmed steps are based on. Makes no calls. */
+/** The editor's state, and the main process's text that its unconfirmed steps are based on. step-sync.ts does the communication. */
 import { ChangeSet, EditorState, type Extension, Text, type Transaction } from '@codemirror/state'
 import type { StepBatch } from '../../src-shared/ipc/contract.ts'
 import type { Changes } from '../../src-shared/notes/replicated/splice.ts'
@@ -75,7 +75,7 @@ export class SyncedDocument {
       })
   }
 
-  /** The first conflict that those steps have met, which the device lists for review. */
+  /** The first conflict that arose when the steps of the next push were rebased. The device lists it for review. */
   conflictToPush(): Pick<StepBatch, 'conflict'> {
     const step = sendableUpdates(this.state)
       .slice(0, pushStepsMax)

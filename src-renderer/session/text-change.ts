@@ -1,7 +1,10 @@
 import { type EditorState, Text, Transaction } from '@codemirror/state'
 import { difference } from './difference.ts'
 
-/** It passes none of the text editor's guards, and is no step of its Undo: a drawing, a canvas and a base have their own. */
+/**
+ * A transaction that replaces the text of a drawing, a canvas or a base. It bypasses the text editor's filters and undo history,
+ * because those editors have their own.
+ */
 export function replacingText(state: EditorState, text: string): Transaction {
   return state.update({
     changes: difference(state.doc, Text.of(text.split('\n'))),

@@ -1,3 +1,7 @@
+/**
+ * Tracks everything in this window that the device has not confirmed as durable: typed steps, drafts in fields, and files. It
+ * supplies the "Not saved yet" badge with its reason, and tells whether the window can close without a loss.
+ */
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
@@ -18,11 +22,11 @@ const pollMs = 200
 
 /** This window's edits that are not on disk yet. The badge and the status sentence show this. */
 export interface NotSaved {
-  /** Null stands for a draft. */
+  /** Null stands for a new note that has no id yet. */
   readonly notes: ReadonlySet<NoteId | null>
-  /** In two or three words. */
+  /** The badge's short text. */
   readonly label: string
-  /** In a sentence. */
+  /** The explanation, as a sentence. */
   readonly reason: string
   /** Nothing is overdue: the notes only have drafts in their fields. */
   readonly isOnlyDrafts?: boolean
@@ -37,12 +41,12 @@ export interface UnconfirmedEdits {
   isAtRisk(): boolean
   /** Commits the fields' drafts, flushes the edits, waits at most a second, and returns what is still unconfirmed. */
   handOver(): Promise<Unconfirmed>
-  /** Counts edits outside a note's editor, of an attachment or of cells, among what is unsent and what closing may lose. */
+  /** Registers a source of edits outside a note's editor, such as an attachment or a view's cells, so that its edits count too. */
   addFile(file: EditedFile): void
 }
 
 interface EditedFile {
-  /** It is keys on their way, perhaps to a field, whose draft is committed only after them. */
+  /** The edits are buffered keystrokes. They may be meant for a field, so they are flushed before the drafts are committed. */
   readonly isTyping?: boolean
   isUnsaved(): boolean
   /** Why the device has rejected an edit; null if it has not. */
@@ -107,11 +111,11 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
       file.subscribe(count)
     },
     isAtRisk: () => {
-      // They are saved while the browser asks whether to leave.
+      // Start saving the files now. That goes on while the browser asks the user whether to leave.
       for (const file of unsavedFiles()) void file.flush()
       if (additions.size > 0 || unsavedFiles().length > 0) return true
       const isCut = bridge.connection.get().kind !== 'open'
-      // The draft of a note that exists is one request, which is on its way.
+      // Saving a draft to an existing note takes one request, which is in flight already and needs no response.
       if (drafts.unconfirmed().some(({ note }) => isCut || note === null)) return true
       return sessions.unconfirmed().some((session) => isCut || ageOf(session) >= unsavedMs)
     },
@@ -131,7 +135,7 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
       ])
       const left = sessions.unconfirmed()
       const edited = new Set([...left, ...additions.values(), ...unsavedFiles()]).size
-      // A draft that is being saved is usually among them.
+      // A draft that is being saved usually counts in `edited` too, so the two numbers are not added.
       const notes = Math.max(edited, new Set(drafts.unconfirmed().map(({ note }) => note)).size)
       const isAdding = left.length === 0 && additions.size > 0
       const [problem] = left.length > 0 ? [] : files.flatMap((file) => file.problem() ?? [])

@@ -1,3 +1,4 @@
+/** Undo and redo for the editor. They extend CodeMirror's history, so that undoing a large edit keeps what others have typed since. */
 import { history, invertedEffects, isolateHistory, redo, undo } from '@codemirror/commands'
 import {
   type ChangeSpec,
@@ -125,7 +126,10 @@ function stepping(step: StateCommand): (target: Target) => boolean {
   }
 }
 
-/** The editor, after it has taken over the note's history. While it lacks the latest steps of that history, their session acts instead. */
+/**
+ * Where to undo: in this editor, after it has adopted the note's shared history. If its text still differs from that of the session
+ * that owns the history, that session undoes instead.
+ */
 function withHistory(editor: Target): Target {
   const owner = historyOwner(editor.state)
   if (owner === null) return editor

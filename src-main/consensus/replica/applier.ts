@@ -1,4 +1,7 @@
-/** The queue of raft's applies and its one worker. All other reads and replacements of the state machine are serialized through it too. */
+/**
+ * Applies committed entries to the state machine, one batch at a time. Taking and installing snapshots goes through here too, so
+ * that neither sees a batch half applied.
+ */
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { ConfState, Entry, Snapshot } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
@@ -33,7 +36,7 @@ export class Applier {
   #applying: Promise<void> | null = null
   #confState: ConfState
   #applied: number
-  /** The state machine may be ahead of `#applied`. */
+  /** A batch was begun and not finished, so the state machine may be ahead of `#applied`. */
   #isAhead = false
 
   constructor({ ports, storage, confState, applied }: ReplicaOptions, host: ApplierHost) {
@@ -88,7 +91,7 @@ export class Applier {
     return change?.index ?? 0
   }
 
-  /** The caller occupies the append worker, so a commit index that an apply needs is saved here. */
+  /** Waits until all queued batches are applied. The log writer is waiting for the caller, so a needed commit index is saved here. */
   async #appliesAreDone(): Promise<void> {
     while (!this.#host.isStopped() && (this.#applying !== null || this.#applies.length > 0)) {
       const confChange = this.#nextConfChange()

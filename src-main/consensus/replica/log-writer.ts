@@ -1,4 +1,7 @@
-/** The queue of raft's appends and its one worker. Appends that arrive during a write share the next fsync. */
+/**
+ * Writes raft's entries and hard state (term, vote and commit index) to the journal, one write at a time, and releases raft's
+ * responses once they are durable. Appends that arrive during a write share the next fsync.
+ */
 import type { HardState } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { Message } from '../raft/message.ts'
@@ -21,6 +24,7 @@ export interface LogWriterHost {
   install(append: Append): Promise<void>
   /** Appends are durable, so their responses may leave. */
   written(responses: readonly Message[]): void
+  /** A write has ended, whether or not it succeeded. */
   idle(): void
   /** Writes began to fail for a transient reason, or work again (null). */
   blocked(failure: TransientFailure | null): void
@@ -107,7 +111,7 @@ export class LogWriter {
     this.#settleAppends(batch)
   }
 
-  /** Only for a caller that occupies the worker, as `install` does. */
+  /** Writes past the queue. Call it only from within this writer's current write, as `install` does. */
   async save(batch: readonly Append[]): Promise<void> {
     const journal = this.#journal
     const hardStates = batch.map((append) => this.#hardStateFor(append))
@@ -117,7 +121,7 @@ export class LogWriter {
     for (const hardState of hardStates) this.#saved = hardState ?? this.#saved
   }
 
-  /** Saves a new term and its vote, but not the commit index. Only for a caller that occupies the worker. */
+  /** Saves a new term and its vote, but not the commit index. It has the same restriction as `save`. */
   async saveTerm({ term, vote }: Append): Promise<void> {
     if (term <= this.#saved.term) return
     const hardState = { ...this.#saved, term, vote }
@@ -151,7 +155,7 @@ export class LogWriter {
       .finally(() => this.#appendDone())
   }
 
-  /** Only for a caller that occupies the worker, as `install` does. */
+  /** Saves only the commit index. It has the same restriction as `save`. */
   async saveCommit(commit: number): Promise<void> {
     if (commit > this.#saved.commit) {
       const hardState = { ...this.#saved, commit }

@@ -1,3 +1,4 @@
+/** What a replica is constructed with, and the events that it reports. */
 import type { ConfState } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { RawNode } from '../raft/raw-node.ts'
@@ -10,7 +11,7 @@ export interface ReplicaPorts {
   readonly transport: Transport
   readonly machine: Machine
   readonly log: Log
-  /** Somebody would need the applied entries again after a restart, so a snapshot should wait. */
+  /** True while some module would need the applied entries again after a restart. Snapshots are then postponed. */
   readonly needsLog?: () => boolean
 }
 

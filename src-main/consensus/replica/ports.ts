@@ -1,3 +1,4 @@
+/** The interfaces through which a replica reaches the disk, the network and the state machine. */
 import type { ConfChangeV2, ConfState, Entry, HardState, SnapshotMetadata } from '../raft/entry.ts'
 import type { Logger } from '../raft/logger.ts'
 import type { Message } from '../raft/message.ts'
@@ -38,11 +39,11 @@ export interface Journal {
   readonly isLogLong?: boolean
   /** The newest whole snapshot, for restore and for transfer. Null when there is none. */
   openSnapshot(): Promise<SnapshotReader | null>
-  /** The same in one part, so that its bytes hold no record that was replaced or deleted. It may need the space of a copy. */
+  /** Like `openSnapshot`, but without increments, so that it holds no replaced or deleted record. It may need the space of a copy. */
   openFlatSnapshot(): Promise<SnapshotReader | null>
-  /** What is stored up to this index holds text that was deleted for good. Snapshots have one part until `scrub` succeeds. */
+  /** Reports that the data up to this index holds permanently deleted text. Snapshots are written in full until `scrub` succeeds. */
   erase(index: number): void
-  /** Removes the spare snapshot, and the log that the newest one covers. False: it takes a newer snapshot to be rid of that text. */
+  /** Removes the spare snapshot, and the log that the newest one covers. False: the deleted text stays until a newer snapshot. */
   scrub(): Promise<boolean>
   /** Starts receiving another member's snapshot. The current snapshot and log are not affected. */
   receiveSnapshot(metadata: SnapshotMetadata): Promise<SnapshotReceiver>

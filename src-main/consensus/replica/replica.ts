@@ -1,7 +1,8 @@
 /**
- * Processes raft's Readys. Disk, network and state machine work independently (asynchronous storage writes, thesis §10.2.1).
- * Messages are sent at once, except votes and acknowledgements: raft attaches those to the append as responses, so that they wait
- * for the disk (thesis §3.8). Requests for votes wait for it too [R3].
+ * One member of the Raft group. It carries out each Ready, the batch of writes, messages and applies that the pure raft core asks
+ * for. Disk, network and state machine work independently (asynchronous storage writes, thesis §10.2.1). Messages are sent at once,
+ * except votes and acknowledgements: raft attaches those to the append as responses, so that they wait for the disk (thesis §3.8).
+ * Requests for votes wait for it too [R3].
  *
  * Appends (log-writer.ts) and applies (applier.ts) each have a queue and one worker.
  */
@@ -43,7 +44,7 @@ export class Replica {
   readonly #applier: Applier
   readonly #repetitions = new Repetitions()
   readonly #staged = new StagedSnapshots((error) => this.#halt(error))
-  /** They wait until their term is durable. */
+  /** Requests for votes wait here until their term is durable [R3]. */
   #voteRequests: Message[] = []
   #term: number
   #stopped = false
@@ -84,7 +85,7 @@ export class Replica {
       report: (id, arrived) => this.#node.reportSnapshot(id, arrived),
       failed: (error) => this.#halt(error),
     })
-    // A start with a state that is ahead of the snapshot must not put off the next one.
+    // The state may start ahead of the snapshot. Count those entries too, or each restart would postpone the next snapshot.
     const logged = entriesAfter(options.storage, options.storage.snapshotMetadata().index)
     this.#snapshots.applied(logged.filter(({ index }) => index <= options.applied))
     this.#applier = new Applier(options, {
@@ -195,7 +196,7 @@ export class Replica {
     this.#node.learnCommitted(term, index, reporterTerm)
   }
 
-  /** What a member that has committed up to `after` can take next [R5]. Null if no more is applied here. */
+  /** The applied entries, or the snapshot, for a member that has committed up to `after` [R5]. Null if no more is applied here. */
   appliedAfter(after: number, to: NodeId, bytesMax: number): Committed | null {
     const status = this.#node.basicStatus()
     if (status === null || after >= this.applied) return null
@@ -336,7 +337,7 @@ export class Replica {
     for (const request of this.#voteRequests.splice(0)) this.#ports.transport.send(request)
   }
 
-  /** Right after a quorum check nobody counts as active, so the following ticks look again. */
+  /** A leader that cannot write transfers its leadership. Right after a quorum check nobody counts as active, so later ticks retry. */
   #handOver(): void {
     const status = this.#node.status()
     const isLeader = status?.basic.softState.raftState === 'StateLeader'
@@ -345,7 +346,10 @@ export class Replica {
     if (best !== null) this.#node.transferLeadership(best)
   }
 
-  /** Raft drops its proposal to leave a joint configuration during a transfer, and tries again only when it applies an entry. */
+  /**
+   * Raft drops its proposal to leave a joint configuration during a leadership transfer, and retries only when it applies an entry.
+   * An empty entry triggers that.
+   */
   #leaveJoint(): void {
     const status = this.#node.basicStatus()
     if (status?.softState.raftState !== 'StateLeader' || status.applied < status.lastIndex) return

@@ -1,6 +1,6 @@
 import type { StagedSnapshot } from './ports.ts'
 
-/** Received snapshots that raft has yet to accept or reject, by index. */
+/** Snapshots that were received from another member and are on disk, by index, until raft has them installed or rejects them. */
 export class StagedSnapshots {
   readonly #byIndex = new Map<number, StagedSnapshot>()
   readonly #failed: (error: unknown) => void

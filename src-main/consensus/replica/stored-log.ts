@@ -1,3 +1,4 @@
+/** Reads ranges of the durable log from raft's copy in memory. */
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { Entry } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
@@ -12,7 +13,7 @@ export function logEndOf(storage: MemoryStorage): CommittedEntryId {
   return { index, term: term.value }
 }
 
-/** `index` was applied, so no snapshot has replaced what follows it. */
+/** All entries after `index`, which must not be before the last snapshot. */
 export function entriesAfter(storage: MemoryStorage, index: number): readonly Entry[] {
   const last = storage.lastIndex()
   if (index >= last) return []

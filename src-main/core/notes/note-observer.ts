@@ -1,8 +1,8 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 
-/** A view that is derived from the notes. Every method must be quick: an observer notes what to do, and does it later. */
+/** A view that is derived from the notes, such as an index. Every method must be quick: it records what to do, and does it later. */
 export interface NoteObserver {
-  /** `applied`: the group's copy has changed. `pending`: what this device shows on top of it has. */
+  /** `applied`: the committed note has changed. `pending`: this device's pending edits of it have changed. */
   changed(id: NoteId, layer: 'applied' | 'pending'): void
   purged(id: NoteId): void
   /** The whole state was replaced. Every text is in memory during this call. */

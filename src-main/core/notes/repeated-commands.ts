@@ -1,9 +1,9 @@
-/** For commands that are repeated in another log: by a device that changes its group, or by a phone after a fork. */
+/** Prepares commands for being repeated in another log: by a device that changes its group, or by a phone whose group has forked. */
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { resolvedConflictOf } from '../../logic/edits/resolving.ts'
 import { authorField } from '../../storage/history-files/authors.ts'
 
-/** The part of a command that needs no revision of the text. */
+/** The part of a command that needs no revision of the text. `isOpenThere`: whether a conflict is unresolved in the other log. */
 export function metadataCommands(
   command: NoteCommand,
   isOpenThere: (receipt: number) => boolean,
@@ -26,7 +26,7 @@ export function metadataCommands(
   }
 }
 
-/** Equal for a pending command that was sent under two ids of a device. */
+/** A key that identifies a command without its device id and seq, so that one that was sent under two ids is recognized. */
 export function withoutSender(command: NoteCommand): string {
   const { kind, at } = command
   if (kind === 'note.set') return `${kind} ${at} ${command.field} ${command.value}`

@@ -11,7 +11,7 @@ export interface StoredListPorts {
   /** The membership's directory. */
   readonly disk: Disk
   readonly log: Log
-  /** The directory may belong to another membership by now. */
+  /** Nothing may be written after closing, because the directory may belong to another membership by then. */
   isClosed(): boolean
 }
 
@@ -23,7 +23,7 @@ export function listFile<Item>(name: string, itemSchema: z.ZodType<Item>): ListF
   return { path: `${namesDir}/${name}`, version: 1, schema }
 }
 
-/** A short list in one file of the membership. */
+/** A short list that is stored as one JSON file in the membership's directory. Each change rewrites the file. */
 export class StoredList<Item> {
   readonly #ports: StoredListPorts
   readonly #file: ListFile<Item>
@@ -41,7 +41,7 @@ export class StoredList<Item> {
     })
   }
 
-  /** What is durable. */
+  /** The items that are durable. */
   get items(): readonly Item[] {
     return this.#items
   }

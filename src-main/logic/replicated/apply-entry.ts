@@ -1,4 +1,7 @@
-/** Applies committed entries to the state: commands, parts of long commands, and membership changes. */
+/**
+ * The state machine's entry point: decodes one committed entry and applies it. A command that is too long for one entry comes as a
+ * series of parts, which the state collects until the last one arrives.
+ */
 
 import { joined } from '../../../src-shared/base/bytes.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
@@ -98,7 +101,7 @@ function applyDecoded(
   return { kind: 'device', command, result }
 }
 
-/** The switch comes first, because it decides what the tombstone keeps. */
+/** Applies a purge of format 4. The group switches to that format first, because it decides what the tombstone keeps. */
 function applyPurge(
   state: NotesState,
   { command, seen }: Extract<Decoded, { kind: 'purge' }>,
@@ -123,7 +126,10 @@ function needsEvictedText(state: NotesState, { noteId }: NoteCommand): Applied |
   return note === undefined || isLoaded(note) ? null : { kind: 'evicted', noteId }
 }
 
-/** The author of a command in format 1 knew of no rename: it would have used format 2. */
+/**
+ * Applies a command, with its notebook and tags redirected through the renames that its author had not seen [A8]. Without `seen` the
+ * entry has format 1, so its author knew of no rename.
+ */
 function applyCommand(
   state: NotesState,
   sent: NoteCommand,
@@ -230,6 +236,7 @@ function isOf(series: Series | undefined, part: CommandPart): series is Series {
   return series?.series === part.series && series.of === part.of
 }
 
+/** Ignores a part that follows a gap. The last part reports the series as torn, so that the command is proposed again. */
 function missing(part: CommandPart): Applied {
   const { client, noteId, seq } = part
   return part.part === part.of ? { kind: 'torn', client, noteId, seq } : { kind: 'part', client }

@@ -51,7 +51,7 @@ export interface AppliedNote {
   readonly change: AppliedChange | null
 }
 
-/** Mutates `state`. The cost does not depend on the number of notes. `seen`: from an entry of format 2. */
+/** Mutates `state`. The cost does not depend on the number of notes. `seen`: the log index that the author had seen, from format 2 on. */
 export function applyNote(
   state: NotesState,
   command: NoteCommand,

@@ -1,3 +1,4 @@
+/** Each note has a hash chain over the commands that have changed it. */
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import { commandToTuple } from './command-tuple.ts'

@@ -81,7 +81,7 @@ export function encodeCommand(
   return ok(inParts(command, long))
 }
 
-/** An entry of format 1, with the log index that its author had seen. */
+/** Converts an entry of format 1 to format 2, which adds the log index that its author had seen. */
 export function inFormat2(entry: Uint8Array, seen: number): Uint8Array {
   const head = new Uint8Array(1 + seenBytes)
   const view = new DataView(head.buffer)
@@ -91,7 +91,7 @@ export function inFormat2(entry: Uint8Array, seen: number): Uint8Array {
   return joined([head, entry.subarray(1)])
 }
 
-/** A purge of format 1, with the log index that its author had seen. From this entry on, tombstones keep their notes' seqs. */
+/** Converts a purge of format 1 to format 4. From this entry on, tombstones keep their notes' seqs. */
 export function inFormat4(entry: Uint8Array, seen: number): Uint8Array {
   return inFormat2(entry, seen).fill(4, 0, 1)
 }

@@ -1,4 +1,7 @@
-/** Which command format a group uses. See "Formats" in README.md. */
+/**
+ * Decides which format of log entries a group may use. Members can run different releases, so a newer format is used only when all
+ * have announced that they read it. See "Formats" in README.md.
+ */
 import { currentMembers } from './members/table.ts'
 import type { NotesState } from './state.ts'
 
@@ -26,7 +29,7 @@ export function usesDataNotes(state: Pick<NotesState, 'members' | 'format'>): bo
   return state.members.size > 0 && membersBehind(state, dataNotesFormat).length === 0
 }
 
-/** The members that have not announced that they read this format. A replacement waits for them, even once the group has switched. */
+/** The members that have not announced that they read this format. Replacing an attachment waits for them, even after the switch. */
 export function membersBehind({ members }: Pick<NotesState, 'members'>, format: number) {
   return currentMembers(members).filter(({ reads = 1 }) => reads < format)
 }

@@ -1,4 +1,8 @@
-/** [A7] A purge is applied only if no other device has changed the note since its author saw it. */
+/**
+ * The precondition of a purge (a permanent deletion), and the tombstone that takes the note's place in the state.
+ *
+ * [A7] A purge is applied only if no other device has changed the note since its author saw it.
+ */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Note, Purged } from '../../../src-shared/notes/replicated/note.ts'
 
@@ -17,13 +21,13 @@ export function touchedAt(note: Pick<Note, 'index' | 'seqs'>): number {
   return index
 }
 
-/** What a tombstone of format 4 keeps of its note. */
+/** What a tombstone of format 4 keeps of its note, so that a device can tell whether its edits arrived before the purge. */
 export function remainsOf({ seqs, fields }: Note): Pick<Purged, 'seqs' | 'rescued'> {
   const { rescued } = fields
   return typeof rescued === 'string' ? { seqs, rescued } : { seqs }
 }
 
-/** As snapshots and the digest hold it. Device ids are too long to be ordered as an object's keys. */
+/** A tombstone as snapshots and the digest hold it. The seqs are sorted, because an object keeps such long ids in insertion order. */
 export function purgedToTuple({ id, index, client, seq, seqs, rescued }: Purged): unknown[] {
   if (seqs === undefined) return [id, index, client, seq]
   const lasts = Object.entries(seqs)

@@ -1,3 +1,4 @@
+/** The state that every member derives from the log. Change it through the functions here, which keep its digest up to date. */
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'

@@ -1,3 +1,7 @@
+/**
+ * The outbox's memory of what its log holds for each note, so that a keystroke can be written as a small delta. A note's base text
+ * is the committed text that its pending commands apply to.
+ */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
 import type { BaseChange, PendingNote } from '../../logic/edits/pending.ts'
@@ -25,7 +29,7 @@ interface Known {
   readonly length: number
 }
 
-/** Changes of a base text that are not written yet. They lead to `to`. */
+/** Committed changes of a base text that are not written yet. They lead to the text `to`. */
 interface Trail extends BaseChange {
   readonly to: string
 }
@@ -38,7 +42,7 @@ export class KnownNotes {
   readonly #trails = new Map<NoteId, Trail>()
   #length = 0
 
-  /** Collects the change for the note's next update. Several come together while nothing is pending, or during a write. */
+  /** Collects a change of the base text for the note's next update. Several add up while nothing is pending, or during a write. */
   follow({ noteId, baseText: to }: PendingNote, change: BaseChange): void {
     const known = this.#get(noteId)
     const last = this.#trails.get(noteId)
@@ -52,7 +56,7 @@ export class KnownNotes {
     else this.#trails.set(noteId, { from, changes, to })
   }
 
-  /** Null if the log needs no update. */
+  /** The update that brings the log to `pending`. Null if the log needs none. */
   updateTo(pending: PendingNote, committed: CommitPosition): OutboxChange | null {
     const { noteId, commands } = pending
     if (commands.length === 0 && !this.#pending.has(noteId)) return null
@@ -78,7 +82,7 @@ export class KnownNotes {
     return sentCount === commands.length
   }
 
-  /** `update`: how it was written; by default in full. */
+  /** Records that frame `sequence` holds this state. `update` is what was written; without it, the note was written in full. */
   put(pending: PendingNote, sequence: number, update?: OutboxChange): void {
     const { noteId, commands } = pending
     const isWhole = update === undefined || update.after === 0

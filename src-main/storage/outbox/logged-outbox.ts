@@ -1,3 +1,7 @@
+/**
+ * The open outbox: it keeps this device's edits durable until the group has committed them. Puts are batched and appended to a log
+ * file as deltas. The log is compacted into a new file when it holds too much garbage (superseded updates), or deleted text.
+ */
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { writeJson } from '../../../src-shared/base/json.ts'
@@ -27,7 +31,7 @@ export const batchLengthMax = 4 * 1024 * 1024
 /** File bytes per UTF-16 unit before compaction. Above six, because a JSON escape takes six bytes. */
 const bytesPerUnitMax = 8
 
-/** Stands for a note in a log that has none. */
+/** The id in the placeholder update of a log without notes. */
 const noNoteId: NoteId = '0'.repeat(32)
 
 /** Counts durable data only, not queued puts. */
@@ -41,13 +45,13 @@ export interface OutboxSizes {
 export interface LogOptions {
   /** Relative to the disk's root, without a slash at the end. */
   readonly dir: string
-  /** Instead of `garbageBytesMax`. */
+  /** Overrides the default limit. */
   readonly garbageBytesMax?: number
   /** Encodes long updates. */
   readonly offload?: Offload
 }
 
-/** This device's edits that the group has not committed yet. Survives a restart. One per data directory. */
+/** There is one for each data directory. `openOutbox` in outbox.ts creates it. */
 export class LoggedOutbox {
   readonly #writer: OutboxWriter
   #known = new KnownNotes()
@@ -119,12 +123,12 @@ export class LoggedOutbox {
     if (this.#logged.has(noteId) || this.#draining !== null) this.#erased.add(noteId)
   }
 
-  /** The notes that `erase` may concern. */
+  /** The notes of which the file holds anything, and which may therefore need erasing. */
   get loggedNoteIds(): readonly NoteId[] {
     return [...this.#logged]
   }
 
-  /** Also after a crash between a compaction and the removal of the old file. */
+  /** Whether deleted text may be on disk. That includes an old file that a crash has left behind after a compaction. */
   get needsScrub(): boolean {
     return this.#failed === null && (this.#erased.size > 0 || this.#writer.hasLeftovers)
   }
@@ -255,7 +259,7 @@ export class LoggedOutbox {
     return true
   }
 
-  /** Encodes lazily, to limit memory use. */
+  /** Encodes each note in full, one at a time to limit memory use. */
   async *#wholes(notes: readonly PendingNote[], committed: CommitPosition) {
     // Only updates record the commit position, so there must be one [O3].
     for (const pending of notes.length > 0 ? notes : [noneOf(noNoteId)]) {

@@ -1,3 +1,4 @@
+/** Recovers the pending commands from an outbox log at startup, and tells a write that a crash has torn from real damage. */
 import { crc32 } from 'node:zlib'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'

@@ -16,7 +16,7 @@ import { logNameOf } from './outbox-files.ts'
 /** Approximate frame size in a new file. A whole frame is held in memory while it is written. */
 export const frameBytesTarget = 4 * 1024 * 1024
 
-/** An earlier log that the current one has replaced. */
+/** A log file, and the state in which it was found. Once it is replaced, the state decides whether it is deleted or quarantined. */
 export interface Leftover {
   readonly name: string
   readonly state: Before
@@ -161,7 +161,7 @@ export class OutboxWriter {
     await syncDirOrFail(this.#disk, this.#dir)
   }
 
-  /** Takes replaced files out of the way: sound ones go, others are quarantined. */
+  /** Deletes the replaced files that are intact, and quarantines the others. A busy file is left for the next call. */
   async #tidy(): Promise<void> {
     if (this.#leftovers.length === 0) return
     const held: Leftover[] = []

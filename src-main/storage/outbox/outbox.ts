@@ -1,3 +1,4 @@
+/** Opens the outbox, the log of this device's edits that the group has not committed yet, and reports any damage in it. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
@@ -69,7 +70,7 @@ async function open(
   const name = newest?.name ?? ''
   if ('version' in read) return fail({ kind: 'newer', file: name, version: read.version })
   const { pending, committed, state } = read
-  // A full or read-only disk must open.
+  // After a failed fsync the last frame may be in the page cache only, so write it again. A full or read-only disk must still open.
   if (isSynced && pending.length > 0) await unlessTransient(rewrite(disk, name, ...read.lastFrame))
   const outbox = new LoggedOutbox(disk, options, {
     current: newest === undefined ? null : { name, state },

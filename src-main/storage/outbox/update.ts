@@ -1,3 +1,7 @@
+/**
+ * The records of the outbox's log. An update is the difference between two states of a note's pending commands: `updateFrom`
+ * computes it for a write, and `applyUpdates` replays it at startup.
+ */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
@@ -21,6 +25,7 @@ export interface OutboxChange {
   readonly after: number
   /** The raft log is known to be committed up to this entry. */
   readonly committed: CommitPosition
+  /** The revision that the commands apply to. Its text is the base text. */
   readonly base: number
   readonly sentCount: number
   /** Replaces base text; then the committed `changes` are applied to it. */
@@ -33,7 +38,7 @@ export interface OutboxChange {
   readonly carried?: CarriedChange
 }
 
-/** `parcels` follow the old ones that stay. */
+/** The change of a note's parcels. As with commands, `retained` is the range of old ones that stay, and `parcels` follow them. */
 interface CarriedChange extends Omit<Carried, 'start'> {
   readonly start: Splice
   readonly retained: OutboxChange['retained']
@@ -129,7 +134,7 @@ export function pendingLength({ baseText, commands, carried }: PendingNote): num
   return commands.reduce((sum, each) => sum + commandLength(each), baseText.length + sealed)
 }
 
-/** Every keystroke asks for it, and a note may have thousands of parcels. */
+/** A cache, because every keystroke needs this length and a note may have thousands of parcels. */
 const parcelsLengths = new WeakMap<readonly Parcel[], number>()
 
 function parcelsLength(parcels: readonly Parcel[]): number {

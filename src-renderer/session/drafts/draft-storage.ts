@@ -1,15 +1,15 @@
-/** Keeps the device's stored drafts equal to this page's, and follows those of other pages. */
+/** Stores what is typed into this page's fields (drafts) on the device, with retries, and lists the drafts of other pages. */
 import { type Draft, draftLengthMax, type ListedDraft } from '../../../src-shared/ipc/drafts.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
 import { fieldsOf, storedArray, tryToStore } from '../../ui/storage.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 
-/** The keys of so many ms are stored together. */
+/** The keystrokes within this interval are stored together. */
 export const storeAfterMs = 300
-/** After the device has not taken a draft, in ms. */
+/** The pause before a request that has failed is sent again. */
 export const retryMs = 1_500
 
-/** With the format's version. The install's id follows. */
+/** The start of the key in the browser's storage. It includes the format's version, and the install's id follows it. */
 const backupPrefix = 'quire.drafts.1.'
 
 export interface DraftStorage {
@@ -61,7 +61,7 @@ export function createDraftStorage(bridge: DraftBridge, backup: Storage): DraftS
     changes.delete(id)
     if (draft !== null) return
     sent.delete(id)
-    // A list that is on its way may still have the draft.
+    // A list request that is in flight may still return the draft, so supersede it.
     void list()
   }
   const sendAll = async (): Promise<void> => {
@@ -78,7 +78,7 @@ export function createDraftStorage(bridge: DraftBridge, backup: Storage): DraftS
     const all = await bridge.call('drafts/list', null).catch(unlessLost)
     if (all && request === lists) others.set(all.filter(({ id }) => !sent.has(id)))
   }
-  /** Hands over what the previous page has left. */
+  /** Sends the drafts that the previous page left in `backup`, and releases them, so that they are offered to the user. */
   const start = async (): Promise<void> => {
     const key = backupPrefix + (await bridge.call('status/alive', null)).install
     for (const draft of storedArray(backup, key).filter(isDraft)) {
@@ -91,7 +91,7 @@ export function createDraftStorage(bridge: DraftBridge, backup: Storage): DraftS
   bridge.subscribe('drafts', () => void list())
   whenConnected(bridge, async () => {
     if (backupKey === null) await start()
-    // The device has released them with the last connection.
+    // The device released this page's drafts when the last connection ended. Sending them again claims them back.
     for (const [id, draft] of own) changes.set(id, { ...draft })
     await sendAll()
     await list()

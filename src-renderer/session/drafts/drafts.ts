@@ -1,4 +1,7 @@
-/** The drafts of a window's fields, from the first key until their notes have them. README.md has the invariants. */
+/**
+ * A draft is text that was typed into a field, such as a title, and is not in its note yet. This tracks a window's drafts from the
+ * first key until they are saved. One that cannot be saved is offered to the user in a notice. README.md has the invariants.
+ */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Draft } from '../../../src-shared/ipc/drafts.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
@@ -8,14 +11,14 @@ import { createDraftStorage, type DraftBridge } from './draft-storage.ts'
 import type { DraftTarget, FieldDrafts } from './field-draft.ts'
 
 export interface Drafts extends FieldDrafts {
-  /** Those that were refused here, and those whose field or window is gone. */
+  /** The drafts to offer to the user: saving them has failed here, or their field or window is gone. */
   readonly offered: Readable<readonly Draft[]>
   /** The notes that have a draft in any window. Null stands for a new note. */
   readonly notes: Readable<ReadonlySet<NoteId | null>>
   /** Changes the text of an offered draft. */
   revise(draft: Draft): void
   remove(id: string): void
-  /** Those that are being saved, or are not stored yet. */
+  /** The drafts that are being saved to their notes, or that the device has not stored yet. */
   unconfirmed(): readonly Draft[]
   /** Stores all drafts now. Resolves when that, and each save, has succeeded or failed. */
   flush(): Promise<void>
@@ -24,7 +27,7 @@ export interface Drafts extends FieldDrafts {
 interface Entry extends Pick<DraftTarget, 'shownIn'> {
   readonly draft: Draft
   readonly state: 'typing' | 'saving' | 'offered'
-  /** Of the field that shows it. */
+  /** The key of the field that shows the draft; null: none does. */
   readonly key: string | null
   readonly leave?: (() => void) | undefined
 }
@@ -52,7 +55,7 @@ export function createDrafts({ bridge, backup, whenSaved }: Ports): Drafts {
       ...own.flatMap(({ state, draft }) => (state === 'offered' ? draft : [])),
       ...others.filter(({ isHeld }) => !isHeld),
     ]
-    // In an order that revising one does not change.
+    // Sorted by id, so that editing an offer does not move it.
     offered.set(offers.sort((a, b) => a.id.localeCompare(b.id)))
     notes.set(new Set([...own.flatMap(notesOf), ...others.flatMap(({ note }) => note ?? [])]))
     shown.set(new Map(own.flatMap(({ key, draft }) => (key === null ? [] : [[key, draft]]))))

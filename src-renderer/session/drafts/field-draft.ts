@@ -1,4 +1,4 @@
-/** How a field keeps what is typed into it. */
+/** The React hook for a text field. What is typed is stored as a draft, which survives a crash, until it is saved to its note. */
 import { type FocusEvent, type SyntheticEvent, useEffect, useId, useRef } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Draft } from '../../../src-shared/ipc/drafts.ts'
@@ -15,9 +15,12 @@ export type SaveResult = string | null | Promise<string | null>
 
 /** The draft that each field shows, by a key that the field chooses. */
 export interface FieldDrafts extends Readable<ReadonlyMap<string, Draft>> {
-  /** `leave` commits it as losing the focus does. Without one, it is only kept. */
+  /** Sets the draft's text. `leave` commits it, as losing the focus does; without `leave`, it is never committed automatically. */
   type(key: string, target: DraftTarget, text: string, leave?: () => void): void
-  /** The field is free at once. The draft stays stored until it is saved; a refused one is offered, and returns to a free field. */
+  /**
+   * Saves the draft, and clears the field at once. The draft stays stored until the save succeeds. If that fails, it is offered to
+   * the user, and returns to the field unless something new was typed there.
+   */
   commit(key: string, save: (draft: Draft) => SaveResult): SaveResult
   discard(key: string): void
   /** The field is gone: commits its draft, or else offers it. */
@@ -34,7 +37,7 @@ interface FieldOptions {
   readonly key?: string | undefined
   /** What the field shows while it has no draft. */
   readonly original?: string
-  /** Absent: only a button of its dialog saves it, which passes `commit` the way. */
+  /** Absent if only a dialog's button saves the draft. The button then passes its own function to `commit`. */
   readonly save?: ((draft: Draft) => SaveResult) | undefined
 }
 
@@ -91,7 +94,7 @@ export function useFieldDraft(options: FieldOptions): FieldDraft {
   }
 }
 
-/** Another window or program has the focus, perhaps to copy something from. The edit goes on. */
+/** Whether the blur only means that another window got the focus, perhaps to copy something from. The edit then goes on. */
 export function isWindowBlur({ target }: FocusEvent): boolean {
   return document.activeElement === target
 }

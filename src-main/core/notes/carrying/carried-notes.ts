@@ -1,3 +1,7 @@
+/**
+ * What the exchange of parcels does to a note's document. A parcel is a pending command that is sealed: it no longer changes, so
+ * other devices can store, show and propose it. carrier.ts does the networking.
+ */
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
@@ -33,13 +37,14 @@ import { interruptsLine, isTyping } from './typing.ts'
 /** A device's announcement of the parcels that it holds for one note. */
 export interface Offer {
   readonly id: NoteId
+  /** The log index of the note's last command on that device (`appliedIndexOf`). */
   readonly index: number
   readonly keys: readonly string[]
 }
 
 type MayTake = (author: DeviceId) => boolean
 
-/** Changes the documents for the exchange of parcels, and rescues the text of parcels that the group cannot take. */
+/** Seals and receives parcels. If the group rejects a parcel or has purged its note, the text is rescued into a new note. */
 export class CarriedNotes {
   readonly #ports: DocumentsPorts
   readonly #notes: OpenNotes
@@ -50,14 +55,17 @@ export class CarriedNotes {
     this.#notes = notes
   }
 
-  /** Resolves when the parcels are durable, or the disk has refused them. */
+  /** Turns the note's pending commands into parcels. Resolves when they are durable, or the write has failed. */
   seal(open: OpenNote): Promise<void> {
     if (open.late === null && this.#maySeal(open.document))
       this.#notes.moved(open, seal(open.document))
     return open.saving.catch(() => undefined) // the proposer has reported the error
   }
 
-  /** Gives a screen that was kept while parcels were committed the text that every other holder shows [G11]. */
+  /**
+   * Recomputes the text from the parcels. While some of them were being committed, the document kept the text on its screen, which
+   * may differ from what the other holders show [G11].
+   */
   async replayKept(open: OpenNote): Promise<void> {
     const { document } = open
     if (open.late !== null || this.#replaying.has(open) || !this.#maySeal(document)) return
@@ -72,7 +80,7 @@ export class CarriedNotes {
     }
   }
 
-  /** The note's parcels, as long as the outbox holds all of them [D1]. */
+  /** The note's parcels. Null unless the outbox holds all of them, because nothing is sent before it is durable [D1]. */
   durableParcels({ document, durable }: OpenNote): readonly Parcel[] | null {
     const parcels = document.pending.carried?.parcels
     return parcels === durable?.carried?.parcels && canCarry(document) ? (parcels ?? null) : null
@@ -85,7 +93,7 @@ export class CarriedNotes {
     this.#ports.proposer.persist(open).catch(() => undefined) // the proposer has reported the error
   }
 
-  /** The offered parcels that are not durable here. Null: none can be taken now. */
+  /** The keys of the offered parcels that are not durable here. Null: none can be accepted now. */
   wanted({ id, index, keys }: Offer): readonly string[] | null {
     const { notes, purged } = this.#ports.state()
     const open = this.#notes.byId.get(id)
@@ -111,10 +119,13 @@ export class CarriedNotes {
     }
   }
 
-  /** The group has found `command` invalid. If it stands for the first parcel, a command without effect takes its place. */
+  /**
+   * Call when the state machine has rejected `command` as invalid. If it was proposed for the first parcel, its text is rescued, and
+   * a command without effect is proposed in its place, so that the later parcels can follow.
+   */
   async refused(open: OpenNote, command: NoteCommand, reason: string): Promise<void> {
     const { noteId, note, replay } = open.document
-    // A second creation and a late choice show in the note, and the next proposal allows for them.
+    // A repeated creation, or a conflict that was resolved already, is visible in the note, and the next proposal adapts to it.
     if (!replay?.next || note === null || command.kind === 'note.create') return
     const { next } = replay
     const { client, seq } = next.command
@@ -160,19 +171,23 @@ export class CarriedNotes {
     return canCarry(document) && !this.#ports.awaitsRename?.(document)
   }
 
-  /** `next` was worked out from `before`, perhaps on another thread. */
+  /** Whether `next`, which was computed from `before`, is still up to date and would not disturb the user's typing. */
   #mayReplace(open: OpenNote, before: Document, next: Document): boolean {
     if (open.document !== before || this.#notes.byId.get(before.noteId) !== open) return false
     const now = this.#ports.clock.now()
     return !isTyping(open, now) && !interruptsLine(open, next, now)
   }
 
-  /** False: another holder has rescued all of it before. `unreached`: null if the note still exists, and keeps its parcels. */
+  /**
+   * Saves the document's text in its rescue note, whose id every holder derives alike. Returns false if another holder has rescued
+   * all of it already. `unreached`: the edits that the purged note lacked; null if the note still exists, and keeps its parcels.
+   */
   async #rescue(document: Document, unreached: UnappliedEdits | null): Promise<boolean> {
     const { parcels = [], unsealed = [] } = unreached ?? {}
     const { state, proposer, clock, load } = this.#ports
     let id = rescueIdOf(document.noteId)
     let left = parcels
+    // The rescue note may have been purged too. Its tombstone says which parcels it had.
     for (; ; id = rescueIdOf(id)) {
       await load(id)
       const purged = state().purged.get(id)
@@ -182,7 +197,7 @@ export class CarriedNotes {
     const known = this.#notes.find(id)
     if (known !== null)
       left = filterUnmarked(left, draftOfDocument(known.document)?.fields[rescuedField])
-    // Unsealed edits are marked too, or another holder's note would pass for one that has them.
+    // The rescue note records the unsealed edits too. Otherwise another holder's rescue would be assumed to contain them.
     const edits = [...left, ...unsealed]
     const isNeeded = unreached === null || edits.length > 0
     const open = known ?? (isNeeded ? this.#notes.rescue(rescueParcels(document, id, edits)) : null)
@@ -192,7 +207,7 @@ export class CarriedNotes {
       const whole = addRescuedText(known.document, document.text, at)
       this.#notes.moved(open, markRescued(whole, edits, at))
     }
-    // Also if an earlier call has made the rescue: the parcels must not leave the disk before it is there.
+    // Wait even if an earlier call made the rescue note: the parcels must stay on disk until it is durable.
     await proposer.whenDurable(open)
     this.#notes.release(open)
     return isNeeded

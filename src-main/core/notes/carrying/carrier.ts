@@ -1,4 +1,7 @@
-/** Passes pending edits between two devices that meet without a majority. The rules are in README.md. */
+/**
+ * Passes pending edits, as parcels, between devices that are connected but have no majority. This file answers the peers' requests,
+ * and runs a `ParcelSender` for each peer. See "Carrying" in ../README.md.
+ */
 import { z } from 'zod'
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
@@ -23,7 +26,7 @@ export interface CarrierPorts extends Omit<SenderPorts, 'sealDue'> {
   readonly notes: CarriedNotes
   /** False while this device refuses writes. */
   mayWrite(): boolean
-  /** Whether it sends its parcels. Absent: while it may write. */
+  /** Whether this device may send its parcels. The default is `mayWrite`. */
   maySend?(): boolean
   isRemoved(id: DeviceId): boolean
   /** Whether this peer may bring that author's parcels. Absent: any peer may. */
@@ -40,7 +43,7 @@ const offerSchema = z
   .refine((offers) => offers.reduce((sum, { keys }) => sum + keys.length, 0) <= offerKeysMax)
 
 const putSchema = z.object({
-  /** Of this part in the JSON of all shipments, in UTF-16 units. */
+  /** Where this part begins in the JSON of all shipments, in UTF-16 units. */
   offset: z.int().min(0).max(shipmentsLengthMax),
   text: z.string().max(partLengthMax),
   isLast: z.boolean(),
@@ -52,7 +55,7 @@ const malformed = fail({ kind: 'malformed', message: 'The parcels are malformed.
 export class Carrier {
   readonly #ports: CarrierPorts
   readonly #senders = new Map<DeviceId, ParcelSender>()
-  /** What has arrived of each peer's shipments. */
+  /** For each peer: the JSON of the parts that have arrived so far. */
   readonly #arriving = new Map<DeviceId, string>()
   readonly #sealTimes = new SealTimes()
 
@@ -66,7 +69,7 @@ export class Carrier {
     )
   }
 
-  /** A new connection may be a new start of the peer, with another release or an older folder. */
+  /** Forgets what is known of the peer: it may have restarted with another release, or with an older copy of its data. */
   onConnectionChange(id: DeviceId): void {
     this.#senders.delete(id)
     this.#arriving.delete(id)
@@ -84,7 +87,7 @@ export class Carrier {
     for (const id of online) this.#senderTo(id).tick()?.catch(failed)
   }
 
-  /** [G8] */
+  /** A device that cannot write accepts no parcels, and none are accepted from a removed device [G8]. */
   #meets(id: DeviceId): boolean {
     return this.#ports.mayWrite() && !this.#ports.isRemoved(id)
   }

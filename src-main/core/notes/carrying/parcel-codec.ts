@@ -1,4 +1,7 @@
-/** The parcels of one note as they travel between devices. A changed form needs new request names (carrier.ts). */
+/**
+ * Encodes and validates a shipment: the parcels (sealed pending commands) of one note, as they travel between devices. Released
+ * versions read this form, so a change needs new request names (parcel-sender.ts).
+ */
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
@@ -32,7 +35,7 @@ const count = z.int().min(0)
 export const shipmentSchema = z.object({
   id: z.string().refine(isNoteId),
   index: count,
-  /** The first text: the one after this parcel, or these changes of the committed one. */
+  /** The text that the parcels start from: the key of the parcel that produces it, or changes to the committed text. */
   start: z.union([z.string(), z.array(z.unknown())]),
   parcels: z.array(
     z.object({
@@ -70,7 +73,7 @@ export function toShipment(
   return { id, index: appliedIndexOf(note), start, parcels }
 }
 
-/** Null: it is malformed, or needs a parcel that the document lacks. */
+/** Decodes a shipment. Null: it is malformed, or needs a parcel that the document lacks. */
 export function fromShipment(shipment: Shipment, document: Document): ParcelList | null {
   const start = startOf(shipment, document)
   if (start === null) return null
@@ -79,7 +82,7 @@ export function fromShipment(shipment: Shipment, document: Document): ParcelList
   for (const { command: tuple, seen, clock, rev, isDisplaced, from: lead } of shipment.parcels) {
     const plain = commandFromTuple(tuple)
     if (plain === null || !isNoteCommand(plain) || plain.noteId !== shipment.id) return null
-    // A conflict record is fitted to the note when the parcel is proposed.
+    // An infinite base skips the check of a conflict record against the base. The record is adjusted when the parcel is proposed.
     const checked = plain.kind === 'note.change' ? { ...plain, base: Infinity } : plain
     if (isWithdrawable(plain) || validateCommand(checked) !== null) return null
     const from = lead === undefined ? undefined : readChanges(lead)
@@ -115,7 +118,7 @@ function fitting(text: string | null, changes: Changes | undefined): string | nu
   return misfit(changes, text) === null ? splice(text, changes) : null
 }
 
-/** A note's first parcel must create it. */
+/** If the note is not committed, its first parcel must create it. */
 function hasNoGap(arriving: readonly Parcel[], { note, pending }: Document): boolean {
   const [first] = [...(pending.carried?.parcels.slice(0, 1) ?? []), ...arriving].sort(byOrder)
   return note !== null || first?.command.kind === 'note.create'

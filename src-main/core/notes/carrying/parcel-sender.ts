@@ -18,7 +18,7 @@ export const putRequest = 'parcels/put'
 /** One offer names at most this many parcels, and stops at about this much of their text, in UTF-16 units. */
 export const offerKeysMax = 1_000
 const offerLengthMax = 1024 * 1024
-/** Fits a frame, also if every unit must be escaped. */
+/** A part of this length fits a network frame, even if every character must be escaped. */
 export const partLengthMax = 128 * 1024
 /** A parcel may contain one whole note as its base, and another as its change. */
 export const shipmentsLengthMax = 4 * mergedBodyBytesMax
@@ -39,16 +39,21 @@ export interface SenderPorts {
 const wantedSchema = z.array(z.array(z.string()).nullable())
 const takenSchema = z.array(z.boolean())
 
-/** A note in an offer, as it was then. */
+/** A note in an offer, with its document at the time of the offer. */
 interface Offered extends Pick<OpenNote, 'document'> {
   readonly open: OpenNote
   readonly parcels: readonly Parcel[]
 }
 
-/** Sends one peer the parcels that it lacks, one request at a time. It lasts as long as the connection. */
+/**
+ * Sends one peer the parcels (sealed pending commands) that it lacks, while this device has no leader. A round seals what is due,
+ * offers the parcels' keys, and transfers those that the peer asks for, one request at a time. A sender lasts as long as the
+ * connection.
+ */
 export class ParcelSender {
   readonly #peer: DeviceId
   readonly #ports: SenderPorts
+  /** The commands, and below the whole lists of parcels, that the peer is known to hold durably. */
   readonly #confirmed = new WeakSet<NoteCommand>()
   readonly #whollyConfirmed = new WeakSet<readonly Parcel[]>()
   /** Nothing is sealed for a peer until it has answered an offer: an older release takes no parcels. */
@@ -61,7 +66,7 @@ export class ParcelSender {
     this.#ports = ports
   }
 
-  /** Null: there is nothing to do now. */
+  /** Starts a round if one is due, and otherwise returns null. */
   tick(): Promise<void> | null {
     const { clock, pending, sealDue } = this.#ports
     if (this.#isOlder || clock.now() < this.#nextRoundAt) return null

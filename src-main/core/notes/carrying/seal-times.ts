@@ -16,7 +16,7 @@ interface Typing {
   readonly since: number
 }
 
-/** Tells when a note's unsealed commands should become parcels. */
+/** Decides when a note's newest pending commands are sealed as parcels. Only then can they go to a peer without a leader. */
 export class SealTimes {
   readonly #typing = new WeakMap<OpenNote, Typing>()
 

@@ -1,4 +1,7 @@
-/** Defers incoming edits while the user types. A merge by words would split a half-typed sentence, and misplace the cursor. */
+/**
+ * Decides whether a peer's parcels must wait because the user is typing. A merge by words would split a half-typed sentence, and
+ * misplace the cursor.
+ */
 
 import { type Changes, lengthAfter } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../../logic/edits/document.ts'

@@ -3,7 +3,7 @@ import { encodeCommand } from '../../../logic/replicated/command-codec.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { commandLength } from '../../../storage/outbox/update.ts'
 
-/** Turns commands into log entries; long ones in a thread. */
+/** Encodes commands as log entries for the proposer. A long command is encoded in a thread, so that typing is not held up. */
 export class CommandEncoder {
   readonly #offload: Offload
   readonly #failed: (error: unknown) => void
@@ -15,7 +15,7 @@ export class CommandEncoder {
     this.#failed = failed
   }
 
-  /** False while a long command is being encoded; the first caller's `ready` is called afterwards. */
+  /** Starts encoding a long command, and returns false until that is done. The first caller's `ready` is called then. */
   isReady(command: NoteCommand, ready: () => void): boolean {
     if (commandLength(command) < this.#offload.lengthMin) return true
     if (this.#encoded.has(command)) return this.#encoded.get(command) !== null
@@ -30,7 +30,7 @@ export class CommandEncoder {
     return false
   }
 
-  /** In format 1. Null: the command is too long, which validation should have refused. */
+  /** The command's entries in format 1. Null: the command is too long, which validation should have rejected. */
   entries(command: NoteCommand): readonly Uint8Array[] | null {
     const entries = this.#encoded.get(command) ?? encodeCommand(command)
     return entries.ok ? entries.value : null

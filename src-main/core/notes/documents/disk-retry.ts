@@ -4,7 +4,7 @@ import type { TransientFailure } from '../../../storage/disk/disk.ts'
 /** How often a full disk is tried again. */
 export const diskRetryMs = 1_000
 
-/** Tracks a period in which the disk refuses writes. */
+/** Tracks a period in which the disk is full, read-only or busy, and tells the proposer when to retry its writes. */
 export class DiskRetry {
   readonly #clock: Clock
   readonly #onFailure: (failure: TransientFailure | null) => void
@@ -12,7 +12,7 @@ export class DiskRetry {
   #triedAt: number | null = null
   readonly #waiting = new Set<() => void>()
 
-  /** `onFailure` is called when the blockage begins and ends. */
+  /** `onFailure` gets the reason when writes begin to fail, and null when they work again. */
   constructor(clock: Clock, onFailure: (failure: TransientFailure | null) => void) {
     this.#clock = clock
     this.#onFailure = onFailure
@@ -28,7 +28,7 @@ export class DiskRetry {
     if (isNew) this.#onFailure(failure)
   }
 
-  /** True when it is time for the next attempt. */
+  /** Returns true at most once per `diskRetryMs` while writes fail. The caller must then retry. */
   isDue(): boolean {
     const now = this.#clock.now()
     if (this.#triedAt === null || now - this.#triedAt < diskRetryMs) return false
@@ -41,13 +41,13 @@ export class DiskRetry {
     this.#onFailure(null)
   }
 
-  /** Resolves when the blockage ends, or the proposer stops. */
+  /** Resolves when the disk accepts writes again, or the proposer stops. */
   over(): Promise<void> {
     if (!this.isOn) return Promise.resolve()
     return new Promise((resolve) => this.#waiting.add(resolve))
   }
 
-  /** Resolves the promises of `over`. */
+  /** Resolves the promises of `whenWritable`. */
   release(): void {
     const waiting = [...this.#waiting]
     this.#waiting.clear()

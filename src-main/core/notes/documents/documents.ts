@@ -1,7 +1,9 @@
 /**
- * The notes being edited on this device: one document each, shared by all editors. Every change has three steps: the pure model
- * applies it, the windows are notified, and the proposer saves and sends it.
- * log-follower.ts handles what the group changes.
+ * The entry point for every edit of a note on this device, from a window or a script. Each note has one document, which all editors
+ * share: its committed text with this device's pending commands on top.
+ *
+ * An edit takes three steps: logic/edits computes the new document, the windows get the change, and the proposer saves and sends the
+ * commands. log-follower.ts handles the other direction, the changes that the group has committed.
  */
 
 import { assert } from '../../../../src-shared/base/assert.ts'
@@ -34,7 +36,7 @@ import { WriteOrder } from './write-order.ts'
 /** The first keystroke is sent at once; those that follow within this time become one command. */
 export const burstMs = 50
 
-/** An open note, as passed on to the next membership. */
+/** A note that stays open in its windows while the device replaces its membership, as when it joins another group. */
 export interface Handover {
   readonly noteId: NoteId
   readonly windows: readonly WindowId[]
@@ -67,7 +69,7 @@ export class Documents {
     for (const each of pending.filter(({ carried }) => carried)) this.log.resume(each)
     for (const each of pending.filter(({ carried }) => !carried)) {
       const { noteId } = each
-      // An older app did not record what it had seen, and knew of no rename.
+      // An older release did not record which log index a command's author had seen, and knew of no rename.
       const seen = withSeen(each, this.#notes.committedNote(noteId), 0)
       const open = this.#notes.add(this.#notes.documentOf(noteId, seen), each)
       open.made = [{ seq: lastSeqOf(open.document), at: Number.NEGATIVE_INFINITY }]
@@ -138,6 +140,7 @@ export class Documents {
     for (const id of [...this.#notes.byId.keys()]) this.closeFor(id, window)
   }
 
+  /** Applies the steps that a window has typed, and starts saving them. `whenDurable` tells when they are on disk. */
   push(
     request: StepBatch,
     window: WindowId,
@@ -159,7 +162,7 @@ export class Documents {
     return ok({ version: open.document.version })
   }
 
-  /** In any note. */
+  /** Whether the user has just typed in any note. */
   get isUserTyping(): boolean {
     return isTyping({ typed: this.#typed }, this.#ports.clock.now())
   }
@@ -170,7 +173,7 @@ export class Documents {
     if (open !== undefined) await this.#ports.proposer.whenDurable(open)
   }
 
-  /** Null: the steps since `version` are unknown, and the window must reopen the note. */
+  /** The steps that a window at `version` has missed. Null: they are no longer known, and the window must reopen the note. */
   pull(id: NoteId, version: number): StepBatch | null {
     const open = this.#notes.byId.get(id)
     const steps = open === undefined ? null : stepsSince(open.document, version)
@@ -238,14 +241,14 @@ export class Documents {
     return true
   }
 
-  /** Takes a whole queue of commands for a note that is not open. Resolves when it is durable. */
+  /** Opens a note that is not open yet, with these pending commands. Resolves when they are durable. */
   enqueue(pending: PendingNote): Promise<void> {
     const open = this.#notes.addUnsaved(this.#notes.documentOf(pending.noteId, pending))
     open.document = this.#notes.withoutOutdated(open)
     return this.#ports.proposer.save(open)
   }
 
-  /** Takes a local edit. Resolves when it is durable; rejects if the write fails. */
+  /** Replaces the note's document by an edited one. Resolves when the edit is durable; rejects if the write fails. */
   edit(open: OpenNote, document: Document): Promise<void> {
     this.#notes.setDocument(open, document)
     return this.#ports.proposer.save(open)
@@ -255,7 +258,7 @@ export class Documents {
     this.#notes.release(open)
   }
 
-  // ---- the end -----------------------------------------------------------------------------------------------------
+  // ---- closing, and changing the membership ------------------------------------------------------------------------
 
   /** Resolves when all edits are durable; rejects if a write fails. */
   async flush(): Promise<void> {
@@ -291,7 +294,7 @@ export class Documents {
     return notes.has(id) || purged.has(id) || this.#notes.byId.has(id)
   }
 
-  /** The note's place in the log once its creation is committed, even if it was purged since. */
+  /** The note's revision and log index, even if it was purged since. Null: its creation is not committed. */
   committed(id: NoteId): { readonly rev: number; readonly index: number } | null {
     const { notes, purged } = this.#ports.state()
     const tombstone = purged.get(id)

@@ -1,10 +1,10 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 
-/** Limits of notes and bytes in flight, so that the link to the leader drops nothing. */
+/** The proposer stays within these limits, so that the connection to the leader need not drop messages. */
 export const flyingNotesMax = 256
 const flyingBytesMax = 4 * 1024 * 1024
 
-/** Counts the proposed bytes that are not applied yet, by note. */
+/** Counts the bytes of each note that are in flight: proposed to the leader, but not applied here yet. */
 export class Flights {
   readonly #byNote = new Map<NoteId, number>()
   #bytes = 0

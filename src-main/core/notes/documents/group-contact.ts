@@ -16,12 +16,14 @@ interface Arrival {
   readonly noteId: NoteId
   readonly rev: number
   readonly at: number
+  /** It arrived without a leader, or just after contact returned, so it may have been made long before. */
   readonly isLate: boolean
 }
 
 /**
- * Tells live typing from offline edits, by whether this device was in contact with its group. Only offline edits
- * get a conflict record when they change the same line. Members cannot disagree about it, because the record is part of the command.
+ * Tracks whether this device is in contact with its group, which means that it is awake and has a leader. That tells live typing
+ * from offline edits: when two edits change the same line, only an offline one gets a conflict record. Members cannot disagree about
+ * this, because the author decides and the record is part of its command.
  */
 export class GroupContact {
   readonly #clock: Clock
@@ -69,13 +71,13 @@ export class GroupContact {
     this.#gapMs = ms
   }
 
-  /** Whether a pending edit made at `at` counts as made apart from the changes that arrive now. */
+  /** Whether a pending edit made at `at` counts as an offline edit, when it is merged with the changes that arrive now. */
   madeOffline(at: number): boolean {
     const now = this.#refresh()
     return now - at > liveMs || this.#since === null || at < this.#since + catchingUpMs
   }
 
-  /** A change of another device was applied. */
+  /** Call when a change by another device is applied. */
   arrived(noteId: NoteId, rev: number): void {
     const at = this.#refresh()
     const isLate = this.#since === null || at < this.#since + catchingUpMs
@@ -90,6 +92,7 @@ export class GroupContact {
     return arrival !== undefined && !arrival.isLate && now - arrival.at <= liveMs
   }
 
+  /** Restarts the period of contact if the process has slept since the last call. Returns the current time. */
   #refresh(): number {
     const now = this.#clock.now()
     if (this.#since !== null && now - this.#seenAt > sleptMs + this.#gapMs) this.#since = now

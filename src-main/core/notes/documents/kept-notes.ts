@@ -4,14 +4,17 @@ import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { headOf } from '../../../../src-shared/notes/title.ts'
 import { listFile, StoredList, type StoredListPorts } from '../stored-list.ts'
 
-/** The oldest are dropped; their notes stay. */
+/** Beyond this, the oldest entries leave the list. The notes themselves are not affected. */
 export const keptNotesMax = 200
 
 const schema = z.object({ id: z.string(), title: z.string(), trashed: z.boolean() })
 
 export const keptNotesFile = listFile('kept-notes.json', schema)
 
-/** Notes whose permanent deletion by this device did not take effect. They are listed, across restarts, until the user dismisses them. */
+/**
+ * Lists the notes that the user deleted permanently on this device, but that were kept because another device had changed them. The
+ * list survives restarts, until the user dismisses it.
+ */
 export class KeptNotes {
   readonly #stored: StoredList<KeptNote>
   readonly #changed: () => void

@@ -23,7 +23,11 @@ import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
 
 type AppliedToNote = Extract<Applied, { kind: 'note' }>
 
-/** Brings the open notes up to date with what the group has applied, and merges their pending edits with it. */
+/**
+ * Brings the open notes up to date with the entries that the state machine has applied. Own commands that are committed leave the
+ * note's queue, and the others are rebased onto the new text. If the group has rejected an edit or purged its note, the text is
+ * rescued into a new note.
+ */
 export class LogFollower {
   readonly #ports: DocumentsPorts
   readonly #notes: OpenNotes
@@ -37,7 +41,7 @@ export class LogFollower {
     this.#notes = notes
   }
 
-  /** Collects an applied entry; documents catch up at the end of the batch (`settle`). */
+  /** Call for each applied entry. Its change is only collected here; the documents catch up in `finishBatch`. */
   applied(applied: Applied): void {
     switch (applied.kind) {
       case 'note':
@@ -48,9 +52,10 @@ export class LogFollower {
         if (this.#notes.byId.has(applied.command.noteId)) this.#appliedTo(applied)
         return
       case 'torn': {
+        // A long command lacked one of its parts in the log, so it must be proposed again.
         const open = this.#notes.byId.get(applied.noteId)
         if (open === undefined) return
-        // Another holder may be sending a long command of the same author.
+        // If it was a parcel, another device that holds it may be proposing too, and the two would interrupt each other again.
         if (open.document.pending.carried !== undefined) return this.#ports.proposer.giveWay(open)
         if (applied.client !== this.#ports.client) return
         this.#notes.moved(open, resend(open.document))
@@ -72,7 +77,7 @@ export class LogFollower {
     }
   }
 
-  /** The whole state was replaced. `isSuspect`: the previous state may have been damaged. */
+  /** Call when a snapshot has replaced the whole state. `isSuspect`: the previous state may have been damaged. */
   restored(isSuspect = false): void {
     this.#notes.eraseDeleted()
     for (const open of [...this.#notes.byId.values()]) {
@@ -124,6 +129,7 @@ export class LogFollower {
     this.#carried.refused(open, command, result.reason).catch(this.#ports.failed)
   }
 
+  /** Advances the document to the note's applied state. `received` are the text changes that led there, as far as they are known. */
   #catchUp(open: OpenNote, received: readonly AppliedChange[]): void {
     const { document } = open
     const note = this.#notes.committedNote(document.noteId)
@@ -153,7 +159,10 @@ export class LogFollower {
     }
   }
 
-  /** After a snapshot, a parcel's seq may be taken without a sign of the command that took it. */
+  /**
+   * Reads the note's history, and then catches up. A snapshot shows that a parcel's seq was consumed, but only the history shows
+   * whether by that parcel or by another command.
+   */
   async #readHistory(open: OpenNote): Promise<void> {
     open.late = []
     const history = await this.#ports.history(open.document.noteId)
@@ -167,7 +176,7 @@ export class LogFollower {
     if (this.#notes.byId.get(open.document.noteId) === open) this.#catchUp(open, late)
   }
 
-  /** The parcels stay until their text is durable in another note. Typing meanwhile is rescued too. */
+  /** Handles a purged note that has parcels. They stay until their text is durable in another note, with anything typed meanwhile. */
   async #buryCarried(open: OpenNote, purged: Purged): Promise<void> {
     for (let text: string | null = null; text !== open.document.text; ) {
       text = open.document.text
@@ -179,7 +188,7 @@ export class LogFollower {
   #advanced(open: OpenNote, document: Document): void {
     const { pending } = open.document
     const isLevel = document.note?.rev === document.pending.base
-    // A thread's merge may lag behind the commands that were collected.
+    // More commands may have been applied while a thread merged. Their stamps are still needed.
     const isNewest = document.note === this.#notes.committedNote(document.noteId)
     if (pending.carried !== undefined && isLevel && isNewest) open.applied = noneApplied()
     this.#notes.setDocument(open, document)
@@ -187,7 +196,7 @@ export class LogFollower {
     this.#notes.moved(open, this.#notes.withoutOutdated(open))
   }
 
-  /** The document keeps its text until the merge ends. A local edit meanwhile restarts the merge. */
+  /** Merges in a thread. The document keeps its text until the merge ends, and a local edit meanwhile restarts the merge. */
   async #mergeLong(open: OpenNote, merging: Merging, merge: LongMerges): Promise<void> {
     const { document, received } = merging
     open.late = []

@@ -1,3 +1,4 @@
+/** Merges the pending edits of a long note with committed changes in a worker thread. */
 import type { AppliedChange, Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { areEqual } from '../../../../src-shared/notes/replicated/splice.ts'
 import { advance } from '../../../logic/edits/advance.ts'
@@ -26,8 +27,8 @@ export function longMerges(offload: Offload): LongMerges {
 }
 
 /**
- * Makes a document that came back from a thread share the note's text and the parcels of `before`. The outbox compares parcels by
- * identity.
+ * A document that comes back from a thread is a deep copy. This puts the original text and parcel objects back into it, because the
+ * outbox compares parcels by identity and would write every copy again.
  */
 export function sharing(copy: Document, before: Document, note: Note | null): Document {
   const baseText = note?.body ?? ''

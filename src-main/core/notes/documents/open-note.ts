@@ -1,3 +1,7 @@
+/**
+ * What the device keeps in memory for a note that is being edited: its document, how far its pending commands are saved and
+ * proposed, and who waits for them. A seq is a command's number among one device's commands on the note.
+ */
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type { AppliedChange, Note } from '../../../../src-shared/notes/replicated/note.ts'
 import type { Document } from '../../../logic/edits/document.ts'
@@ -25,9 +29,9 @@ export interface OpenNote {
   document: Document
   readonly windows: Set<WindowId>
   readonly waiters: Set<Waiter>
-  /** The newest pending note that the outbox is known to hold; null: nothing yet. */
+  /** The newest state of the queue that is known to be on disk; null: none yet. Only its commands may be proposed. */
   durable: PendingNote | null
-  /** The last pending note that was passed to the outbox. */
+  /** The state of the queue that was last passed to `Outbox.put`. Its write may still be running. */
   handed: PendingNote
   /** Resolves when `handed` is durable; rejects if the write fails. */
   saving: Promise<void>
@@ -36,11 +40,14 @@ export interface OpenNote {
   proposedAt: number
   /** When the pending commands up to each seq were made; ascending in seq and time. */
   made: readonly Made[]
-  /** Changes applied during a long merge; null: no such merge is running. */
+  /** While a long merge or a read of the history runs, the changes that are applied wait here. Null: neither is running. */
   late: readonly AppliedChange[] | null
-  /** The commands applied since the document caught up, while it has parcels, and the note after the last command. */
+  /**
+   * What was applied since the document last caught up. `stamps` identify the commands, and are collected only while the note has
+   * parcels. `note` is the result of the last one. `hasHistory`: the stamps include those from the note's history.
+   */
   applied: { stamps: Stamp[]; note: Note | null; hasHistory: boolean }
-  /** When another device last made progress with the note's parcels, or a leader came. Monotonic. */
+  /** The monotonic time from which this device waits for other holders to propose the note's parcels. Progress restarts it. */
   yieldedAt: number
   /** The monotonic time of a window's last edit, and the version that it made. */
   typed: { readonly at: number; readonly version: number } | null
@@ -144,7 +151,7 @@ export function settleAppliedWaiters({ waiters, document }: OpenNote): void {
   }
 }
 
-/** Settles those that wait for `fromSeq` or a later command. */
+/** Settles the waiters that wait for `fromSeq` or a later command. */
 export function settleWaiters({ waiters }: OpenNote, fate: Fate, fromSeq = 0): void {
   const settled = [...waiters].filter(({ seq }) => seq >= fromSeq)
   for (const waiter of settled) waiters.delete(waiter)

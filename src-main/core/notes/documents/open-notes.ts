@@ -51,11 +51,14 @@ export interface DocumentsPorts {
   gaveUp(id: NoteId, reason: string): void
   /** This device's purge was withdrawn, because another device has changed the note. */
   notPurged(note: Note): void
-  /** See `Renames.mustPrecede`. Absent: this device renames nothing. */
+  /** See `BulkRenames.mustPrecede`. Absent: this device renames nothing. */
   awaitsRename?(document: Document): boolean
 }
 
-/** The table of the notes that a window has open or that have pending commands, and the changes that all its users share. */
+/**
+ * The table of the notes that a window has open or that have pending commands. Local edits, committed changes and parcels all
+ * replace a note's document through this class, so that the windows and the proposer learn of it.
+ */
 export class OpenNotes {
   readonly #ports: DocumentsPorts
   readonly #open = new Map<NoteId, OpenNote>()
@@ -89,6 +92,7 @@ export class OpenNotes {
     return this.committedNote(id) === null ? null : this.add(this.documentOf(id, null), null)
   }
 
+  /** Closes the note, unless a window, a waiter, a pending command or an unwritten change still needs it. */
   release(open: OpenNote): void {
     if (!isIdle(open) || open.handed !== open.document.pending) return
     const { noteId, version } = open.document
@@ -117,13 +121,14 @@ export class OpenNotes {
     if (before !== document) this.#ports.changed(noteId)
   }
 
+  /** Records in new commands which log index their author has seen. Purges and renames are checked against it. */
   #withSeen(document: Document): Document {
     const lastRename = this.#ports.state().renames.at(-1)?.index ?? 0
     const pending = withSeen(document.pending, document.note, lastRename)
     return pending === document.pending ? document : { ...document, pending }
   }
 
-  /** The document without the commands whose preconditions no longer hold. The author of a purge is told. */
+  /** Returns the document without the commands whose preconditions no longer hold. A withdrawn purge is reported to the user. */
   withoutOutdated(open: OpenNote): Document {
     const { document, purge } = withdrawOutdated(open.document, this.#ports.state().renames)
     if (purge === null || document.note === null) return document
@@ -156,12 +161,16 @@ export class OpenNotes {
     return openDocument({ noteId, client, note, pending, version: this.nextVersion() })
   }
 
+  /** Like `setDocument`, and also has the proposer save and send the new queue. */
   moved(open: OpenNote, document: Document): void {
     this.setDocument(open, document)
     this.#ports.proposer.moved(open)
   }
 
-  /** Handles a purged note. If another device purged it, the text of edits that it lacked becomes a new note. */
+  /**
+   * Drops the pending commands of a purged note. If another device purged it without these edits, their text becomes a new note,
+   * unless the caller has seen to that (`isRescued`).
+   */
   bury(open: OpenNote, isRescued = false): void {
     const { document } = open
     const purged = this.#ports.state().purged.get(document.noteId)
@@ -179,13 +188,13 @@ export class OpenNotes {
     this.moved(open, { ...document, note: null, pending: { ...pending, commands: [] } })
   }
 
-  /** See `Scrubber.eraseDeleted`. An open note is erased when it is buried. */
+  /** See `Scrubber.eraseDeleted`. An open note is skipped here, and erased through `handlePurge`. */
   eraseDeleted(): void {
     const { proposer, state } = this.#ports
     proposer.scrubber.eraseDeleted(state(), (id) => this.#open.has(id))
   }
 
-  /** Null: the rescued note exists already. */
+  /** Creates the new note that holds rescued text, from its pending creation. Null: that note exists already. */
   rescue(pending: PendingNote): OpenNote | null {
     const { noteId } = pending
     if (this.#open.has(noteId) || this.#ports.state().notes.has(noteId)) return null

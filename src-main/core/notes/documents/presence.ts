@@ -1,3 +1,7 @@
+/**
+ * Presence: which notes the other devices have open, and where their cursors are. Each device's text includes its own pending edits,
+ * so cursors travel as positions in the committed text, and the receiver maps them to its screen.
+ */
 import { z } from 'zod'
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import {
@@ -38,7 +42,7 @@ export const presenceGapMs = 100
 /** Presence expires unless its sender renews it. */
 export const presenceRenewMs = 5_000
 export const presenceExpireMs = 12_000
-/** Can be slow: a window maps remote cursors through edits by itself, so this update is only a correction. */
+/** The interval of updates to windows after text changes. It can be long, because a window maps remote cursors by itself. */
 export const presenceMovedMs = 250
 const responseTimeoutMs = 5_000
 
@@ -184,7 +188,7 @@ export class PresenceExchange {
       this.#moved.request()
   }
 
-  /** A seal or an arrival changes the text that our cursors refer to, and no window reports that. */
+  /** Sealing or receiving parcels changes the text that our cursors refer to. No window reports that, so they are recomputed here. */
   #followParcels(note: NoteId): void {
     const hasParcels = this.#ports.document(note)?.pending.carried !== undefined
     for (const [window, before] of this.#local) {
@@ -260,7 +264,7 @@ export class PresenceExchange {
   }
 }
 
-/** A window reports seldom while its user types, so its cursor follows what was typed here. */
+/** Whether a step was typed in a window of this device. A window reports seldom during typing, so its cursor follows such steps. */
 function isEditor(author: string): boolean {
   return !isDeviceId(author) && author !== unknownAuthor && author !== scriptAuthor
 }

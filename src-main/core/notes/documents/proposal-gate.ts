@@ -14,12 +14,17 @@ export interface ProposalGatePorts {
 }
 
 /**
- * Decides when, and in which format, commands with preconditions are proposed. Format 1 cannot check a precondition in the log,
- * so this device catches up before every proposal, which withdraws what is outdated (`withdrawOutdated`).
+ * Decides when, and in which log format, the proposer may send a command that has a precondition. A purge requires that no other
+ * device has changed the note. A move, which is one note's share of renaming a notebook or a tag, requires that the note still has
+ * the old name.
+ *
+ * The state machine checks only purges, and only from format 2 on. In the other cases this device first catches up with the group,
+ * which withdraws the commands that are outdated (`withdrawOutdated`).
  */
 export class ProposalGate {
   readonly #ports: ProposalGatePorts
   readonly #catchingUp = new Set<string>()
+  /** The note whose `retry` is running right after a catch-up. Any later proposal must catch up again. */
   #caughtUp: string | null = null
 
   constructor(ports: ProposalGatePorts) {
@@ -40,14 +45,14 @@ export class ProposalGate {
     return false
   }
 
-  /** What a format 2 entry says its author has seen; null: the command travels in format 1. */
+  /** The log index that the command's author had seen, for an entry of format 2 or 4. Null: the command travels in format 1. */
   seenOf({ kind, seen = 0 }: NoteCommand): number | null {
     const state = this.#ports.state()
     if (kind === 'note.purge') return usesFormat2(state) ? seen : null
     return state.format >= 2 && seen > 0 ? seen : null
   }
 
-  /** An entry of the command, given in format 1, in the format in which it is proposed. */
+  /** Converts one of the command's entries from format 1 to the format in which it is proposed. */
   inFormat(command: NoteCommand, entry: Uint8Array): Uint8Array {
     const seen = this.seenOf(command)
     if (seen === null) return entry

@@ -1,3 +1,11 @@
+/**
+ * Gets this device's edits into the Raft log. A note's pending commands, its queue, are written to the outbox, proposed to the
+ * leader once they are durable [E1], and proposed again until they are applied, because Raft may lose a proposal without notice. No
+ * other module may send a note's command from this device.
+ *
+ * A queue may also hold parcels: commands that devices exchanged while they had no leader. Each device that holds a parcel may
+ * propose it, so the holders take turns.
+ */
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
@@ -21,11 +29,11 @@ export interface ProposerPorts {
   readonly outbox: Outbox
   readonly clock: Clock
   readonly offload: Offload
-  /** Hands an entry to the leader, or refuses when there is none. */
+  /** Hands an entry to the leader. Fails when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
   readonly gate: Pick<ProposalGate, 'admits' | 'inFormat'>
   isRemoved(id: DeviceId): boolean
-  /** How long to leave these parcels to the other holders, in ms. */
+  /** How long this device waits for other holders to propose these parcels, before it does so itself. */
   waitFor(carried: Carried): number
   /** Reports why the disk refuses edits; null: it accepts them again. */
   blocked(failure: TransientFailure | null): void
@@ -40,13 +48,9 @@ export const resendMs = 2_000
 /** Resending makes a slow link slower, so the timeout grows with the bytes in flight, up to a maximum. */
 export const resendBytesPerMs = 32
 export const resendMsMax = 20_000
-/** Committed commands leave the outbox with the next keystroke's write. Only a pause this long is worth an fsync of its own. */
+/** Committed commands leave the outbox with the next keystroke's write. After a pause this long, they get a write of their own. */
 export const typingPauseMs = 500
 
-/**
- * Writes a note's pending commands durably to the outbox, then proposes them until they are applied. No other module may send a
- * note's command from this device.
- */
 export class Proposer {
   readonly scrubber: Scrubber
   readonly #ports: ProposerPorts
@@ -88,7 +92,7 @@ export class Proposer {
     return this.#diskRetry.isOn && document.pending.commands !== durable?.commands
   }
 
-  /** From then on `save` and `persist` write nothing. */
+  /** Once the proposer is stopped, `saveAndSend` and `saveOnly` write nothing. */
   get isStopped(): boolean {
     return this.#isStopped
   }
@@ -102,8 +106,8 @@ export class Proposer {
   }
 
   /**
-   * Saves the note's queue and releases it for sending. Resolves when it is durable. Rejects when the disk is full or broken;
-   * the queue then stays in memory for a retry.
+   * Ends a burst of typing: marks the note's commands as sent, saves the queue, and proposes them after the fsync. Resolves when the
+   * queue is durable. Rejects when the disk is full or broken; the queue then stays in memory for a retry.
    */
   save(open: OpenNote): Promise<void> {
     open.stopBurst?.()
@@ -113,7 +117,7 @@ export class Proposer {
     return this.persist(open)
   }
 
-  /** Like `save`, but releases no further commands for sending, because the user is still typing. */
+  /** Saves the queue but marks no further command as sent, so that the next keystrokes can still join the last one. */
   persist(open: OpenNote): Promise<void> {
     const { noteId, pending } = open.document
     if (pending.commands.length > 0) this.#pending.set(noteId, open)
@@ -141,15 +145,16 @@ export class Proposer {
     }
   }
 
-  /** Called when commands may have left the note's queue, or were rebased. */
+  /** Call when commands may have left the note's queue, or were rebased. Saves the queue and proposes what is next. */
   moved(open: OpenNote): void {
+    // If nothing of ours was in flight, another device has made this progress, and keeps its turn with the parcels.
     if (!this.#flying.has(open.document.noteId)) open.yieldedAt = this.#ports.clock.now()
     if (open.document.proposedSeq === 0) this.#flying.land(open.document.noteId)
     this.save(open).catch(() => undefined) // #put has reported the error
     this.#propose(open)
   }
 
-  /** Allows or stops proposing. Resends everything, because proposals to the previous leader may be lost. */
+  /** Call when the leader changes. A new leader gets everything again, because proposals to the previous one may be lost. */
   led(isLed: boolean): void {
     this.#isLed = isLed
     if (!isLed) return
@@ -161,7 +166,7 @@ export class Proposer {
     this.#proposeWaiting()
   }
 
-  /** Proposes the note's first parcel again, after the other holders have had their time. */
+  /** Proposes the note's first parcel again, but only after the other holders have had their turn. */
   giveWay(open: OpenNote): void {
     open.yieldedAt = this.#ports.clock.now()
     this.#again(open)
@@ -172,11 +177,12 @@ export class Proposer {
     for (const open of this.#pending.values()) this.#propose(open)
   }
 
-  /** A message to the leader was lost, perhaps a proposal. */
+  /** Call when a message to the leader was lost. What is in flight is then resent after `resendMs`, however large it is. */
   lost(): void {
     this.#lostAt = this.#ports.clock.now()
   }
 
+  /** Does the outbox's deferred work, retries failed writes, and resends the proposals that have timed out. */
   tick(): void {
     const now = this.#ports.clock.now()
     if (now - this.#putAt >= typingPauseMs) this.#ports.outbox.settle()
@@ -215,10 +221,12 @@ export class Proposer {
 
   #onDiskFailure(open: OpenNote, error: unknown): void {
     if (!isTransient(error)) return this.#ports.failed(error)
+    // Otherwise the retry would take the queue for written, and skip it.
     open.handed = open.durable ?? { ...open.handed, commands: [] }
     this.#diskRetry.recordFailure(error.failure)
   }
 
+  /** A write has succeeded. If earlier ones failed, the other notes' queues are saved now too. */
   #unblock(): void {
     if (!this.#diskRetry.isOn) return
     this.#diskRetry.end()
@@ -247,6 +255,7 @@ export class Proposer {
     }
   }
 
+  /** Proposes the note's commands that are durable, marked as sent and not in flight. If it cannot yet, a later tick retries. */
   #propose(open: OpenNote): void {
     if (!this.#isLed || this.#isStopped || open.durable === null) return
     const { noteId, pending } = open.document
@@ -261,7 +270,7 @@ export class Proposer {
     if (commands.length === 0) return
     if (!commands.every((each) => this.#encoder.isReady(each, retry))) return
     if (!this.#ports.gate.admits(open.document, commands, retry)) {
-      // It keeps its place, so that it need not catch up a second time to get one.
+      // Reserve the note's slot. If none were free after the gate's catch-up, the note would have to catch up again.
       this.#flying.add(noteId, 0)
       return
     }

@@ -2,10 +2,10 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Outbox } from '../../../storage/outbox/outbox.ts'
 
-/** A scrub rewrites the whole outbox, so the deletions of this time share one. */
+/** A scrub rewrites the whole outbox, so all deletions within this interval share one. */
 const scrubEveryMs = 2_000
 
-/** Erases permanently deleted text from the outbox [O5]. */
+/** Schedules the rewriting of the outbox after permanent deletions, because its log file still holds the deleted text [O5]. */
 export class Scrubber {
   readonly #outbox: Outbox
   #scrubbedAt = Number.NEGATIVE_INFINITY
@@ -14,12 +14,12 @@ export class Scrubber {
     this.#outbox = outbox
   }
 
-  /** The note or its older versions were deleted. */
+  /** Call when the note or its older versions were deleted permanently. */
   erase(noteId: NoteId): void {
     this.#outbox.erase(noteId)
   }
 
-  /** For deletions that this run has not seen as entries: they came in a snapshot, or before a restart. */
+  /** Finds the deletions that this run has not seen as entries, because they came in a snapshot or before a restart. */
   eraseDeleted({ notes }: NotesState, isOpen: (id: NoteId) => boolean): void {
     for (const id of this.#outbox.loggedNoteIds) {
       const note = notes.get(id)

@@ -1,8 +1,11 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 
-/** Keeps the writes to a note in the order of their arrival, although one may wait for a thread or for the note's text. */
+/**
+ * A lock for each note, which keeps its writes in their order of arrival even if one waits for a thread or for the note's text. A
+ * free lock is taken synchronously, so that the document has the edit in the caller's turn.
+ */
 export class WriteOrder {
-  /** For each note with a write under way: the writes behind it. */
+  /** For each note with a write in progress: the writes that wait behind it. */
   readonly #waiting = new Map<NoteId, (() => void)[]>()
 
   /** Resolves when the earlier writes have left; null if there are none. Each call needs its `leave`. */

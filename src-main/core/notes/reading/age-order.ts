@@ -2,7 +2,7 @@ import { firstWhere } from '../../../../src-shared/base/collections.ts'
 import { type Age, byAge } from '../../../../src-shared/notes/list-order.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 
-/** The applied notes, newest first. Sorted once for each applied index, so that a page costs its own length. */
+/** Orders the notes for paging, newest first. It sorts once for each applied index, so that further pages need no sort. */
 export class AgeOrder {
   #sorted: { state: NotesState; index: number; ages: readonly Age[] } | null = null;
 

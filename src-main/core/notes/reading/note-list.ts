@@ -1,4 +1,4 @@
-/** Requests for notes, and their responses. */
+/** The request that lists notes, its validation, and the responses for a page of notes and for a single one. */
 
 import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'

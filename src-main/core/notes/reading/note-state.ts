@@ -1,4 +1,4 @@
-/** One note at a position in the log, from the commands in its history file [H11]. */
+/** Reconstructs a note as it was at a past log index, by replaying the commands in its history file [H11]. */
 import type { HistoryMark } from '../../../../src-shared/ipc/past.ts'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
 import type { HeldNote } from '../../../../src-shared/notes/evicted-text.ts'
@@ -14,6 +14,7 @@ import type { HistoryFrame, StepFrame } from '../../../storage/history-files/fra
 /** A note without its text. */
 export interface NoteState
   extends Omit<Note, 'body' | 'recent' | 'seqs' | 'conflicts' | 'chain' | 'historyStart'> {
+  /** Set if the history was not enough to reconstruct the state exactly. */
   readonly history?: HistoryMark
   readonly arrivedLater?: true
 }
@@ -34,8 +35,8 @@ export function reaches(frames: readonly HistoryFrame[], index: number): boolean
 }
 
 /**
- * For a position before the note's last command. Null: the note did not exist. `renames`: the positions of renames of tags, which
- * leave a note's edit time alone.
+ * The state at log index `position`, which is before the note's last command. Null: the note did not exist yet. `renames`: the log
+ * indexes of tag renames, which leave a note's edit time alone.
  */
 export function stateAt(
   frames: readonly HistoryFrame[],
@@ -51,7 +52,7 @@ export function stateAt(
   if (first?.kind === 'start') {
     if (earlier.length === 0) return { ...latest, history: 'deleted' }
     if (!reaches(frames, latest.index)) return { ...latest, history: 'missing' }
-    // The creation is gone, so what no kept command has set is taken from today's note.
+    // Older versions were deleted, and the creation with them. Values that no remaining command sets come from today's note.
     const state = replayed({ ...latest, rev: first.rev }, earlier, renames)
     return withoutLater(state, earlier, steps.slice(earlier.length))
   }
@@ -64,7 +65,7 @@ function replayed(
   steps: readonly StepFrame[],
   renames: ReadonlySet<number>,
 ): NoteState {
-  /** By the position of the command that replaced it. */
+  /** Each former title, by the log index of the command that replaced it. That index also identifies a title conflict. */
   const lostTitles = new Map<number, string | null>()
   let state = start
   for (const { command, index } of steps) {
@@ -75,7 +76,7 @@ function replayed(
   return state
 }
 
-/** As the state machine applies a command that has an effect. */
+/** What the command changes in the note. This must agree with logic/replicated/apply.ts. */
 function patchOf(
   state: NoteState,
   command: NoteCommand,
@@ -114,7 +115,10 @@ function patchOf(
   }
 }
 
-/** Marks the state if a later command has overwritten a value that no earlier one gives. */
+/**
+ * Corrects a state that was filled in from today's note. It is marked as partial if a later command has overwritten a value that no
+ * earlier command sets, because the old value is then unknown.
+ */
 function withoutLater(
   state: NoteState,
   earlier: readonly StepFrame[],
@@ -127,7 +131,7 @@ function withoutLater(
   )
   const isPartial =
     isResolved || later.some(({ command }) => settingsBy(command).some((name) => !set.has(name)))
-  // Only commands with an effect are kept, so the next one tells where the note was.
+  // The history holds only commands that had an effect, so a later restore proves that the note was in Trash.
   const next = later.find(({ command }) => ['note.trash', 'note.restore'].includes(command.kind))
   const trashed = next === undefined ? state.trashed : next.command.kind === 'note.restore'
   return { ...state, trashed, ...(isPartial && { history: 'partial' }) }
@@ -142,7 +146,7 @@ function settingsBy(command: NoteCommand): readonly string[] {
   return [...command.add, ...command.remove].map((tag) => `#${tag}`)
 }
 
-/** Works forward from the nearest full text, so it needs neither today's text nor later commands. Null: the file lacks it. */
+/** The text at `rev`, or null if the file lacks it. It works forward from the nearest full text, so it needs no later command. */
 export function textIn(frames: readonly HistoryFrame[], rev: number): string | null {
   let text: string | null = null
   let changes: Changes[] = []

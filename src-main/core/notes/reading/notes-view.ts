@@ -1,4 +1,7 @@
-/** The notes as this device shows them: the applied state with the pending commands on top. */
+/**
+ * Lists, summarizes and searches the notes as this device shows them: the applied state with the pending commands on top. A draft
+ * here is a note with its pending commands applied.
+ */
 
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import {
@@ -69,7 +72,7 @@ export interface NotesViewPorts {
   readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
   /** Those of the members that hold the files that the draft shows. */
   readonly withFilesOf: (draft: NoteDraft, members: DeviceId[]) => DeviceId[]
-  /** As far as the link index knows them. */
+  /** The `#tags` in the note's text, as far as the link index knows them. */
   readonly inlineTags: (note: NoteId) => readonly string[]
 }
 
@@ -156,17 +159,17 @@ export class NotesView {
     return dataKindOf((this.#ports.state().notes.get(id) ?? this.metadata(id))?.fields)
   }
 
-  /** Those of the notes that a request with this option is told of. */
+  /** Leaves out canvases and bases, unless the request's option asks for them. */
   included(ids: Iterable<NoteId>, option: DataNotesOption | null): NoteId[] {
     return [...ids].filter((id) => isIncluded(this.dataKind(id), option))
   }
 
-  /** As a window shows it. */
+  /** The summary for a window. Its durability ignores the last second, so that the badge does not flicker. */
   displaySummary(id: NoteId): NoteSummary | null {
     return this.summary(id, { ...this.#ports.group(), debounced: this.#ports.debounced })
   }
 
-  /** As a window shows them, without those that do not exist. */
+  /** Like `displaySummary`. Notes that do not exist are left out. */
   displaySummaries(ids: readonly NoteId[]): NoteSummary[] {
     const group = { ...this.#ports.group(), debounced: this.#ports.debounced }
     return ids.flatMap((id) => this.summary(id, group) ?? [])
@@ -228,7 +231,7 @@ export class NotesView {
         : this.#listKeysAfter(after, matches)
     const group = this.#ports.group()
     const notes: NoteSummary[] = []
-    // As they were when the search began. One may have changed or gone since, which must not move the cursor.
+    // The cursor comes from the keys as they were when the search began, so that a note that has changed since cannot move it.
     const listed: Age[] = []
     for (const key of keys) {
       const note = this.summary(key.id, group)
@@ -252,9 +255,10 @@ export class NotesView {
     const { clock } = this.#ports
     const candidates = await this.searchIndex.candidates(request)
     if (!candidates.isCatchingUp) return search(candidates, request, clock)
-    // Ranking would work out all their titles without a pause.
+    // Otherwise ranking would compute the titles of all candidates in one long turn.
     await this.warmCache()
-    // No hit may be missing for lack of the index. A regular expression never uses that, and keeps its budget.
+    // While the index is incomplete, search without a time limit, so that no hit is missing. A regular expression never uses the index,
+    // and keeps its limit.
     return search(candidates, request.regex ? request : { ...request, isPatient: true }, clock)
   }
 
@@ -301,7 +305,7 @@ export class NotesView {
     }
   }
 
-  /** With those of the `tags` property. */
+  /** The note's own tags, and those of the `tags` property in its front matter. */
   #tags(id: NoteId, own: readonly string[]): readonly string[] {
     if (this.dataKind(id) !== null) return own
     const draft = this.#ports.documents.pending(id)?.text
@@ -358,7 +362,7 @@ export class NotesView {
   }
 }
 
-/** Carried conflicts count only while there is no record, which may be theirs. */
+/** Conflicts between parcels count as one, and only while the note has no conflict record, which might describe the same conflict. */
 function reviewCount(note: HeldNote | null, document: Document | null): number {
   return note?.conflicts.length || Number(document !== null && hasCarriedConflicts(document))
 }

@@ -36,8 +36,9 @@ export interface RenamesPorts extends RenameLogPorts, LateArrivalsPorts {
 }
 
 /**
- * Renames of notebooks and tags that are made on this device. Each is stored, and shown at once through a move on each note. When
- * the group is reached, one entry of format 2 takes the place of the moves; in format 1 the moves are sent.
+ * Renames a notebook or a tag in all notes, also offline. The rename is stored, and shows at once through a move on each note: a
+ * pending command that sets the new name. The moves are held back until there is a leader. A group that uses log format 2 then gets
+ * one rename entry in their place; in format 1 the moves themselves are sent.
  */
 export class BulkRenames {
   readonly #ports: RenamesPorts
@@ -112,14 +113,14 @@ export class BulkRenames {
     return this.log.entries.filter(({ stage }) => stage === 'moving' || stage === 'waiting')
   }
 
-  /** Gives the job `id` its entry, unless it has one. Resolves to the moved notes, when the moves are saved here. */
+  /** Starts the rename as part of job `id`, unless that was done before. Resolves to the moved notes, once their moves are saved. */
   async rename(change: NameChange, id = newEpoch(this.#ports.random)): Result<readonly NoteId[]> {
     const moved = await this.#lock.run(() => this.#begin(change, id))
     void this.#send()
     return moved
   }
 
-  /** A log index up to which the group has the rename, its moves, and all edits of `edited`; null: not within the wait. */
+  /** Waits until the rename, its moves and all edits of `edited` are applied, and returns the applied index. Null: timed out. */
   async appliedAt(
     id: string,
     moved: readonly NoteId[],

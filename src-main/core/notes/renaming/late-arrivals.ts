@@ -47,13 +47,16 @@ interface Arrival {
   readonly removedTags: readonly string[]
 }
 
-/** A slower answer was probably held up on its way there, so it tells of the time of its arrival. */
+/** A slower response was probably delayed on the way to the member, so it is dated by its arrival instead of its request. */
 const promptResponseMs = 200
 
 /**
- * In format 1 the log knows nothing of renames, so the device that renamed moves what arrives later under the old name. A command
- * is late if it was made before its device had seen the rename; after that, the name is in use again. An older app does not say
- * what it has seen, so this device finds out when each member caught up, and compares that with the command's time.
+ * Completes the rename of a notebook or a tag in a group that uses log format 1. That log knows nothing of renames, so a device that
+ * was offline may still file notes under the old name. The device that renamed watches for such commands, and moves their notes.
+ *
+ * A command is late if it was made before its device had seen the rename; after that, the old name is used on purpose. An older
+ * release does not say what it has seen, so this device finds out when each member caught up, and compares that with the command's
+ * time.
  */
 export class LateArrivals {
   readonly #ports: LateArrivalsPorts
@@ -108,7 +111,7 @@ export class LateArrivals {
     void this.#moveArrivals()
   }
 
-  /** Arrivals wait in memory. A start finds them again only by replaying their entries. */
+  /** Arrivals wait in memory only. After a restart, they are found again only if their entries are replayed. */
   get hasArrivals(): boolean {
     return this.#arrivals.length > 0 || this.#isMoving
   }
@@ -117,11 +120,12 @@ export class LateArrivals {
     return this.#log.entries.filter(({ stage }) => stage !== 'moved' && stage !== 'committed')
   }
 
-  /** Until the jobs are read, the log that a start replays may hold arrivals. */
+  /** No rename needs watching. That is unknown until the jobs are read, so entries that a start replays are collected meanwhile. */
   get #isIdle(): boolean {
     return this.#log.isOpen && this.#jobs.length === 0
   }
 
+  /** Once all moves are applied, records the log index from which a member sees the rename. */
   async #markVisible(): Promise<void> {
     const { documents, applied } = this.#ports
     const ids = this.#jobs
@@ -130,7 +134,7 @@ export class LateArrivals {
     if (this.#isMarking || ids.length === 0) return
     for (const { pending } of documents.withPending()) if (pending.commands.some(isMove)) return
     const visibleAt = applied()
-    // Members that are linked now see the moves now, whenever the answer to the first question comes.
+    // Connected members get the moves now, however late they respond to the first request.
     const now = Date.parse(this.#ports.clock.wall())
     for (const { id } of currentMembers(this.#ports.state().members)) {
       if (!this.#ports.progress.isLinked(id)) continue
@@ -141,7 +145,7 @@ export class LateArrivals {
     this.#isMarking = false
   }
 
-  /** The renames that the member is not known to have seen, although it could. */
+  /** The applied renames that the member is not known to have seen. A member that joined after a rename has always known it. */
   #unseenBy(id: DeviceId): readonly RenameEntry[] {
     const addedAt = this.#ports.state().members.get(id)?.addedAt ?? 0
     return this.#jobs.filter(
@@ -150,6 +154,7 @@ export class LateArrivals {
     )
   }
 
+  /** Finds out how far the member has applied, and records since when it has known each rename, by its own clock. */
   async #request(id: DeviceId): Promise<void> {
     const { selfId, progress, clock } = this.#ports
     const unseen = this.#unseenBy(id)
@@ -179,7 +184,7 @@ export class LateArrivals {
 
   async #moveArrivals(): Promise<void> {
     if (this.#isMoving || this.#isMarking) return
-    // A linked member is about to say whether it has seen the rename.
+    // Stop at the first arrival from a connected member that has yet to say whether it has seen the rename.
     const undecided = this.#arrivals.findIndex(
       ({ client }) => this.#ports.progress.isLinked(client) && this.#unseenBy(client).length > 0,
     )

@@ -23,9 +23,9 @@ import type { LateArrivalsPorts } from './late-arrivals.ts'
 export type LateTextsPorts = Pick<LateArrivalsPorts, 'selfId' | 'documents' | 'writes' | 'state'>
 
 /**
- * The device that renames a tag rewrites the texts that it has. When the rename is applied, this rewrites the texts that it could not
- * have seen: on the renaming device, what others committed while the rename waited; on the others, their pending edits. Bases that are notes
- * follow the rename of a notebook too.
+ * Rewrites the texts that a rename has missed. The device that renames a tag rewrites the `#tags` in the texts that it has. When the
+ * rename is applied, that device also rewrites what others have committed meanwhile, and every other device rewrites its own pending
+ * edits. The filters of bases (saved views) are rewritten in the same way, for notebooks too.
  */
 export class LateTexts {
   readonly #ports: LateTextsPorts
@@ -73,7 +73,10 @@ export class LateTexts {
       .map((note) => note.id)
   }
 
-  /** Where the base has the tag too, the renaming device rewrites it, and the merge carries that over to the pending edits. */
+  /**
+   * The notes whose pending edits have introduced the old tag. If the committed text has the tag too, the renaming device rewrites
+   * it, and the merge carries that over to the pending edits.
+   */
   #held(rename: Rename): readonly NoteId[] {
     const isMissed = (document: Document): boolean => {
       const kind = dataKindOfDocument(document)
@@ -82,13 +85,13 @@ export class LateTexts {
       const count = countIn(document.text)
       if (count === 0) return false
       const before = countIn(document.pending.baseText)
-      // Cards merge one by one, so nothing carries a rewrite over to a new card.
+      // The cards of a canvas merge one by one, so nothing carries a rewrite over to a new card.
       return kind === null ? before === 0 : count > before
     }
     return [...this.#ports.documents.withPending()].filter(isMissed).map(({ noteId }) => noteId)
   }
 
-  /** Each with the text of it that the renaming device may have had. */
+  /** The bases to check, each with the text that the renaming device may have rewritten already. */
   #missedBases(rename: Rename): ReadonlyMap<NoteId, string> {
     const { selfId, state, documents } = this.#ports
     if (rename.client === selfId) {

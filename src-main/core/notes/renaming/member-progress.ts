@@ -7,7 +7,7 @@ import type { MemberProgress } from './late-arrivals.ts'
 
 /** A member that takes longer counts as offline meanwhile. */
 const responseTimeoutMs = 4_000
-/** A smaller difference between two clocks is the delay of the greeting that measured it. */
+/** A smaller difference between two clocks may be only the network delay of the handshake that measured it. */
 const clockNoiseMs = 2_000
 
 const hashesResponseSchema = z.object({ hashes: z.array(z.object({ index: z.number() })) })
@@ -18,7 +18,7 @@ interface Ports {
   readonly replication: Pick<ReplicationStatus, 'held'>
 }
 
-/** Queries the replication progress of the other members. */
+/** Tells late-arrivals.ts how far the other members have got in the log, and how far their clocks are ahead. */
 export function memberProgress({ network, peers, replication }: Ports): MemberProgress {
   return {
     isLinked: (id) => network.isOnline(id),

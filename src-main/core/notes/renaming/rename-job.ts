@@ -1,4 +1,7 @@
-/** A rename made on this device, as it is stored. */
+/**
+ * The stored form of a rename that was made on this device. A job says what is renamed, which edits that takes (its plan), and how
+ * far it has got, so that a restart can finish it. The property names are part of the file format.
+ */
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
@@ -43,13 +46,13 @@ const nameEdit = z.union([
   z.object({ kind: z.literal('set'), field: z.string(), value }),
 ])
 
-/** `witness`: a note that the rename of a tag or a notebook moves, with its notebook and tags before. */
+/** The subject of a job from a file of version 1 or 2. `witness`: one note that the rename moves, with its former notebook and tags. */
 const earlier = z.object({
   tag: names.optional(),
   witness: z.object({ id, filing: z.string() }).optional(),
 })
 
-/** What is renamed. `earlier`: whatever a plan of version 1 or 2 renames. */
+/** What is renamed. The kind `earlier` is for a job from a file of version 1 or 2. */
 const subject = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('notes') }),
   z.object({ kind: z.literal('heading'), id, heading, words: z.string() }),
@@ -87,7 +90,7 @@ export const earlierPlanSchema = earlier.extend({
   repairs: z.array(z.object({ id, rewrites })),
 })
 
-/** The rename of a notebook or a tag on its way to the group. It has its job's id. */
+/** The part of a job that renames a notebook or a tag in the notes' fields (bulk-renames.ts). It has its job's id. */
 export const renameEntrySchema = z.object({
   id: z.string(),
   what: z.enum(['notebook', 'tag']),

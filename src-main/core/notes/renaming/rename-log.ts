@@ -1,4 +1,4 @@
-/** The stored renames of this device, one numbered file each. */
+/** Stores this device's rename jobs, one numbered file each, so that a restart can finish them. Migrates the files of earlier releases. */
 import { newEpoch } from '../../../../src-shared/base/ids.ts'
 import type { Random } from '../../../../src-shared/base/random.ts'
 import {
@@ -28,10 +28,10 @@ import {
 
 const renamesDir = 'renames'
 
-/** In format 1 only these jobs record a rename, for late arrivals and for windows. The oldest are dropped. */
+/** In log format 1, finished jobs are the only record of a rename, which late-arrivals.ts and windows need. The oldest are dropped. */
 export const finishedJobsMax = 2 * renameJobsMax
 
-/** The log gives it an id. */
+/** Converts a file of version 1 or 2. Those have no id, so `#readJobs` assigns one. */
 const earlierJob = earlierPlanSchema.transform(
   ({ changes, repairs, tag, witness }): RenameJob => ({
     id: '',
@@ -76,7 +76,7 @@ export class RenameLog {
   /** Resolves to the jobs that an earlier run has left. */
   readonly opened: Promise<readonly RenameJob[]>
   isOpen = false
-  /** Those of all jobs, oldest first. */
+  /** The renames of notebooks and tags among the jobs, oldest first. */
   entries: readonly RenameEntry[] = []
 
   constructor(ports: RenameLogPorts) {
@@ -87,7 +87,7 @@ export class RenameLog {
     this.#queue = this.opened
   }
 
-  /** What is durable, oldest first. */
+  /** The jobs that are durable, oldest first. */
   get jobs(): readonly RenameJob[] {
     return Array.from(this.#stored.values(), ({ job }) => job)
   }
@@ -135,7 +135,7 @@ export class RenameLog {
     if (this.isOpen) await this.#queue
   }
 
-  /** A damaged file is dropped: former names keep its links working. */
+  /** A damaged file is dropped. The links that its job would have repaired still resolve, by the notes' former names. */
   async #readJobs(): Promise<void> {
     const { disk, random } = this.#ports
     const numberOf = (name: string) => Number.parseInt(name, 10) || 0
@@ -157,7 +157,7 @@ export class RenameLog {
     }
   }
 
-  /** An item whose id has a job already was migrated before a crash, or is a request that had got its entry. */
+  /** Skips an item whose id has a job already: it was migrated before a crash, or both old lists held it. */
   async #readEarlierList<Item>(
     file: JsonFile<{ readonly items: readonly Item[] }>,
     toJob: (item: Item) => RenameJob,

@@ -1,3 +1,7 @@
+/**
+ * Text edits that a script makes against a revision, not against the displayed text. They are rebased over the later committed
+ * changes and the pending ones, so that they merge and never overwrite.
+ */
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../../src-shared/base/utf8.ts'
 import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
@@ -31,10 +35,6 @@ import { validateData, validateNewData } from './data-checks.ts'
 import { doesNotFit } from './metadata-edit.ts'
 import type { Edited, PlannedEdit } from './planned-edit.ts'
 
-/**
- * A script makes its edits against a revision, not against the displayed text. They are rebased over the later committed changes and
- * the pending ones, so that they merge and never overwrite.
- */
 
 export const tooLarge: ApiError = userError(
   'too-large',
@@ -81,7 +81,7 @@ export function planChanges(
     )
   }
   const since = sinceBase(document, base, request)
-  // Mapping costs by the changes; only a merge reads the whole text.
+  // Estimate the work, which decides whether a thread does it. Mapping reads only the changes; a merge reads the whole text.
   const mapped = since === null ? [] : [changes, ...since.changes]
   const weight = mapped.reduce((sum, each) => sum + weightOf(each), 0)
   const isMerged =
@@ -119,7 +119,7 @@ export function validateBody(body: string): ApiError | null {
   return error === null ? null : doesNotFit(error)
 }
 
-/** Null if the screen shows the base. */
+/** The committed and pending changes since the base revision, which the edit must be rebased over. Null: there are none. */
 function sinceBase(
   document: Document,
   base: string,
@@ -151,6 +151,7 @@ function sinceBase(
   }
 }
 
+/** Adds a rebased edit to the document's pending commands. Fails if it would make a canvas or a base unreadable. */
 export function pushed(document: Document, edit: Rebased, at: string): Edited {
   const after = pushUnchecked(document, edit, at)
   const error =
@@ -158,7 +159,7 @@ export function pushed(document: Document, edit: Rebased, at: string): Edited {
   return error === null ? after : fail(error)
 }
 
-/** May leave a data note unreadable. */
+/** Like `pushEdit`, but may leave a canvas or a base unreadable. */
 export function pushUnchecked(document: Document, edit: Rebased, at: string): Edited {
   const { changes, merged } = edit
   if (isIdle(changes)) return ok(document)

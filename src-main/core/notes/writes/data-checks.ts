@@ -24,14 +24,14 @@ export const unreadableData: ApiError = userError(
   ),
 )
 
-/** Null if the note may get this text. One that is unreadable already may be repaired in steps. */
+/** Null if the note may get this text. A note that is unreadable already may get any, so that it can be repaired in steps. */
 export function validateData(document: Document, text: string): ApiError | null {
   const kind = dataKindOfDocument(document)
   if (kind === null || isReadableData(kind, text)) return null
   return isReadableData(kind, document.text) ? unreadableData : null
 }
 
-/** For a whole new text. Only a merge may take a note beyond the limit of its kind. */
+/** Like `validateData`, for a whole new text, whose length is checked too. Only a merge may grow a note beyond its kind's limit. */
 export function validateNewData(document: Document, text: string): ApiError | null {
   const kind = dataKindOfDocument(document)
   if (kind === null) return null

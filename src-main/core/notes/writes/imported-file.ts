@@ -1,3 +1,4 @@
+/** Updates a note from a newer version of the file that it was imported from, and keeps the edits made to the note since. */
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'

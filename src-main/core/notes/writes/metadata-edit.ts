@@ -36,7 +36,10 @@ export function keepingDate(before: Document, after: Edited, at: string): Edited
   return withMetadataEdits(after.value, [{ kind: 'dates', updatedAt }], at)
 }
 
-/** A move to Trash records the text that this device saw, unless the device is alone in its group. A restore drops that record. */
+/**
+ * Adds a record of the text that this device saw to a move to Trash, so that a concurrent edit on another device can be noticed. A
+ * device that is alone in its group needs none. A restore drops the record.
+ */
 export function withTrashRecord(
   document: Document,
   edit: MetadataEdit,

@@ -1,4 +1,4 @@
-/** Replaces a passage that is named by its text. */
+/** Find and replace for scripts and assistants. The passage must occur exactly once in the note. */
 
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { type ApiError, failWith } from '../../requests/errors.ts'
@@ -61,7 +61,7 @@ function storedOffset(text: string, offset: number): number {
   return low
 }
 
-/** Also those that overlap: two of three equal lines name no single place. */
+/** Counts overlapping occurrences too: a search for two of three equal lines is ambiguous. */
 function occurrencesOf(find: string, text: string): readonly number[] {
   const starts: number[] = []
   let at = text.indexOf(find)

@@ -1,3 +1,4 @@
+/** Lets a write do its diff or merge in a thread. The user may type meanwhile, so the work is repeated if the text has changed. */
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'

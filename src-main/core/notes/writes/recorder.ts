@@ -25,7 +25,10 @@ export interface Recorder {
 /** `Recorder.record` for one connection. */
 export type RecordChange = (planned: NoteChange) => Result<Confirm>
 
-/** `repeat` answers if somebody else takes the id first, as by opening today's note. That note is then not the assistant's. */
+/**
+ * Records a note's creation, and then creates it. If somebody else takes the id first, as by opening today's note, `repeat` gives
+ * the response, and the note does not count as the assistant's.
+ */
 export async function createRecorded(
   documents: Documents,
   record: RecordChange,

@@ -1,3 +1,4 @@
+/** Applies replacements of text ranges to a document, as one pending change. */
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import { disjointEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
@@ -20,7 +21,7 @@ export function withTextEdits(document: Document, edits: readonly TextEdit[], at
   return pushed(document, { changes }, at)
 }
 
-/** The document's text, or a data note's cards. */
+/** The document's Markdown: its text, or the cards of a canvas. */
 export function markdownOfDocument(document: Document): string {
   return asMarkdown(dataKindOfDocument(document), document.text)
 }

@@ -1,4 +1,7 @@
-/** Edits that bring old text back. They are recorded, so that it stands once if another device has brought it back too [D7]. */
+/**
+ * Edits that bring old text back. Each is recorded in a field of the note, so that a merge keeps only one copy of the text if
+ * another device has restored it too [D7].
+ */
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { isIdle, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'

@@ -1,4 +1,7 @@
-/** Edits that Quire makes by itself after a rename. They are recorded, so that they yield to people's edits in a merge, and keep the note's date. */
+/**
+ * Edits that Quire makes by itself after a rename. They keep the note's date, and are recorded in one of its fields, so that a merge
+ * can let people's edits win over them.
+ */
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
@@ -9,8 +12,8 @@ import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
 
 /**
- * Each edit replaces a link's path, heading or label, or a tag's name. `renamed`: what the edits do to the `tags` property.
- * `step`: names the edits, which are made only if the note has not had that step.
+ * Each edit replaces a link's path, heading or label, or a tag's name. `renamed`: what the edits do to the `tags` property. `step`:
+ * an id for these edits. The note records it, so that a job that is resumed does not make them twice.
  */
 export function withRewrites(
   document: Document,

@@ -1,4 +1,7 @@
-/** Keeps a note's own tags and its `tags` property in sync. The device that makes an edit is responsible for that. */
+/**
+ * A note has tags in two places: its own list, and the `tags` property in its front matter. The device that edits one of them
+ * updates the other, with these functions.
+ */
 
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'

@@ -1,4 +1,4 @@
-/** Edits that name no revision, and so also work on a note with pending edits or after many changes. */
+/** Merging a text into a note, and appending one. These edits name no revision, so they work however much the note has changed. */
 
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { validateText } from '../../../../src-shared/notes/replicated/command-check.ts'
@@ -62,7 +62,10 @@ export function planMerge(
   return ok({ work: rebaseFile, args, length, finish })
 }
 
-/** Lists a conflict for review, as for an offline edit. `baseRev`: the revision that has the merge's base text; null: none is known. */
+/**
+ * Returns the last step of a merge, which adds its result to the document, with a conflict record if needed. `baseRev`: the revision
+ * that has the merge's base text; null: none is known.
+ */
 export function pushingMerge(baseRev: number | null) {
   return (document: Document, { changes, conflicting }: RebasedFile, at: string): Edited => {
     if (conflicting === null) return pushed(document, { changes }, at)

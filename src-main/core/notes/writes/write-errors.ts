@@ -1,3 +1,4 @@
+/** The errors of a write, and the response for each way in which its commands can end. */
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -30,7 +31,7 @@ export const unreadable: ApiError = userError(
   message('note.unreadable', 'Couldn’t read this note from the disk. Nothing was changed.'),
 )
 
-/** `fate` null: the group has not decided yet. */
+/** A null `outcome` means that the commands are saved here, but were not applied within the caller's wait. */
 export function writeResult(document: Document, fate: Fate | null): Outcome<Written, ApiError> {
   const { noteId: id, note } = document
   if (fate === null) return ok({ state: 'saved', id, rev: note?.rev ?? 0 })

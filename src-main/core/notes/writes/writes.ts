@@ -44,11 +44,11 @@ export interface WritesPorts {
   amend?(before: Document, after: Document, at: string): Document
   /** Called before notes are created. Its result gets their ids once they are saved, and queues the repair of links. */
   watchCreation?(): Created
-  /** That repair leaves the notes outside these alone. */
+  /** The repair of links changes only notes in these notebooks. */
   readonly notebooks?: NotebookLimit
-  /** For the writes of an assistant. */
+  /** Set for an assistant, whose changes are recorded before they are made, so that the user can undo them. */
   readonly record?: RecordChange | undefined
-  /** A permanent deletion is saved here. */
+  /** Called when a permanent deletion is durable in the outbox. */
   purged?(): void
 }
 
@@ -194,12 +194,12 @@ export class Writes {
     })
   }
 
-  /** Any edit, as it is: `amend` adds nothing to it. */
+  /** Makes exactly this edit, without the additions of the port `amend`. */
   change(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, edit, (_before, after) => after)
   }
 
-  /** Any edit, with what `amend` adds to it. */
+  /** Makes this edit, together with the additions of the port `amend`. */
   changeAmended(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, edit)
   }
@@ -227,6 +227,10 @@ export class Writes {
     })
   }
 
+  /**
+   * Makes one edit under the note's write lock. The user may type during any wait, for a thread or for an assistant's record, so the
+   * loop then starts again from the current document.
+   */
   async #edit(id: NoteId, wait: Wait, change: Edit, amend = this.#amending()): Promise<Result> {
     const { documents, clock, record } = this.#ports
     let recorded: { readonly at: string; readonly confirm: Confirm } | undefined
@@ -275,6 +279,7 @@ export class Writes {
     }
   }
 
+  /** Makes the requesting window the author of the new steps, so that they enter its undo history. */
   #signed(before: Document, after: Document): Document {
     const { by } = this.#ports
     const first = after.steps.length - (after.version - before.version)
@@ -283,10 +288,11 @@ export class Writes {
     return { ...after, steps }
   }
 
+  /** Saves the edited document, and waits up to `wait.ms` for the group to apply it. */
   async #submit(open: OpenNote, document: Document, wait: Wait): Promise<Result> {
     const { documents } = this.#ports
     const isSame = document.pending === open.document.pending && document.note !== null
-    // A write that repeats a pending one waits for it: the group does not have it yet.
+    // The write changes nothing. If commands are pending it still waits for them, because it may be a retry of one.
     if (isSame && document.pending.commands.length === 0) {
       documents.release(open)
       const { noteId: id, note } = document

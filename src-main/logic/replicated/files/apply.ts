@@ -1,3 +1,4 @@
+/** The replicated state machine for attachments. Its table maps each name to a content hash; the bytes travel outside the log. */
 import type {
   AddFiles,
   FileCommand,
@@ -47,6 +48,7 @@ function add(table: FileTable, { files, client, at }: AddFiles, index: number): 
   return { kind: 'applied', index, changed: [...changed.values()] }
 }
 
+/** Gives a name new content, if its record is still the one that the proposer saw. The old content gets the name `former`. */
 function replace(table: FileTable, command: ReplaceFile, index: number): FileResult {
   const { file, base, former, client, at } = command
   const error = validateFile(file)

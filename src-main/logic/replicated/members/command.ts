@@ -1,3 +1,4 @@
+/** The commands that change a device's record in the replicated member table, and their results. table.ts applies them. */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { MaxVoters } from '../../../../src-shared/members/member.ts'
 

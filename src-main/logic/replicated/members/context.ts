@@ -1,3 +1,4 @@
+/** Raft's configuration changes name only ids. A device's name, addresses and key fingerprint (`pin`) travel in their context. */
 import { joined } from '../../../../src-shared/base/bytes.ts'
 import { type DeviceId, isDeviceId } from '../../../../src-shared/base/ids.ts'
 import { readJson, writeJson } from '../../../../src-shared/base/json.ts'
