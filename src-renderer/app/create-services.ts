@@ -10,7 +10,7 @@ import { preserveUnsentEdits } from '../session/edit-recovery.ts'
 import { createPresence, providePresence } from '../session/presence-store.ts'
 import { createSessions } from '../session/sessions.ts'
 import { editStorageIn } from '../session/stored-edits.ts'
-import { followUnconfirmed, nothingUnsent, provideUnconfirmed } from '../session/unconfirmed.ts'
+import { followUnconfirmed, provideUnconfirmed, whenAllDurable } from '../session/unconfirmed.ts'
 import { createNotices, provideNotices } from '../ui/announce.ts'
 import { createDialogs, provideDialogs } from '../ui/dialogs.tsx'
 import type { Provider } from '../ui/service.ts'
@@ -52,7 +52,7 @@ export function createServices(bridge: WindowBridge): Services {
     backup,
     whenSaved: (note) => {
       const edited = sessions.unconfirmed().filter(({ id }) => note === null || id === note)
-      return Promise.all(edited.map(nothingUnsent))
+      return Promise.all(edited.map(whenAllDurable))
     },
   })
   const base = { bridge, status, notices, sessions, drafts, additions, store, browse, selection }

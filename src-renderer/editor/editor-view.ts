@@ -42,7 +42,7 @@ export function showEditor(
   session.attach(view)
   restoreCursor(view, stored)
   const onCompositionEnd = (): void => {
-    setTimeout(() => session.compositionEnded(), afterCompositionMs)
+    setTimeout(() => session.onCompositionEnd(), afterCompositionMs)
   }
   view.contentDOM.addEventListener('compositionend', onCompositionEnd)
   view.contentDOM.addEventListener('focus', onMove)

@@ -16,9 +16,8 @@ import {
 } from '@codemirror/state'
 import type { StepConflict } from '../../src-shared/ipc/steps.ts'
 import { wholeLineInsertions } from '../../src-shared/merging/line-order.ts'
-import { mapOnce } from './equal-steps.ts'
+import { mapOnce, mergeOnce } from './concurrent-steps.ts'
 import { dataKindOfState } from './note-of.ts'
-import { mergeOnce } from './scene-steps.ts'
 import { recordUndoGroup } from './undo-groups.ts'
 
 interface Step {

@@ -40,20 +40,20 @@ export function textOf(text: string): Text {
 }
 
 export function lineEndOf(text: string): string {
-  return hasOldEnds(text) ? '\r' : '\n'
+  return hasCrLineEnds(text) ? '\r' : '\n'
 }
 
 /** Old files end their lines with a carriage return alone. */
-export function hasOldEnds(text: string): boolean {
+export function hasCrLineEnds(text: string): boolean {
   return !text.includes('\n') && text.includes('\r')
 }
 
 /** Converts changes to a text with CR line ends into the editor's form. */
-export function fromOldEnds(changes: Changes): Changes {
+export function fromCrLineEnds(changes: Changes): Changes {
   return withLines(changes, (lines) => lines.flatMap((line) => line.split('\r')))
 }
 
-export function toOldEnds(changes: Changes): Changes {
+export function toCrLineEnds(changes: Changes): Changes {
   return withLines(changes, (lines) => [lines.join('\r')])
 }
 

@@ -16,7 +16,7 @@ import type { NoteSession } from './session.ts'
 import { randomHex, type Sessions } from './sessions.ts'
 import { decodeSteps } from './step-codec.ts'
 import type { EditStorage, StoredEdits } from './stored-edits.ts'
-import { ageOf, nothingUnsent } from './unconfirmed.ts'
+import { ageOf, whenAllDurable } from './unconfirmed.ts'
 
 /** Edits that stay unconfirmed this long are written to the tab's storage. Also the polling interval, in ms. */
 const saveAfterMs = 400
@@ -29,7 +29,7 @@ export interface EditRecovery {
 }
 
 /** The values that stay the same each time that one session's edits are stored. */
-type Marks = Pick<StoredEdits, 'rescue' | 'order'>
+type StoredIdentity = Pick<StoredEdits, 'rescue' | 'order'>
 
 interface Ports {
   readonly bridge: WindowBridge
@@ -48,7 +48,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   const { bridge, sessions, editStorage, status, notices } = ports
   const otherDevice = createStore<string | null>(null)
   /** By author id, for the sessions whose stored edits this page is responsible for. */
-  const marks = new Map<string, Marks>()
+  const identities = new Map<string, StoredIdentity>()
   let lastOrder = 0
   const rescuing = new Set<NoteSession>()
   let isDue = false
@@ -56,9 +56,9 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   let install: string | null = null
 
   const showAction = (id: NoteId): NoticeAction => ({ label: t('Show'), run: () => ports.open(id) })
-  const marksOf = (author: string): Marks => {
-    const own = marks.get(author) ?? { rescue: randomHex(16), order: ++lastOrder }
-    marks.set(author, own)
+  const identityOf = (author: string): StoredIdentity => {
+    const own = identities.get(author) ?? { rescue: randomHex(16), order: ++lastOrder }
+    identities.set(author, own)
     return own
   }
   const save = (olderThanMs: number): boolean => {
@@ -70,12 +70,12 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
       const edits = ageOf(session) < olderThanMs ? null : session.unsentEdits
       if (edits === null) continue
       const device = status.get()?.device.name ?? ''
-      if (!editStorage.save({ ...edits, ...marksOf(edits.author), install, device }))
+      if (!editStorage.save({ ...edits, ...identityOf(edits.author), install, device }))
         isAllSaved = false
     }
-    for (const author of [...marks.keys()]) {
+    for (const author of [...identities.keys()]) {
       if (held.has(author)) continue
-      marks.delete(author)
+      identities.delete(author)
       editStorage.drop(author)
     }
     return isAllSaved
@@ -84,7 +84,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     isDue = false
     save(saveAfterMs)
     for (const session of sessions.unconfirmed()) void rescue(session)
-    if (sessions.unsent.get() > 0 || marks.size > 0) schedulePoll()
+    if (sessions.unsent.get() > 0 || identities.size > 0) schedulePoll()
   }
   const schedulePoll = (): void => {
     if (!isDue) setTimeout(poll, saveAfterMs)
@@ -92,7 +92,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   }
   sessions.unsent.subscribe(() => {
     // Drop confirmed edits from the storage at once: a phone may end the page before the next poll, and they would be resent.
-    if (sessions.unsent.get() === 0 && marks.size > 0) save(saveAfterMs)
+    if (sessions.unsent.get() === 0 && identities.size > 0) save(saveAfterMs)
     schedulePoll()
   })
 
@@ -100,7 +100,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   const rescue = async (session: NoteSession): Promise<void> => {
     if (session.status.get().phase !== 'gone' || rescuing.has(session)) return
     rescuing.add(session)
-    const id = marksOf(session.author).rescue
+    const id = identityOf(session.author).rescue
     try {
       const made = await bridge.call('notes/create', { id, ...copyOfSession(session) })
       if (!made.ok) return
@@ -118,7 +118,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   }
 
   /** Later edits of a note wait for the earlier ones, unless a healthy device rejects those, which it may do forever. */
-  const makesWay = (session: NoteSession): boolean => {
+  const mayResendNext = (session: NoteSession): boolean => {
     const { unsent, problem } = session.status.get()
     const steps = unsent - (session.title.get() === null ? 0 : 1)
     return steps <= 0 || (problem !== null && status.get()?.trouble === null)
@@ -126,14 +126,14 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   /** Resends the stored edits of one note in order, so that texts that were typed at the same position keep their order. */
   const resend = async ([edits, ...later]: readonly StoredEdits[]): Promise<void> => {
     if (edits === undefined) return
-    marks.set(edits.author, { rescue: edits.rescue, order: edits.order })
+    identities.set(edits.author, { rescue: edits.rescue, order: edits.order })
     const session = sessions.restore(edits)
     when(
       session.status,
-      () => makesWay(session),
+      () => mayResendNext(session),
       () => void resend(later),
     )
-    await nothingUnsent(session)
+    await whenAllDurable(session)
     if (session.status.get().phase === 'gone') return
     notices.notify(t('Your unsaved changes were recovered and saved.'), showAction(edits.note), [
       edits.note,

@@ -15,20 +15,20 @@ import { takeOver } from './shared-history.ts'
 /** Starts undoing the action. False: it was undone already, so Undo goes on to the step before it. */
 export type OutsideStep = () => boolean
 
-const made = StateEffect.define<OutsideStep>()
+const stepAdded = StateEffect.define<OutsideStep>()
 /** The effect of undoing the step. It has no inverse, because the action cannot be redone. */
-const reached = StateEffect.define<OutsideStep>()
+const stepUndone = StateEffect.define<OutsideStep>()
 
 export const outsideSteps: Extension = invertedEffects.of(({ effects }) =>
-  effects.filter((effect) => effect.is(made)).map(({ value }) => reached.of(value)),
+  effects.filter((effect) => effect.is(stepAdded)).map(({ value }) => stepUndone.of(value)),
 )
 
 export function recordOutsideStep(state: EditorState, step: OutsideStep): Transaction {
-  return state.update({ effects: made.of(step), annotations: isolateHistory.of('full') })
+  return state.update({ effects: stepAdded.of(step), annotations: isolateHistory.of('full') })
 }
 
 export function outsideStepOf(undoing: Transaction | undefined): OutsideStep | undefined {
-  return undoing?.effects.find((effect) => effect.is(reached))?.value
+  return undoing?.effects.find((effect) => effect.is(stepUndone))?.value
 }
 
 /**
@@ -40,21 +40,21 @@ export function rewindHistory(
   step: OutsideStep,
   before: EditorState,
 ): Transaction {
-  if (outsideStepOf(trial(undo, state)) !== step) return state.update()
+  if (outsideStepOf(dryRun(undo, state)) !== step) return state.update()
   let rewound = state.update({ effects: takeOver(state, before) }).state
   let redone = 0
-  for (let next = trial(redo, state); next !== undefined; next = trial(redo, next.state)) {
+  for (let next = dryRun(redo, state); next !== undefined; next = dryRun(redo, next.state)) {
     const { changes, effects } = next
     const annotations = isolateHistory.of('full')
     rewound = rewound.update({ changes, effects, annotations, filter: false }).state
     redone += 1
   }
-  for (; redone > 0; redone -= 1) rewound = trial(undo, rewound)?.state ?? rewound
+  for (; redone > 0; redone -= 1) rewound = dryRun(undo, rewound)?.state ?? rewound
   return state.update({ effects: takeOver(state, rewound) })
 }
 
 /** What the command would dispatch. */
-function trial(command: StateCommand, state: EditorState): Transaction | undefined {
+function dryRun(command: StateCommand, state: EditorState): Transaction | undefined {
   const transactions: Transaction[] = []
   command({ state, dispatch: (transaction) => transactions.push(transaction) })
   return transactions[0]

@@ -68,7 +68,7 @@ export class NoteSession {
   }
 
   /** Rebuilds a session after a reload. `ports` must have the original author id. */
-  static restored(ports: SessionPorts, edits: UnsentEdits): NoteSession {
+  static restore(ports: SessionPorts, edits: UnsentEdits): NoteSession {
     const session = new NoteSession(ports, edits.isDraft ? null : edits.note)
     session.#restore(edits)
     return session
@@ -128,7 +128,7 @@ export class NoteSession {
   /** The text with its original line ends. */
   get text(): string {
     const text = this.#document.state.doc.toString()
-    return this.#document.hasOldEnds ? text.replaceAll('\n', '\r') : text
+    return this.#document.hasCrLineEnds ? text.replaceAll('\n', '\r') : text
   }
 
   get version(): number {
@@ -145,7 +145,7 @@ export class NoteSession {
 
   detach(): void {
     this.#document.view = null
-    this.compositionEnded()
+    this.onCompositionEnd()
   }
 
   /** Called after the view has applied the transactions; `state` is the result. */
@@ -182,8 +182,8 @@ export class NoteSession {
   }
 
   /** Applies the steps that were held back during IME composition. */
-  compositionEnded(): void {
-    this.#sync.release()
+  onCompositionEnd(): void {
+    this.#sync.applyHeld()
     void this.#sync.push()
   }
 
@@ -249,8 +249,8 @@ export class NoteSession {
     if (this.#id !== null) await this.#sync.openEarly(this.#id)
   }
 
-  purged(): void {
-    this.#sync.purged()
+  onPurged(): void {
+    this.#sync.onPurged()
   }
 
   async #becomeNote(): Promise<void> {

@@ -67,7 +67,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
     after,
     created,
   })
-  const counted = (session: NoteSession): NoteSession => {
+  const trackUnsent = (session: NoteSession): NoteSession => {
     session.status.subscribe(count)
     return session
   }
@@ -111,7 +111,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
       cache(id, known)
       return known
     }
-    const session = counted(new NoteSession(ports(), id))
+    const session = trackUnsent(new NoteSession(ports(), id))
     cache(id, session)
     connect(session)
     return session
@@ -148,7 +148,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
       return { session, release: () => void held.splice(held.indexOf(session), 1) }
     },
     second: (id) => {
-      const session = counted(new NoteSession(ports(), id))
+      const session = trackUnsent(new NoteSession(ports(), id))
       uncached.add(session)
       connect(session)
       return session
@@ -166,7 +166,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
         cache(id, session)
         created(id)
       }
-      const session = counted(new NoteSession(ports(onCreated), null))
+      const session = trackUnsent(new NoteSession(ports(onCreated), null))
       uncached.add(session)
       return session
     },
@@ -174,7 +174,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
       const { author, note } = edits
       // Its steps are from before the reload, and so no part of the undo history.
       const own = { ...ports(), author, draftId: note, extensions }
-      const session = counted(NoteSession.restored(own, edits))
+      const session = trackUnsent(NoteSession.restore(own, edits))
       uncached.add(session)
       count()
       void session.resume()
@@ -182,7 +182,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
     },
     purged: (ids) => {
       for (const session of all()) {
-        if (session.id !== null && ids.includes(session.id)) session.purged()
+        if (session.id !== null && ids.includes(session.id)) session.onPurged()
       }
     },
   }

@@ -8,7 +8,7 @@ import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import type { OpenedNote, StepBatch } from '../../src-shared/ipc/contract.ts'
 import { unlessLost } from '../bridge/bridge.ts'
 import type { Store } from '../ui/store.ts'
-import { hasOldEnds, textOf } from './difference.ts'
+import { hasCrLineEnds, textOf } from './difference.ts'
 import { firstState } from './first-state.ts'
 import { pushEnds } from './resynchronize.ts'
 import { isDeleted, type SessionPorts, type SessionStatus } from './session-ports.ts'
@@ -42,9 +42,9 @@ export class StepSync {
   #early: { readonly text: string; readonly doc: Text } | null = null
   /** Received batches that cannot be applied yet; see `#mustHold`. */
   #held: StepBatch[] = []
-  #pushing = false
+  #isPushing = false
   #isPurgedDuringPush = false
-  #resuming = false
+  #isResuming = false
   /** Counts calls of `resume`. One that comes while a long text is being opened may mean a new connection. */
   #resumes = 0
   #cancelRetry: (() => void) | null = null
@@ -67,16 +67,16 @@ export class StepSync {
   /** Opens the note, catches up and pushes. False if another call is doing that, or the note was deleted. */
   async resume(id: NoteId): Promise<boolean> {
     this.#resumes++
-    if (this.#resuming || this.#isDeleted) return false
-    this.#resuming = true
+    if (this.#isResuming || this.#isDeleted) return false
+    this.#isResuming = true
     try {
       await this.#open(id)
     } catch (error) {
       unlessLost(error) // the next connection resumes again
     } finally {
-      this.#resuming = false
+      this.#isResuming = false
     }
-    this.release()
+    this.applyHeld()
     await this.push()
     return true
   }
@@ -106,8 +106,8 @@ export class StepSync {
   }
 
   /** Applies the batches that were held back, unless they must still wait. */
-  release(): void {
-    if (this.#resuming) return
+  applyHeld(): void {
+    if (this.#isResuming) return
     const held = this.#held
     this.#held = []
     for (const batch of held) this.receive(batch)
@@ -116,7 +116,7 @@ export class StepSync {
   /** One push at a time; edits made meanwhile go into the next push. */
   async push(): Promise<void> {
     const { id } = this.#session
-    if (id === null || this.#pushing || this.#resuming || this.#held.length > 0) return
+    if (id === null || this.#isPushing || this.#isResuming || this.#held.length > 0) return
     if (this.#status.get().phase !== 'open' || this.#cancelRetry !== null) return
     const steps = this.#document.stepsToPush()
     if (steps.length === 0) return
@@ -126,14 +126,14 @@ export class StepSync {
       steps,
       ...this.#document.conflictToPush(),
     }
-    this.#pushing = true
+    this.#isPushing = true
     this.inDoubtCount = steps.length
     this.typedSincePush = null
     try {
       const response = await this.#ports.call('notes/push', push)
       this.inDoubtCount = 0
       if (response.ok) this.#status.merge({ since: this.typedSincePush })
-      this.release()
+      this.applyHeld()
       if (response.ok) {
         this.#status.merge({ problem: null })
         this.receive(push) // unless the event came first
@@ -145,14 +145,14 @@ export class StepSync {
     } catch (error) {
       return unlessLost(error) // the steps are kept; the next connection resumes
     } finally {
-      this.#pushing = false
-      if (this.#isPurgedDuringPush) this.purged()
+      this.#isPushing = false
+      if (this.#isPurgedDuringPush) this.onPurged()
     }
     await this.push()
   }
 
   onRejected(error: CallError): void {
-    if (error.kind === 'not-found') return this.purged()
+    if (error.kind === 'not-found') return this.onPurged()
     this.#status.merge({ problem: errorText(error) })
     this.#cancelRetry ??= this.#ports.after(rejectedRetryMs, () => {
       this.#cancelRetry = null
@@ -164,9 +164,9 @@ export class StepSync {
    * Marks the note as permanently deleted. If a push is in flight, this waits for its response: the device rescues the steps that it
    * has accepted, and the window must not rescue them a second time.
    */
-  purged(): void {
-    this.#isPurgedDuringPush = this.#pushing
-    if (this.#pushing) return
+  onPurged(): void {
+    this.#isPurgedDuringPush = this.#isPushing
+    if (this.#isPushing) return
     this.#cancelRetry?.()
     this.#status.merge({ phase: this.#isOpening ? 'missing' : 'gone' })
   }
@@ -195,14 +195,14 @@ export class StepSync {
   }
 
   #load(text: string, state: EditorState): void {
-    this.#document.hasOldEnds = hasOldEnds(text)
+    this.#document.hasCrLineEnds = hasCrLineEnds(text)
     this.#document.reset(state)
   }
 
   /** Brings a text that is shown already up to date: by the missed steps if the main process still has them, else by a diff. */
   async #catchUp(opened: OpenedNote): Promise<void> {
     const document = this.#document
-    document.hasOldEnds = hasOldEnds(opened.text)
+    document.hasCrLineEnds = hasCrLineEnds(opened.text)
     const { id } = opened.summary
     const missed =
       opened.epoch === document.epoch
@@ -257,7 +257,7 @@ export class StepSync {
    * the main process broadcasts steps before they are durable.
    */
   #mustHold(batch: StepBatch): boolean {
-    if (this.#resuming || this.#held.length > 0 || this.#isOpening) return true
+    if (this.#isResuming || this.#held.length > 0 || this.#isOpening) return true
     const isRemote = batch.steps.some((step) => step.author !== this.#ports.author)
     return isRemote ? this.#document.view?.composing === true : this.inDoubtCount > 0
   }

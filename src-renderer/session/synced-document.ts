@@ -4,7 +4,7 @@ import type { StepBatch } from '../../src-shared/ipc/contract.ts'
 import type { Changes } from '../../src-shared/notes/replicated/splice.ts'
 import { createStore } from '../ui/store.ts'
 import { confirmSteps, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
-import { fromOldEnds, toOldEnds } from './difference.ts'
+import { fromCrLineEnds, toCrLineEnds } from './difference.ts'
 import { pushStepsMax, resynchronize } from './resynchronize.ts'
 import type { ViewLike } from './session-ports.ts'
 import { decodeSteps, encodeSteps } from './step-codec.ts'
@@ -15,7 +15,7 @@ export class SyncedDocument {
   state: EditorState
   view: ViewLike | null = null
   /** The main process's text has CR line ends, so steps are converted in both directions. */
-  hasOldEnds = false
+  hasCrLineEnds = false
   /** Identifies the run of the main process that the version numbers belong to. */
   epoch: string | null = null
   /** The main process's text at our version: the screen without our unconfirmed steps. */
@@ -71,7 +71,7 @@ export class SyncedDocument {
       .slice(0, pushStepsMax)
       .map(({ author, changes }) => {
         const json = changes.toJSON() as Changes
-        return { author, changes: this.hasOldEnds ? toOldEnds(json) : json }
+        return { author, changes: this.hasCrLineEnds ? toCrLineEnds(json) : json }
       })
   }
 
@@ -88,7 +88,9 @@ export class SyncedDocument {
     const received = []
     let doc = this.#base
     for (const step of steps) {
-      const changes = ChangeSet.fromJSON(this.hasOldEnds ? fromOldEnds(step.changes) : step.changes)
+      const changes = ChangeSet.fromJSON(
+        this.hasCrLineEnds ? fromCrLineEnds(step.changes) : step.changes,
+      )
       if (changes.length !== doc.length) return false
       doc = changes.apply(doc)
       received.push({ author: step.author, changes })

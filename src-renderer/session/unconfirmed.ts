@@ -114,23 +114,23 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
       // Start saving the files now. That goes on while the browser asks the user whether to leave.
       for (const file of unsavedFiles()) void file.flush()
       if (additions.size > 0 || unsavedFiles().length > 0) return true
-      const isCut = bridge.connection.get().kind !== 'open'
+      const isDisconnected = bridge.connection.get().kind !== 'open'
       // Saving a draft to an existing note takes one request, which is in flight already and needs no response.
-      if (drafts.unconfirmed().some(({ note }) => isCut || note === null)) return true
-      return sessions.unconfirmed().some((session) => isCut || ageOf(session) >= unsavedMs)
+      if (drafts.unconfirmed().some(({ note }) => isDisconnected || note === null)) return true
+      return sessions.unconfirmed().some((session) => isDisconnected || ageOf(session) >= unsavedMs)
     },
     handOver: async () => {
       const deadline = new Promise((resolve) => setTimeout(resolve, unsavedMs))
       for (const file of unsavedFiles())
         if (file.isTyping) await Promise.race([file.flush(), deadline])
       drafts.commitAll()
-      for (const session of sessions.unconfirmed()) session.compositionEnded()
+      for (const session of sessions.unconfirmed()) session.onCompositionEnd()
       await Promise.race([
         Promise.allSettled([
           drafts.flush(),
           ...additions.keys(),
           ...unsavedFiles().map((file) => file.flush()),
-        ]).then(() => Promise.all(sessions.unconfirmed().map(nothingUnsent))),
+        ]).then(() => Promise.all(sessions.unconfirmed().map(whenAllDurable))),
         deadline,
       ])
       const left = sessions.unconfirmed()
@@ -146,7 +146,7 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
 }
 
 /** Resolves when all of the session's edits are durable. */
-export function nothingUnsent({ status }: NoteSession): Promise<void> {
+export function whenAllDurable({ status }: NoteSession): Promise<void> {
   return new Promise((resolve) => when(status, () => status.get().unsent === 0, resolve))
 }
 

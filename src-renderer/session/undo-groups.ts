@@ -58,7 +58,7 @@ export function undoGroupHistory(): Extension {
 }
 
 /** Records a transaction as an undo group, in an undo step of its own. */
-function grouped(before: Text, after: Text): TransactionSpec {
+function groupSpec(before: Text, after: Text): TransactionSpec {
   return { effects: undoGroup.of({ before, after }), annotations: isolateHistory.of('full') }
 }
 
@@ -74,7 +74,11 @@ export function asUndoGroup(
   scrollIntoView = true,
 ): Transaction {
   const changes = state.changes(spec)
-  return state.update({ changes, scrollIntoView, ...grouped(state.doc, changes.apply(state.doc)) })
+  return state.update({
+    changes,
+    scrollIntoView,
+    ...groupSpec(state.doc, changes.apply(state.doc)),
+  })
 }
 
 /** Records a change that the main process has already made at this window's request, so that it can be undone. `spec` applies it. */
@@ -83,14 +87,14 @@ export function recordUndoGroup(
   { before, after }: UndoGroup,
   spec: TransactionSpec = {},
 ): Transaction {
-  return state.update(spec, grouped(before, after))
+  return state.update(spec, groupSpec(before, after))
 }
 
 /** Wraps a command so that its changes form one undo group. */
 export function asOneUndoStep(command: StateCommand): StateCommand {
   return ({ state, dispatch }) => {
     const regroup = ({ changes, effects, newSelection: selection, newDoc }: Transaction): void => {
-      const group = changes.empty ? {} : grouped(state.doc, newDoc)
+      const group = changes.empty ? {} : groupSpec(state.doc, newDoc)
       dispatch(
         state.update(
           { changes, selection, scrollIntoView: true, ...group },
@@ -107,10 +111,10 @@ interface Target {
   dispatch(transactions: readonly Transaction[]): void
 }
 
-export const undoWithGroups = stepping(undo)
-export const redoWithGroups = stepping(redo)
+export const undoWithGroups = historyCommand(undo)
+export const redoWithGroups = historyCommand(redo)
 
-function stepping(step: StateCommand): (target: Target) => boolean {
+function historyCommand(step: StateCommand): (target: Target) => boolean {
   return (editor) => {
     if (editor.state.readOnly) return false
     const target = withHistory(editor)
@@ -119,7 +123,7 @@ function stepping(step: StateCommand): (target: Target) => boolean {
       dispatch: (transaction) => {
         const takeBack = outsideStepOf(transaction)
         if (takeBack?.()) return
-        target.dispatch(preservingRemoteEdits(transaction))
+        target.dispatch(preserveRemoteEdits(transaction))
         if (takeBack !== undefined) undoWithGroups(editor)
       },
     })
@@ -146,14 +150,14 @@ function withHistory(editor: Target): Target {
 }
 
 /** The undo or redo transaction, followed by a correction if others have edited the text since the group was made. */
-function preservingRemoteEdits(transaction: Transaction): readonly Transaction[] {
+function preserveRemoteEdits(transaction: Transaction): readonly Transaction[] {
   const known = transaction.effects.find((effect) => effect.is(undoGroup))
   if (known === undefined) return [transaction]
   const { before, after } = known.value as UndoGroup
   const now = transaction.startState.doc
   const target = now.eq(before)
     ? after
-    : merged(before, now, after, dataKindOfState(transaction.startState))
+    : mergeUndo(before, now, after, dataKindOfState(transaction.startState))
   if (transaction.newDoc.eq(target)) return [transaction]
   const rest = transaction.state.update({
     changes: difference(transaction.newDoc, target),
@@ -163,7 +167,7 @@ function preservingRemoteEdits(transaction: Transaction): readonly Transaction[]
 }
 
 /** `now` with the changes from `base` to `target`. */
-export function merged(base: Text, now: Text, target: Text, kind: DataKind | null): Text {
+export function mergeUndo(base: Text, now: Text, target: Text, kind: DataKind | null): Text {
   const current = now.toString()
   const undone = { before: target.toString(), after: base.toString() }
   const { before, after } = withConcurrentEdits(undone, current, kind)

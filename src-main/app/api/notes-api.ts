@@ -99,7 +99,7 @@ export class NotesApi {
   /** The ids of `all`, in its order. */
   async ids(option: DataNotesOption | null = null): Promise<readonly NoteId[]> {
     const { view } = await this.#ports.member()
-    return view.included(view.idsByAge(), option)
+    return view.filterByKind(view.idsByAge(), option)
   }
 
   /** As in `all`, for those of these notes that exist. */

@@ -118,7 +118,7 @@ export class WindowsApi {
 
   turnPresence(on: boolean): Presence {
     this.#ports.turnPresence(on)
-    this.#ports.current().presence.turned()
+    this.#ports.current().presence.onSettingChanged()
     return this.presence()
   }
 
@@ -126,7 +126,7 @@ export class WindowsApi {
     void this.#ports.member().then(({ documents, presence, links }) => {
       links.titles.closed(window)
       presence.report(window, null)
-      documents.windowClosed(window)
+      documents.closeAllFor(window)
     })
   }
 }

@@ -39,7 +39,10 @@ export class GuestLifecycle {
   /** An earlier run may have sent these edits without the space to record it, so no key or merge may change them [V26]. */
   async #sealFound(): Promise<void> {
     const { proposer, documents, conditions } = this.#parts
-    await conditions.until(() => [...proposer.pending].every(({ late }) => late === null), replayMs)
+    await conditions.until(
+      () => [...proposer.pending].every(({ deferredChanges }) => deferredChanges === null),
+      replayMs,
+    )
     await Promise.all([...proposer.pending].map((open) => documents.carried.seal(open)))
   }
 

@@ -28,7 +28,7 @@ export class Leadership {
       self.leaderId = leader
       options.log.info(`app: ${leader ?? 'nobody'} leads`)
       if (leader === null) replication.forget()
-      contact.led(leader !== null)
+      contact.setHasLeader(leader !== null)
       if (leader !== null && !comparison.isFirstDone) void comparison.compare()
       this.#updateMayPropose(true)
     }
@@ -83,7 +83,7 @@ export class Leadership {
     const { self, comparison, proposer } = this.#parts
     const isSure = comparison.isFirstDone || this.#parts.isAlone()
     const mayPropose = self.leaderId !== null && isSure && !isDifference(self.failure)
-    if (mayPropose !== self.mayPropose || isNewLeader) proposer.led(mayPropose)
+    if (mayPropose !== self.mayPropose || isNewLeader) proposer.setMayPropose(mayPropose)
     self.mayPropose = mayPropose
   }
 }

@@ -57,7 +57,7 @@ export class Lifecycle {
 
   woke(): void {
     const { contact, ticker, network } = this.#parts
-    contact.woke()
+    contact.onWake()
     ticker.wake()
     network.wake()
   }

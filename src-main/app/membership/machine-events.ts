@@ -25,7 +25,7 @@ export function machineEvents(
   return {
     applied: (applied, at) => emitApplied(applied, at, member, views),
     settled: () => {
-      member.documents.log.settle()
+      member.documents.log.finishBatch()
       member.renames.lateArrivals.tick()
       member.saver.changed()
       member.conditions.check()
@@ -44,9 +44,9 @@ export function machineEvents(
       member.history.replaced(notes)
       member.fetcher.scheduleScan(snapshotScanMs)
       member.attachments.rescueAll()
-      member.renames.lateArrivals.restored()
+      member.renames.lateArrivals.onRestored()
       member.renames.lateTexts.check()
-      member.documents.log.restored(isDifference(member.self.failure))
+      member.documents.log.onRestored(isDifference(member.self.failure))
       member.repair?.restored(metadata.index)
       member.network.membersChanged()
       member.files.store.reconcile(notes, metadata.index)
@@ -65,17 +65,17 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   const { events } = member.options
   const { outbox, store } = member.files
   const { attachments, documents, history } = member
-  outbox.applied({ index: at.index, term: at.term, reporterTerm: member.replica.term })
+  outbox.recordApplied({ index: at.index, term: at.term, reporterTerm: member.replica.term })
   events.entry?.(applied, at.index)
   if (applied.kind === 'rename') member.renames.lateTexts.check()
-  documents.log.applied(applied)
+  documents.log.onApplied(applied)
   if (applied.kind === 'device' || applied.kind === 'rename') events.status()
   if (applied.kind === 'files') attachments.onFilesApplied(applied.result)
   if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
   const { command, note, change } = applied
   const { noteId } = command
   const dataKind = note === null ? member.byIndex.dataKindOf(noteId) : dataKindOf(note.fields)
-  member.renames.lateArrivals.applied(command, at.index)
+  member.renames.lateArrivals.onApplied(command, at.index)
   if (note === null || command.kind === 'note.forget') member.saver.erase()
   if (note === null) {
     history.purged(noteId)

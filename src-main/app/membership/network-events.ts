@@ -34,7 +34,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     },
     onUnreachable: (id) => {
       member.replica.reportUnreachable(BigInt(id))
-      if (id === member.self.leaderId) member.proposer.lost()
+      if (id === member.self.leaderId) member.proposer.onMessageLost()
     },
     onStatus: (from, table) => {
       member.ticker.setPeerHeartbeat(table.heartbeatMs ?? 0, from === member.self.leaderId)

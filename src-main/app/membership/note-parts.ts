@@ -4,7 +4,7 @@ import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
 import type { NoteSource } from '../../core/note-files/note-outlines.ts'
 import { Carrier } from '../../core/notes/carrying/carrier.ts'
-import { waitOf } from '../../core/notes/carrying/carrier-rules.ts'
+import { parcelDelayOf } from '../../core/notes/carrying/carrier-rules.ts'
 import { Documents } from '../../core/notes/documents/documents.ts'
 import { KeptNotes } from '../../core/notes/documents/kept-notes.ts'
 import { longMerges } from '../../core/notes/documents/long-merges.ts'
@@ -55,7 +55,7 @@ export function createNoteParts(
     offload,
     isRemoved,
     failed: halt,
-    waitFor: (carried) => waitOf(selfId, peers.online(), carried),
+    parcelDelayMs: (carried) => parcelDelayOf(selfId, peers.online(), carried),
     propose: (entry) => replica.propose(entry),
     gate: new ProposalGate({ state, catchUp, isRenaming: () => renames.isRenaming }),
     blocked: (reason) => {
@@ -81,10 +81,10 @@ export function createNoteParts(
       changed: (id) => {
         parts.ticker.wake()
         edited(id)
-        presence.moved(id)
+        presence.onTextChanged(id)
       },
-      gaveUp: (id, reason) => log.warn(`app: note ${id}: ${reason}`),
-      notPurged: (note) => keptNotes.add(note),
+      onEditRejected: (id, reason) => log.warn(`app: note ${id}: ${reason}`),
+      onPurgeWithdrawn: (note) => keptNotes.add(note),
       awaitsRename: (document) => renames.mustPrecede(document),
     },
     Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),
@@ -179,7 +179,7 @@ export function createNoteParts(
   const source: NoteSource = {
     ids: () => [
       ...machine.state.notes.keys(),
-      ...Array.from(documents.uncreated(), ({ noteId }) => noteId),
+      ...Array.from(documents.pendingCreations(), ({ noteId }) => noteId),
     ],
     note: (id) => machine.state.notes.get(id),
     pending: (id) => documents.get(id)?.pending,

@@ -6,7 +6,7 @@ import { assert } from '../../../src-shared/base/assert.ts'
 import type { ConfState, Entry, Snapshot } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { Message } from '../raft/message.ts'
-import { decodedConfChange } from './conf-change.ts'
+import { confChangeOf } from './conf-change.ts'
 import type { Append } from './hard-state.ts'
 import type { LogWriter } from './log-writer.ts'
 import type { Node } from './node.ts'
@@ -92,7 +92,7 @@ export class Applier {
   }
 
   /** Waits until all queued batches are applied. The log writer is waiting for the caller, so a needed commit index is saved here. */
-  async #appliesAreDone(): Promise<void> {
+  async #drain(): Promise<void> {
     while (!this.#host.isStopped() && (this.#applying !== null || this.#applies.length > 0)) {
       const confChange = this.#nextConfChange()
       if (this.#applying === null && confChange > this.#host.writer.saved.commit)
@@ -110,7 +110,7 @@ export class Applier {
     const last = apply.entries.at(-1)
     if (last !== undefined) this.#moveApplied(last.index)
     this.#isAhead = false
-    this.#host.snapshots.applied(apply.entries)
+    this.#host.snapshots.onApplied(apply.entries)
     this.snapshotIfDue()
   }
 
@@ -127,7 +127,7 @@ export class Applier {
       }
       if (run.length > 0) await this.#ports.machine.apply(run)
       run = []
-      const change = decodedConfChange(entry)
+      const change = confChangeOf(entry)
       this.#confState = this.#host.node.applyConfChange(change, entry.index)
       await this.#ports.machine.applyConfChange(entry, change, this.#confState)
     }
@@ -143,7 +143,7 @@ export class Applier {
   async install(append: Append): Promise<void> {
     const { snapshot } = append
     assert(snapshot !== null, 'only an append with a snapshot is installed')
-    await this.#appliesAreDone()
+    await this.#drain()
     const replacing = this.#replaceState(append, snapshot)
     // Counts as an apply, so that a local snapshot requested meanwhile waits.
     this.#applying = replacing.catch(() => undefined)
@@ -165,7 +165,7 @@ export class Applier {
       staged === undefined ? await journal.openSnapshot() : await journal.installSnapshot(staged)
     const isExpected = reader !== null && reader.metadata.index === metadata.index
     assert(isExpected, 'raft accepts only a snapshot that has arrived whole')
-    this.#host.staged.installed(metadata.index)
+    this.#host.staged.onInstalled(metadata.index)
     await this.#host.writer.save([append])
     // Set before the restore: listeners to membership changes read the outgoing voters from it.
     this.#confState = metadata.confState
@@ -174,7 +174,7 @@ export class Applier {
     const applied = this.#storage.applySnapshot(snapshot)
     assert(applied.ok, 'an accepted snapshot is newer than the log')
     this.#storage.append(append.entries)
-    this.#host.snapshots.installed(metadata)
+    this.#host.snapshots.onInstalled(metadata)
     this.#moveApplied(metadata.index)
   }
 

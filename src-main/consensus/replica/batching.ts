@@ -17,7 +17,7 @@ interface Batch {
 }
 
 /** Keeps the order of the messages for each member. */
-export function batched(messages: readonly Message[]): readonly Message[] {
+export function batchMessages(messages: readonly Message[]): readonly Message[] {
   if (messages.length < 2) return messages
   const batches: Batch[] = []
   for (const message of messages) {
@@ -60,11 +60,11 @@ function continues(before: Message, next: Message): boolean {
  * Detects duplicate acknowledgements. After each commit the leader sends an empty append, and raft acknowledges the same entry
  * again: a quarter of all messages while one user types. Dropping them is safe, because raft tolerates message loss.
  */
-export class Repetitions {
+export class DuplicateAcks {
   #last: Message | null = null
 
   /** Whether the same acknowledgement was just sent. */
-  isOne(message: Message): boolean {
+  isDuplicate(message: Message): boolean {
     const last = this.#last
     this.#last = message
     if (last === null || message.type !== 'MsgAppResp') return false

@@ -4,7 +4,7 @@ import type { ConfChangeV2, Entry } from '../raft/entry.ts'
 import { decodeConfChange, decodeConfChangeV2 } from '../raft/wire/conf-change.ts'
 
 /** Decodes a committed configuration change as V2. A V2 entry without data leaves a joint configuration. */
-export function decodedConfChange(entry: Entry): ConfChangeV2 {
+export function confChangeOf(entry: Entry): ConfChangeV2 {
   const data = entry.data ?? new Uint8Array(0)
   const decode = entry.type === 'EntryConfChangeV2' ? decodeConfChangeV2 : decodeConfChange
   const decoded = decode(data)

@@ -5,7 +5,7 @@
 import type { HardState } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { Message } from '../raft/message.ts'
-import { batched } from './batching.ts'
+import { batchMessages } from './batching.ts'
 import { isTransient, type TransientFailure } from './failure.ts'
 import { type Append, hardStateOf, needsSync } from './hard-state.ts'
 import type { ReplicaPorts } from './options.ts'
@@ -90,8 +90,8 @@ export class LogWriter {
     if (this.#appending !== null || this.#appends.length === 0 || this.#host.isStopped()) return
     if (this.#retryIn > 0) return
     this.#appending = this.#appendAll()
-      .catch((error) => this.#appendFailed(error))
-      .finally(() => this.#appendDone())
+      .catch((error) => this.#onAppendFailed(error))
+      .finally(() => this.#onAppendDone())
   }
 
   /** Writes the queued appends with one fsync, then delivers their responses. */
@@ -151,8 +151,8 @@ export class LogWriter {
   #flushCommit(): void {
     if (this.#appending !== null || this.#retryIn > 0) return
     this.#appending = this.saveCommit(this.#unsavedCommit)
-      .catch((error) => this.#appendFailed(error))
-      .finally(() => this.#appendDone())
+      .catch((error) => this.#onAppendFailed(error))
+      .finally(() => this.#onAppendDone())
   }
 
   /** Saves only the commit index. It has the same restriction as `save`. */
@@ -166,7 +166,7 @@ export class LogWriter {
     this.#unblock()
   }
 
-  #appendDone(): void {
+  #onAppendDone(): void {
     this.#appending = null
     this.#host.idle()
     this.kick()
@@ -180,10 +180,10 @@ export class LogWriter {
 
   #settleAppends(batch: readonly Append[]): void {
     this.#unblock()
-    this.#host.written(batched(batch.flatMap(({ responses }) => responses)))
+    this.#host.written(batchMessages(batch.flatMap(({ responses }) => responses)))
   }
 
-  #appendFailed(error: unknown): void {
+  #onAppendFailed(error: unknown): void {
     if (!isTransient(error)) return this.#host.failed(error)
     const { failure } = error
     // The batch stays queued and unacknowledged, so raft sees only a slow disk. A leader transfers leadership.

@@ -41,7 +41,7 @@ export class Node {
   #leader: NodeId = nobody
   /** False while this member is not in the active configuration. */
   #mayPropose = true
-  #stopped = false
+  #isStopped = false
   #reader: ((next: IteratorResult<Ready>) => void) | null = null
 
   constructor(raw: RawNode, log: Log) {
@@ -51,7 +51,7 @@ export class Node {
 
   /** Called every 100 ms. Beyond `ticksWaitingMax` queued ticks, ticks are dropped with a warning. */
   tick(): void {
-    if (this.#stopped) return
+    if (this.#isStopped) return
     if (this.#ticks >= ticksWaitingMax) {
       this.#log.warn(`raft.node: ${this.#name()} A tick missed to fire. Node blocks too long!`)
       return
@@ -101,7 +101,7 @@ export class Node {
 
   /** Reports that the last Ready was processed (synchronous storage writes only). */
   advance(): void {
-    if (this.#stopped) return
+    if (this.#isStopped) return
     this.#raw.advance()
     this.#scheduleTurn()
   }
@@ -122,7 +122,7 @@ export class Node {
   }
 
   takeCommitted(committed: Committed): Taking {
-    if (this.#stopped) return 'ignored'
+    if (this.#isStopped) return 'ignored'
     this.#scheduleTurn()
     return this.#raw.takeCommitted(committed)
   }
@@ -133,7 +133,7 @@ export class Node {
 
   /** See RawNode. */
   setElectionTick(ticks: number): void {
-    if (!this.#stopped) this.#raw.setElectionTick(ticks)
+    if (!this.#isStopped) this.#raw.setElectionTick(ticks)
   }
 
   forgetLeader(): Outcome<void, NodeError> {
@@ -154,24 +154,24 @@ export class Node {
 
   /** Null after the node has stopped. */
   status(): RaftStatus | null {
-    return this.#stopped ? null : this.#raw.status()
+    return this.#isStopped ? null : this.#raw.status()
   }
 
   basicStatus(): BasicStatus | null {
-    return this.#stopped ? null : this.#raw.basicStatus()
+    return this.#isStopped ? null : this.#raw.basicStatus()
   }
 
   /** Fails waiting proposals with `stopped` and ends the stream. Idempotent. */
   stop(): void {
-    if (this.#stopped) return
-    this.#stopped = true
+    if (this.#isStopped) return
+    this.#isStopped = true
     for (const proposal of [...this.#waiting]) proposal.stop()
     this.#reader?.({ done: true, value: undefined })
     this.#reader = null
   }
 
   #do(call: () => Outcome<void, StepError>): Outcome<void, NodeError> {
-    if (this.#stopped) return fail({ kind: 'stopped' })
+    if (this.#isStopped) return fail({ kind: 'stopped' })
     const outcome = call()
     this.#scheduleTurn()
     return outcome
@@ -179,7 +179,7 @@ export class Node {
 
   #next(): Promise<IteratorResult<Ready>> {
     return new Promise((resolve) => {
-      if (this.#stopped) return resolve({ done: true, value: undefined })
+      if (this.#isStopped) return resolve({ done: true, value: undefined })
       this.#reader = resolve
       this.#scheduleTurn()
     })
@@ -187,7 +187,7 @@ export class Node {
 
   /** Everything that happens in this turn of the event loop ends up in one Ready. */
   #scheduleTurn(): void {
-    if (this.#isTurnScheduled || this.#stopped) return
+    if (this.#isTurnScheduled || this.#isStopped) return
     this.#isTurnScheduled = true
     queueMicrotask(() => {
       this.#isTurnScheduled = false
@@ -196,7 +196,7 @@ export class Node {
   }
 
   #turn(): void {
-    if (this.#stopped) return
+    if (this.#isStopped) return
     for (; this.#ticks > 0; this.#ticks--) this.#raw.tick()
     if (this.#reader === null || !this.#raw.hasReady()) return
     const ready = this.#raw.ready()
@@ -233,7 +233,7 @@ export class Node {
 
   #untilLeaderKnown(signal: AbortSignal | undefined): Promise<Outcome<void, NodeError>> {
     return new Promise((resolve) => {
-      if (this.#stopped) return resolve(fail({ kind: 'stopped' }))
+      if (this.#isStopped) return resolve(fail({ kind: 'stopped' }))
       if (signal?.aborted) return resolve(fail({ kind: 'cancelled' }))
       if (!this.#mayPropose) return resolve(fail({ kind: 'proposal-dropped' }))
       if (this.#leader !== nobody) return resolve(ok(undefined))

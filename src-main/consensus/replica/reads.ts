@@ -54,11 +54,11 @@ export class Reads {
     if (round === null || round.context !== context.join()) return
     this.#round = null
     this.#confirmed.push({ index, readers: round.readers })
-    this.applied(this.#applied)
+    this.onApplied(this.#applied)
     if (this.#waiting.length > 0) this.#begin()
   }
 
-  applied(index: number): void {
+  onApplied(index: number): void {
     this.#applied = index
     if (this.#confirmed.length === 0) return
     const due = this.#confirmed.filter((read) => read.index <= index)

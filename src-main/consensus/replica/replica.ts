@@ -22,7 +22,7 @@ import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'
 import type { Committed, Taking } from '../raft/take-committed.ts'
 import { Applier } from './applier.ts'
-import { batched, Repetitions } from './batching.ts'
+import { batchMessages, DuplicateAcks } from './batching.ts'
 import { LogWriter } from './log-writer.ts'
 import { Node, type NodeError } from './node.ts'
 import type { CommittedEntryId, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
@@ -42,12 +42,12 @@ export class Replica {
   readonly #snapshots: Snapshots
   readonly #writer: LogWriter
   readonly #applier: Applier
-  readonly #repetitions = new Repetitions()
+  readonly #duplicateAcks = new DuplicateAcks()
   readonly #staged = new StagedSnapshots((error) => this.#halt(error))
   /** Requests for votes wait here until their term is durable [R3]. */
   #voteRequests: Message[] = []
   #term: number
-  #stopped = false
+  #isStopped = false
   #isHolding = false
   /** A write has failed, and no successor was found for this leader yet. */
   #isHandOverDue = false
@@ -59,7 +59,7 @@ export class Replica {
     this.#ports = options.ports
     this.#events = options.events
     this.#writer = new LogWriter(options.ports.journal, options.storage, {
-      isStopped: () => this.#stopped,
+      isStopped: () => this.#isStopped,
       install: (append) => this.#applier.install(append),
       written: (responses) => {
         this.#sendVoteRequests()
@@ -87,16 +87,16 @@ export class Replica {
     })
     // The state may start ahead of the snapshot. Count those entries too, or each restart would postpone the next snapshot.
     const logged = entriesAfter(options.storage, options.storage.snapshotMetadata().index)
-    this.#snapshots.applied(logged.filter(({ index }) => index <= options.applied))
+    this.#snapshots.onApplied(logged.filter(({ index }) => index <= options.applied))
     this.#applier = new Applier(options, {
       node: this.#node,
       writer: this.#writer,
       snapshots: this.#snapshots,
       staged: this.#staged,
-      isStopped: () => this.#stopped,
+      isStopped: () => this.#isStopped,
       respond: (responses) => this.#respond(responses),
       advanced: (index) => {
-        this.#reads.applied(index)
+        this.#reads.onApplied(index)
         this.#events.changed()
       },
       failed: (error) => this.#halt(error),
@@ -115,7 +115,7 @@ export class Replica {
 
   /** 100 ms have passed. */
   tick(): void {
-    if (this.#stopped) return
+    if (this.#isStopped) return
     this.#node.tick()
     this.#reads.tick()
     this.#writer.tick()
@@ -128,7 +128,7 @@ export class Replica {
   /** The caller must have authenticated the sender. */
   receive(message: Message): void {
     if (this.#isHolding && message.type === 'MsgApp') return
-    if (message.type !== 'MsgApp') this.#repetitions.forget()
+    if (message.type !== 'MsgApp') this.#duplicateAcks.forget()
     const stepped = this.#node.step(message)
     if (!stepped.ok && stepped.error.kind !== 'stopped') {
       this.#ports.log.debug(`replica: rejected ${message.type}: ${stepped.error.kind}`)
@@ -223,7 +223,7 @@ export class Replica {
 
   /** See Reads.read. */
   read(ticksMax: number): Promise<Outcome<number, ReadError>> {
-    return this.#stopped ? Promise.resolve(fail({ kind: 'stopped' })) : this.#reads.read(ticksMax)
+    return this.#isStopped ? Promise.resolve(fail({ kind: 'stopped' })) : this.#reads.read(ticksMax)
   }
 
   campaign(): void {
@@ -280,7 +280,7 @@ export class Replica {
   async snapshotIfDue(): Promise<void> {
     await this.#snapshots.settled()
     while (this.#applier.applying !== null) await this.#applier.applying
-    if (!this.#stopped) this.#applier.snapshotIfDue()
+    if (!this.#isStopped) this.#applier.snapshotIfDue()
     await this.#snapshots.settled()
   }
 
@@ -291,8 +291,8 @@ export class Replica {
 
   /** Accepts no more work, and waits for running writes and applies. */
   async stop(): Promise<void> {
-    const isSound = !this.#stopped
-    this.#stopped = true
+    const isSound = !this.#isStopped
+    this.#isStopped = true
     this.#node.stop()
     this.#reads.stop()
     await Promise.allSettled([this.#running, this.#writer.writing, this.#applier.applying])
@@ -313,7 +313,7 @@ export class Replica {
 
   #route(ready: Ready): void {
     this.#term = ready.hardState?.term ?? this.#term
-    for (const message of batched(ready.messages)) {
+    for (const message of batchMessages(ready.messages)) {
       if (message.type === 'MsgStorageAppend') this.#writer.add(message)
       else if (message.type === 'MsgStorageApply') this.#applier.add(message)
       else if (message.type === 'MsgSnap') this.#snapshots.send(message)
@@ -362,14 +362,14 @@ export class Replica {
     if (self === undefined) return
     for (const response of responses) {
       if (response.to === self) this.#node.step(response)
-      else if (!this.#repetitions.isOne(response)) this.#ports.transport.send(response)
+      else if (!this.#duplicateAcks.isDuplicate(response)) this.#ports.transport.send(response)
     }
   }
 
   /** Stops permanently after a fatal error, because a stale state is better than a wrong one. */
   #halt(error: unknown): void {
-    if (this.#stopped) return
-    this.#stopped = true
+    if (this.#isStopped) return
+    this.#isStopped = true
     this.#node.stop()
     this.#reads.stop()
     this.#events.halted(error instanceof Error ? error : new Error(String(error)))

@@ -68,7 +68,7 @@ export class Snapshots {
     this.#lastIndex = options.storage.snapshotMetadata().index
   }
 
-  applied(entries: readonly Entry[]): void {
+  onApplied(entries: readonly Entry[]): void {
     this.#entriesSince += entries.length
     for (const entry of entries) this.#bytesSince += entry.data?.length ?? 0
   }
@@ -91,11 +91,11 @@ export class Snapshots {
   /** Takes one snapshot at a time. If another is due meanwhile, a later apply or tick starts it. */
   maybeTake(applied: number, confState: ConfState, machine: Machine): void {
     if (this.#taking !== null || !this.isDue) return
-    this.take(applied, confState, machine.freeze()).catch((error) => this.#notTaken(error))
+    this.take(applied, confState, machine.freeze()).catch((error) => this.#onFailure(error))
   }
 
   /** A full disk only delays compaction: the next due snapshot tries again. */
-  #notTaken(error: unknown): void {
+  #onFailure(error: unknown): void {
     if (!isTransient(error)) return this.#options.failed(error)
     this.#options.log.warn('replica: not enough disk space for a snapshot')
   }
@@ -122,7 +122,7 @@ export class Snapshots {
 
   async #write(metadata: SnapshotMetadata, state: FrozenState): Promise<void> {
     const { journal, storage } = this.#options
-    const releaseUpTo = this.#releasable(metadata.index)
+    const releaseUpTo = this.#compactionIndex(metadata.index)
     await journal.saveSnapshot(metadata, state, releaseUpTo)
     // A received snapshot may have been installed during the write. Then there is nothing to compact.
     if (metadata.index <= storage.snapshotMetadata().index) return
@@ -133,7 +133,7 @@ export class Snapshots {
   }
 
   /** Called after a received snapshot has replaced the state. */
-  installed(metadata: SnapshotMetadata): void {
+  onInstalled(metadata: SnapshotMetadata): void {
     this.#lastIndex = metadata.index
     this.#entriesSince = 0
     this.#bytesSince = 0
@@ -143,7 +143,7 @@ export class Snapshots {
   send(message: MessageOf<'MsgSnap'>): void {
     this.#send(message).catch((error) => {
       if (isTransient(error)) this.#options.report(message.to, false)
-      this.#notTaken(error)
+      this.#onFailure(error)
     })
   }
 
@@ -171,7 +171,7 @@ export class Snapshots {
   }
 
   /** The last index that may be compacted. The kept entries are bounded by count and by bytes. */
-  #releasable(index: number): number {
+  #compactionIndex(index: number): number {
     const { storage } = this.#options
     const { trailingEntries, trailingBytes } = this.#limits
     const first = Math.max(storage.firstIndex(), index - trailingEntries + 1)

@@ -21,7 +21,7 @@ export class StagedSnapshots {
     return this.#byIndex.get(index)
   }
 
-  installed(index: number): void {
+  onInstalled(index: number): void {
     this.#installed = index
     this.#byIndex.delete(index)
   }

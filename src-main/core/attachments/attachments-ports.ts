@@ -23,7 +23,7 @@ export interface AttachmentsPorts
   state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged' | 'format'>
   readonly documents: Pick<
     Documents,
-    'pending' | 'uncreated' | 'isGiven' | 'migrate' | 'whenDurable'
+    'pending' | 'pendingCreations' | 'isGiven' | 'migrate' | 'whenDurable'
   >
   writes(): Writes
   /** The committed texts of a note that this device holds, the newest first. */

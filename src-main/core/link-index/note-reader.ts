@@ -40,7 +40,7 @@ export interface NoteReader {
 
 export interface NoteReaderPorts {
   state(): NotesState
-  readonly documents: Pick<Documents, 'pending' | 'uncreated'>
+  readonly documents: Pick<Documents, 'pending' | 'pendingCreations'>
   readonly derived: DerivedCache
 }
 
@@ -60,7 +60,10 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
     )
   }
   return {
-    ids: () => [...state().notes.keys(), ...Array.from(documents.uncreated(), (d) => d.noteId)],
+    ids: () => [
+      ...state().notes.keys(),
+      ...Array.from(documents.pendingCreations(), (d) => d.noteId),
+    ],
     note: (id) => {
       const document = documents.pending(id)
       if (document !== null) return readDocument(document)

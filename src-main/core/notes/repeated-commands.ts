@@ -6,7 +6,7 @@ import { authorField } from '../../storage/history-files/authors.ts'
 /** The part of a command that needs no revision of the text. `isOpenThere`: whether a conflict is unresolved in the other log. */
 export function metadataCommands(
   command: NoteCommand,
-  isOpenThere: (receipt: number) => boolean,
+  isOpenThere: (conflictIndex: number) => boolean,
 ): NoteCommand[] {
   switch (command.kind) {
     case 'note.title':
@@ -17,11 +17,11 @@ export function metadataCommands(
     case 'note.set':
       return command.field === authorField ? [] : [command]
     default: {
-      const receipt = resolvedConflictOf(command)
-      if (receipt === null || !isOpenThere(receipt)) return []
+      const conflictIndex = resolvedConflictOf(command)
+      if (conflictIndex === null || !isOpenThere(conflictIndex)) return []
       const { noteId, client, seq, at } = command
       const as = command.kind === 'note.resolve' ? command.as : 'done'
-      return [{ kind: 'note.resolve', noteId, client, seq, at, receipt, as }]
+      return [{ kind: 'note.resolve', noteId, client, seq, at, receipt: conflictIndex, as }]
     }
   }
 }

@@ -1,5 +1,5 @@
 import { emptyConfState } from '../../consensus/raft/log/memory-storage.ts'
-import { decodedConfChange } from '../../consensus/replica/conf-change.ts'
+import { confChangeOf } from '../../consensus/replica/conf-change.ts'
 import type { Journal } from '../../consensus/replica/ports.ts'
 import { currentMembers } from '../../logic/replicated/members/table.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
@@ -19,7 +19,7 @@ export async function loadReadOnly(disk: Disk, machine: StateMachine): Promise<b
     const applying =
       entry.type === 'EntryNormal'
         ? machine.apply([entry])
-        : machine.applyConfChange(entry, decodedConfChange(entry), emptyConfState)
+        : machine.applyConfChange(entry, confChangeOf(entry), emptyConfState)
     if (machine.isWaiting) break // an entry in a newer format: nothing after it can be read
     await applying
   }

@@ -4,7 +4,7 @@ import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { type UndoResult, undoResults } from '../../../src-shared/ipc/assistants.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { withMetadataEdits, withTrashRecord } from '../../core/notes/writes/metadata-edit.ts'
-import { type Edit, type Edited, offloaded } from '../../core/notes/writes/planned-edit.ts'
+import { type Edit, type Edited, offloadEdit } from '../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../core/notes/writes/restoring.ts'
 import { isStepMade, withRecords } from '../../core/notes/writes/rewrites.ts'
 import { noSuchNote } from '../../core/requests/errors.ts'
@@ -57,7 +57,7 @@ export function undoEdit(record: NoteRecord, options: UndoOptions): Edit {
 }
 
 function firstUndo(record: NoteRecord, { offload, isAlone, history, report }: UndoOptions): Edit {
-  return offloaded(offload, (planned) => {
+  return offloadEdit(offload, (planned) => {
     const shown = contentIn(planned)
     if (shown === null) return fail(noSuchNote)
     const runs = runsOf(withoutUnmade(record, shown))

@@ -8,11 +8,7 @@ import { usualNames } from '../../../src-shared/daily/templates.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import type { WeekRule } from '../../../src-shared/time/weeks.ts'
-import {
-  keepingDate,
-  settingEdit,
-  withMetadataEdits,
-} from '../../core/notes/writes/metadata-edit.ts'
+import { keepDate, settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
@@ -92,7 +88,7 @@ function holding({ view }: DailyPorts, id: NoteId, { records, setting }: Periodi
     ...added.map(({ field, value }) => settingEdit({ field, value })),
     ...outdated.map(({ field }) => settingEdit({ field, value: null })),
   ]
-  return (document, at) => keepingDate(document, withMetadataEdits(document, edits, at), at)
+  return (document, at) => keepDate(document, withMetadataEdits(document, edits, at), at)
 }
 
 /** Called after a rename. If the new name is refused, the setting stays. */

@@ -53,7 +53,7 @@ export interface FileParts {
   readonly documents: Pick<Documents, 'get'>
   readonly texts: Pick<TextEviction, 'wholeIfReadable'>
   readonly derived: Pick<DerivedCache, 'texts'>
-  readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'included' | 'dataKind'>
+  readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'filterByKind' | 'dataKind'>
   readonly history: Pick<History, 'read'>
   readonly conditions: ConditionWaiter
 }
@@ -167,7 +167,7 @@ export class FileApi {
 
   async list({ note, unused, ...option }: ListFiles): Promise<readonly ListedFile[]> {
     const member = await this.#parts()
-    const ids = member.view.included(member.view.idsByAge(), option)
+    const ids = member.view.filterByKind(member.view.idsByAge(), option)
     const texts = linkingTexts(member, ids, (id) => homeIn(member, id))
     const mentions = await mentionsOf(member.attachments.records(), ids, texts)
     const onCanvases = await member.attachments.canvases.uses((id) => homeIn(member, id), option)

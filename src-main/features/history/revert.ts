@@ -8,7 +8,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { offloaded } from '../../core/notes/writes/planned-edit.ts'
+import { offloadEdit } from '../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../core/notes/writes/restoring.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
@@ -50,7 +50,7 @@ export async function revert(
 ): Promise<Outcome<Written, ApiError>> {
   const change = await historyView.change(id, range)
   if (!change.ok) return change
-  const edit = offloaded(offload, (document) =>
+  const edit = offloadEdit(offload, (document) =>
     ok({ ...planRevert(change.value, document), work: revertChange, finish: pushRestoration }),
   )
   return writes.changeAmended(id, edit, wait)

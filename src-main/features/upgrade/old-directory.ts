@@ -2,7 +2,7 @@
 import type { ClusterId, DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Entry } from '../../consensus/raft/entry.ts'
-import { decodedConfChange } from '../../consensus/replica/conf-change.ts'
+import { confChangeOf } from '../../consensus/replica/conf-change.ts'
 import { contextOf, memberChangeOf, noContext } from '../../core/state/change-context.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { applyNote } from '../../logic/replicated/apply.ts'
@@ -152,7 +152,7 @@ async function notesFrom(
 
 /** Keeps the devices' names for the history, and the removals, after which a device's commands were rejected. */
 function applyConfChange(state: NotesState, entry: Entry): void {
-  const change = decodedConfChange(entry)
+  const change = confChangeOf(entry)
   const context = contextOf(change)
   const members = memberChangeOf(change, state.members)
   applyMembers(state, members, context.ok ? context.value : noContext, entry.index)

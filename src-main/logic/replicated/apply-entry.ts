@@ -164,11 +164,11 @@ function applyPart(
   const { client } = part
   if (isTombstoned(state.members, client)) return { kind: 'part', client }
   const before = state.series.get(client)
-  const isSame = isOf(before, part)
-  if (!isSame && part.part !== 1) return missing(part)
+  const isSame = isSeriesOf(before, part)
+  if (!isSame && part.part !== 1) return skipPart(part)
   const storedParts = isSame ? before.parts.length : 0
   if (part.part <= storedParts) return { kind: 'part', client }
-  if (part.part > storedParts + 1) return missing(part)
+  if (part.part > storedParts + 1) return skipPart(part)
   const series = withPart(isSame ? before : null, part)
   if (part.part < part.of) {
     putSeries(state, client, series)
@@ -219,7 +219,7 @@ export function assemblyAt(
   if (decoded?.ok !== true || decoded.value.kind !== 'part') return null
   const { part } = decoded.value
   const before = state.series.get(part.client)
-  const isLast = isOf(before, part) && part.part === part.of && lacksOne(before)
+  const isLast = isSeriesOf(before, part) && part.part === part.of && lacksOne(before)
   return isLast ? assemblyFor(state, withPart(before, part), at) : null
 }
 
@@ -232,12 +232,12 @@ function assemblyFor(
   return { series, bytes: joined(parts), previous, index: at.index, term: at.term }
 }
 
-function isOf(series: Series | undefined, part: CommandPart): series is Series {
+function isSeriesOf(series: Series | undefined, part: CommandPart): series is Series {
   return series?.series === part.series && series.of === part.of
 }
 
 /** Ignores a part that follows a gap. The last part reports the series as torn, so that the command is proposed again. */
-function missing(part: CommandPart): Applied {
+function skipPart(part: CommandPart): Applied {
   const { client, noteId, seq } = part
   return part.part === part.of ? { kind: 'torn', client, noteId, seq } : { kind: 'part', client }
 }

@@ -112,30 +112,30 @@ function invalid(reason: string): Extract<Result, { readonly kind: 'invalid' }> 
 }
 
 function effectOf(note: Note | null, command: NoteCommand, at: LogPosition): Effect {
-  if (command.kind === 'note.create') return done(created(command, at))
+  if (command.kind === 'note.create') return done(createNote(command, at))
   assert(note !== null, 'only a creation meets no note')
   switch (command.kind) {
     case 'note.change':
       return changeText(note, command, at)
     case 'note.title':
-      return done(retitled(note, command, at))
+      return done(setTitle(note, command, at))
     case 'note.resolve':
       return resolve(note, command, at)
     case 'note.tags':
       return editTags(note, command, at)
     case 'note.set':
-      return done(counted(note, command, at, { fields: withField(note.fields, command) }))
+      return done(applyPatch(note, command, at, { fields: withField(note.fields, command) }))
     case 'note.dates':
-      return done(dated(note, command, at))
+      return done(setDates(note, command, at))
     case 'note.origin':
-      return done(counted(note, command, at, { origin: command.origin }))
+      return done(applyPatch(note, command, at, { origin: command.origin }))
     case 'note.forget': {
       const patch = forgetting(note, command)
-      return typeof patch === 'string' ? invalid(patch) : done(counted(note, command, at, patch))
+      return typeof patch === 'string' ? invalid(patch) : done(applyPatch(note, command, at, patch))
     }
     case 'note.trash':
     case 'note.restore':
-      return done(counted(note, command, at, { trashed: command.kind === 'note.trash' }))
+      return done(applyPatch(note, command, at, { trashed: command.kind === 'note.trash' }))
     case 'note.purge':
       return invalid('a permanent deletion cannot be applied as an edit')
   }
@@ -145,7 +145,7 @@ function done(note: Note): Effect {
   return { kind: 'done', note, change: null }
 }
 
-function created(command: CreateNote, at: LogPosition): Note {
+function createNote(command: CreateNote, at: LogPosition): Note {
   return {
     id: command.noteId,
     rev: 1,
@@ -203,7 +203,7 @@ function changeText(note: Note, command: ChangeNote, at: LogPosition): Effect {
 }
 
 /** Applies a metadata patch. A command that changes nothing only consumes its seq. */
-function counted(note: Note, command: NoteCommand, at: LogPosition, patch: Partial<Note>): Note {
+function applyPatch(note: Note, command: NoteCommand, at: LogPosition, patch: Partial<Note>): Note {
   const seqs = { ...note.seqs, [command.client]: lastOf(command, note.rev, at) }
   const isChanged = (Object.keys(patch) as (keyof Note)[]).some(
     (field) => field !== 'updatedAt' && patch[field] !== note[field],
@@ -213,24 +213,27 @@ function counted(note: Note, command: NoteCommand, at: LogPosition, patch: Parti
 }
 
 /** Overwriting a title that the command's author had not seen creates a conflict record. */
-function retitled(note: Note, command: SetTitle, at: LogPosition): Note {
+function setTitle(note: Note, command: SetTitle, at: LogPosition): Note {
   const { title, before, client } = command
   const patch = { title, updatedAt: command.at }
   const isSeen = note.title === before || note.title === title
-  if (isSeen || note.title === null) return counted(note, command, at, patch)
+  if (isSeen || note.title === null) return applyPatch(note, command, at, patch)
   const { rev, title: lost } = note
-  const receipt = { kind: 'title', rev, index: at.index, client, at: command.at, lost } as const
+  const conflict = { kind: 'title', rev, index: at.index, client, at: command.at, lost } as const
   const others = note.conflicts.filter(({ kind }) => kind !== 'title')
-  return counted(note, command, at, { ...patch, conflicts: bounded([...others, receipt]) })
+  return applyPatch(note, command, at, {
+    ...patch,
+    conflicts: trimConflicts([...others, conflict]),
+  })
 }
 
 function resolve(note: Note, command: ResolveConflict, at: LogPosition): Effect {
-  const receipt = conflictRecordOf(note, command)
-  if (receipt === undefined) return invalid(reviewedAlready)
-  const conflicts = note.conflicts.filter((each) => each !== receipt)
-  const isBack = receipt.kind === 'title' && command.as === 'theirs'
-  const title = isBack ? { title: receipt.lost, updatedAt: command.at } : {}
-  return done(counted(note, command, at, { conflicts, ...title }))
+  const conflict = conflictRecordOf(note, command)
+  if (conflict === undefined) return invalid(reviewedAlready)
+  const conflicts = note.conflicts.filter((each) => each !== conflict)
+  const restoresTitle = conflict.kind === 'title' && command.as === 'theirs'
+  const title = restoresTitle ? { title: conflict.lost, updatedAt: command.at } : {}
+  return done(applyPatch(note, command, at, { conflicts, ...title }))
 }
 
 function conflictRecordOf(note: Note, resolution: Resolution): ConflictRecord | undefined {
@@ -242,21 +245,21 @@ function conflictRecordsAfter(
   command: ChangeNote,
   at: LogPosition,
 ): readonly ConflictRecord[] {
-  const { receipt, resolves, client } = command
-  if (receipt === undefined && resolves === undefined) return note.conflicts
+  const { receipt: conflict, resolves, client } = command
+  if (conflict === undefined && resolves === undefined) return note.conflicts
   const open = note.conflicts.filter(({ index }) => index !== resolves?.receipt)
-  if (receipt === undefined) return open
+  if (conflict === undefined) return open
   const made = { rev: note.rev + 1, index: at.index, client, at: command.at }
-  return bounded([...open, { kind: 'text', ...made, ...receipt }])
+  return trimConflicts([...open, { kind: 'text', ...made, ...conflict }])
 }
 
 /** Drops the oldest conflicts until both limits hold. The merged edits stay in the text and the history. */
-function bounded(conflicts: readonly ConflictRecord[]): readonly ConflictRecord[] {
+function trimConflicts(conflicts: readonly ConflictRecord[]): readonly ConflictRecord[] {
   let length = 0
   let from = conflicts.length
   while (from > 0 && conflicts.length - from < conflictRecordsMax) {
-    const receipt = conflicts[from - 1] as ConflictRecord
-    length += receipt.kind === 'text' && receipt.changes !== null ? weightOf(receipt.changes) : 0
+    const conflict = conflicts[from - 1] as ConflictRecord
+    length += conflict.kind === 'text' && conflict.changes !== null ? weightOf(conflict.changes) : 0
     if (length > conflictRecordsLengthMax) break
     from--
   }
@@ -264,10 +267,10 @@ function bounded(conflicts: readonly ConflictRecord[]): readonly ConflictRecord[
 }
 
 /** Unlike in other commands, a change of `updatedAt` alone counts, and the command's own time is not used for it. */
-function dated(note: Note, command: DateNote, at: LogPosition): Note {
+function setDates(note: Note, command: DateNote, at: LogPosition): Note {
   const { createdAt = note.createdAt, updatedAt = note.updatedAt } = command
   const isChanged = createdAt !== note.createdAt || updatedAt !== note.updatedAt
-  const same = counted(note, command, at, {})
+  const same = applyPatch(note, command, at, {})
   if (!isChanged) return same
   const chain = chainAfter(note.chain, command, at)
   return { ...same, createdAt, updatedAt, index: at.index, chain }
@@ -277,8 +280,8 @@ function dated(note: Note, command: DateNote, at: LogPosition): Note {
 function editTags(note: Note, command: EditTags, at: LogPosition): Effect {
   const tags = editedTags(note.tags, command)
   if (tags.length > mergedTagsMax) return invalid('too many tags')
-  if (areSame(tags, note.tags)) return done(counted(note, command, at, {}))
-  return done(counted(note, command, at, { tags, updatedAt: command.at }))
+  if (areSame(tags, note.tags)) return done(applyPatch(note, command, at, {}))
+  return done(applyPatch(note, command, at, { tags, updatedAt: command.at }))
 }
 
 export function editedTags(

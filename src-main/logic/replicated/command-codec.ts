@@ -74,11 +74,11 @@ export function encodeCommand(
   command: Command,
 ): Outcome<readonly [Uint8Array, ...Uint8Array[]], { readonly kind: 'too-long' }> {
   const short = isShort(command) ? writeJson(commandToTuple(command)) : null
-  if (short !== null && short.length <= entryBytesMax) return ok([framed([short])])
+  if (short !== null && short.length <= entryBytesMax) return ok([format1Entry([short])])
   if (!isNoteCommand(command)) return fail({ kind: 'too-long' })
   const long = toLongForm(command)
   if (long.length > commandBytesMax) return fail({ kind: 'too-long' })
-  return ok(inParts(command, long))
+  return ok(splitIntoParts(command, long))
 }
 
 /** Converts an entry of format 1 to format 2, which adds the log index that its author had seen. */
@@ -98,7 +98,7 @@ export function inFormat4(entry: Uint8Array, seen: number): Uint8Array {
 
 export function encodeRename(command: RenameNames, seen: number): Uint8Array {
   const { id, client, at, what, from, to } = command
-  return inFormat2(framed([writeJson([renameMark, id, client, at, what, from, to])]), seen)
+  return inFormat2(format1Entry([writeJson([renameMark, id, client, at, what, from, to])]), seen)
 }
 
 export function encodeReplace(command: ReplaceFile): Uint8Array {
@@ -179,13 +179,13 @@ function isShort(command: Command): boolean {
   return length <= entryBytesMax
 }
 
-function inParts(command: NoteCommand, long: Uint8Array): [Uint8Array, ...Uint8Array[]] {
+function splitIntoParts(command: NoteCommand, long: Uint8Array): [Uint8Array, ...Uint8Array[]] {
   const { client, noteId, seq } = command
   const series = seriesOf(long)
   const of = Math.ceil(long.length / entryBytesMax)
   const entry = (part: number): Uint8Array => {
     const header = toUtf8(`P${JSON.stringify([client, noteId, seq, series, part, of])}\n`)
-    return framed([header, long.subarray((part - 1) * entryBytesMax, part * entryBytesMax)])
+    return format1Entry([header, long.subarray((part - 1) * entryBytesMax, part * entryBytesMax)])
   }
   return [entry(1), ...Array.from({ length: of - 1 }, (_, at) => entry(at + 2))]
 }
@@ -261,6 +261,6 @@ function withTexts(value: unknown, text: string): unknown {
   return at === text.length ? value.with(textIndex, sections) : null
 }
 
-function framed(chunks: readonly Uint8Array[]): Uint8Array {
+function format1Entry(chunks: readonly Uint8Array[]): Uint8Array {
   return joined([Uint8Array.of(1), ...chunks])
 }

@@ -64,7 +64,7 @@ export function commandToTuple(command: Command): CommandTuple {
     case 'note.origin':
       return header('origin', originToTuple(command.origin))
     case 'note.change':
-      return header('change', command.base, command.changes, ...addedTo(command))
+      return header('change', command.base, command.changes, ...conflictFieldsOf(command))
     case 'note.title':
       return header('title', command.title, command.before)
     case 'note.resolve':
@@ -99,10 +99,10 @@ function datesOf({ createdAt, updatedAt }: Dates): readonly unknown[] {
 }
 
 /** The optional conflict record and resolution; usually empty. */
-function addedTo({ receipt, resolves }: ChangeNote): readonly unknown[] {
-  if (receipt === undefined && resolves === undefined) return []
+function conflictFieldsOf({ receipt: conflict, resolves }: ChangeNote): readonly unknown[] {
+  if (conflict === undefined && resolves === undefined) return []
   return [
-    receipt === undefined ? null : [receipt.base, receipt.changes, receipt.over],
+    conflict === undefined ? null : [conflict.base, conflict.changes, conflict.over],
     resolves === undefined ? null : [resolves.receipt, resolves.as],
   ]
 }
@@ -174,13 +174,13 @@ function changeFrom(header: CommandHeader, rest: readonly unknown[]): NoteComman
   if ((rest.length !== 2 && rest.length !== 4) || !isCount(base) || changes === null) return null
   const command: ChangeNote = { kind: 'note.change', ...header, base, changes }
   if (rest.length === 2) return command
-  const receipt = merged === null ? undefined : mergedFrom(merged)
+  const conflict = merged === null ? undefined : mergedFrom(merged)
   const resolves = resolution === null ? undefined : resolutionFrom(resolution)
-  if (receipt === null || resolves === null) return null
-  if (receipt === undefined && resolves === undefined) return null
+  if (conflict === null || resolves === null) return null
+  if (conflict === undefined && resolves === undefined) return null
   return {
     ...command,
-    ...(receipt === undefined ? {} : { receipt }),
+    ...(conflict === undefined ? {} : { receipt: conflict }),
     ...(resolves === undefined ? {} : { resolves }),
   }
 }
@@ -204,8 +204,8 @@ function isChoice(value: unknown): value is ReviewChoice {
 
 function resolutionFrom(value: unknown): Resolution | null {
   if (!Array.isArray(value) || value.length !== 2) return null
-  const [receipt, as] = value as readonly unknown[]
-  return isCount(receipt) && isChoice(as) ? { receipt, as } : null
+  const [index, as] = value as readonly unknown[]
+  return isCount(index) && isChoice(as) ? { receipt: index, as } : null
 }
 
 function createFrom(header: CommandHeader, rest: readonly unknown[]): NoteCommand | null {

@@ -72,7 +72,7 @@ export function noteFingerprint(note: HeldNote): string {
     .sort(([a], [b]) => Number(a) - Number(b))
     .map(([client, last]) => [client, last.seq, last.at, last.rev, last.index])
   const metadata = [title, tags, fields, trashed, createdAt, updatedAt, origin, note.body.length]
-  const reviews = note.conflicts.map((receipt) => [receipt.kind, receipt.index])
+  const reviews = note.conflicts.map((conflict) => [conflict.kind, conflict.index])
   const start = note.historyStart ? [note.historyStart.rev, note.historyStart.text] : null
   const history = [note.recent.length, chain, seqs, reviews, start]
   return JSON.stringify(['note', id, rev, index, ...metadata, ...history])

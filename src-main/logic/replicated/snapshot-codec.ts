@@ -69,7 +69,7 @@ export function* encodeHead({
   const counts = { notes: notes.length, purged: purged.length, series: series.length }
   const fileBuckets = new Set(files.map(bucketOf)).size
   const added = format === 1 ? {} : { renames: renames.map(renameToTuple) }
-  const head = keyed('head', 'head', {
+  const head = encodeRecord('head', 'head', {
     ...counts,
     files: fileBuckets,
     digest: digestHex(digest),
@@ -77,17 +77,17 @@ export function* encodeHead({
   })
   head.bytes[0] = format
   yield head
-  yield keyed('members', 'members', {
-    members: sortedMembers(members).map(inOneOrder).map(serializeMember),
+  yield encodeRecord('members', 'members', {
+    members: sortedMembers(members).map(withFixedKeyOrder).map(serializeMember),
   })
-  const buried = [...purged].sort((a, b) => (a.id < b.id ? -1 : 1))
-  const tombstones = keyed('purged', 'purged', { purged: buried.map(purgedToTuple) })
+  const sorted = [...purged].sort((a, b) => (a.id < b.id ? -1 : 1))
+  const tombstones = encodeRecord('purged', 'purged', { purged: sorted.map(purgedToTuple) })
   if (format >= 4) tombstones.bytes[0] = 4
   yield tombstones
 }
 
 /** Fixes the order of the optional keys, so that equal tables give equal bytes. */
-function inOneOrder({ reads, voterLimit, ...metadata }: MemberEntry): MemberEntry {
+function withFixedKeyOrder({ reads, voterLimit, ...metadata }: MemberEntry): MemberEntry {
   return {
     ...metadata,
     ...(reads === undefined ? {} : { reads }),
@@ -97,7 +97,7 @@ function inOneOrder({ reads, voterLimit, ...metadata }: MemberEntry): MemberEntr
 
 export function encodeSeries({ parts, ...header }: Series): KeyedRecord {
   const lengths = parts.map((part) => part.length)
-  return keyed('series', `series/${header.client}`, { ...header, lengths }, joined(parts))
+  return encodeRecord('series', `series/${header.client}`, { ...header, lengths }, joined(parts))
 }
 
 /** Files are grouped into this many records (hash buckets), so that startup reads ten thousand in a few milliseconds. */
@@ -127,7 +127,7 @@ export function* encodeFiles(files: readonly FileRecord[], since = 0): Generator
     const sorted = group.map((file) => ({ key: fileKey(file), file }))
     sorted.sort((a, b) => (a.key < b.key ? -1 : 1))
     const header = { files: sorted.map(({ file }) => recordToTuple(file)) }
-    yield keyed('files', `files/${bucket}`, header)
+    yield encodeRecord('files', `files/${bucket}`, header)
   }
 }
 
@@ -145,7 +145,7 @@ export function encodeNote(note: Note): KeyedRecord {
   // `receipts` and `kept` are the stored names of `conflicts` and `historyStart`.
   const { recent, conflicts: receipts, historyStart: kept } = note
   const history = { seqs, recent, receipts, ...(kept && { kept }), chain: note.chain }
-  return keyed('note', noteKey(id), { ...metadata, ...history }, toUtf8(note.body))
+  return encodeRecord('note', noteKey(id), { ...metadata, ...history }, toUtf8(note.body))
 }
 
 /**
@@ -154,11 +154,11 @@ export function encodeNote(note: Note): KeyedRecord {
  * caller then verifies it later with `recount`.
  */
 export function snapshotReader(isLocal = false): SnapshotReading {
-  return { state: newState(), isOwn: isLocal, head: null, seen: new Set() }
+  return { state: newState(), isLocal, head: null, seen: new Set() }
 }
 
 export interface SnapshotReading {
-  readonly isOwn: boolean
+  readonly isLocal: boolean
   readonly state: NotesState
   head: Head | null
   readonly seen: Set<string>
@@ -200,7 +200,7 @@ export function finishReading(
   const { state, head, seen } = reading
   if (head === null || !seen.has('members') || !seen.has('purged')) return malformed('no head')
   if (seen.size + otherNotes !== head.records) return malformed('a record is missing')
-  if (reading.isOwn) state.digest.set(digestFromHex(head.digest))
+  if (reading.isLocal) state.digest.set(digestFromHex(head.digest))
   else if (digestHex(state.digest) !== head.digest) return malformed('the digest differs')
   return ok(state)
 }
@@ -255,7 +255,7 @@ function addRecord(
     case 'note': {
       const note = noteOf(header, raw)
       if (note === null) return null
-      if (reading.isOwn) state.notes.set(note.id, note)
+      if (reading.isLocal) state.notes.set(note.id, note)
       else putNote(state, note)
       return noteKey(note.id)
     }
@@ -266,11 +266,11 @@ function addRecord(
       return `series/${series.client}`
     }
     case 'files': {
-      const files = listOf(header.files, reading.isOwn ? trustedRecordFrom : recordFrom)
+      const files = listOf(header.files, reading.isLocal ? trustedRecordFrom : recordFrom)
       const [first] = files ?? []
       if (files === null || first === undefined) return null
       for (const file of files) {
-        if (reading.isOwn) state.files.set(fileKey(file), file)
+        if (reading.isLocal) state.files.set(fileKey(file), file)
         else putFile(state, file)
       }
       return `files/${bucketOf(first)}`
@@ -278,7 +278,12 @@ function addRecord(
   }
 }
 
-function keyed(kind: RecordKind, key: string, header: object, raw?: Uint8Array): KeyedRecord {
+function encodeRecord(
+  kind: RecordKind,
+  key: string,
+  header: object,
+  raw?: Uint8Array,
+): KeyedRecord {
   const json = writeJson(header)
   const bytes = new Uint8Array(6 + json.length + (raw?.length ?? 0))
   bytes[0] = 1

@@ -24,22 +24,22 @@ export const payloadBytesMax = 32 * bodyBytesMax
 const magic = new TextEncoder().encode('quireout')
 
 /** The state of the previous file. An intact file is deleted; any other is quarantined with its state as suffix. */
-export type Before = 'sound' | 'torn' | 'damaged'
-const befores: readonly Before[] = ['sound', 'torn', 'damaged']
+export type LogState = 'sound' | 'torn' | 'damaged'
+const logStates: readonly LogState[] = ['sound', 'torn', 'damaged']
 
 export interface Header {
   readonly version: number
   readonly generation: number
-  readonly before: Before
+  readonly before: LogState
 }
 
-export function encodeHeader(generation: number, before: Before): Uint8Array {
+export function encodeHeader(generation: number, before: LogState): Uint8Array {
   const bytes = new Uint8Array(headerBytes)
   const view = new DataView(bytes.buffer)
   bytes.set(magic)
   view.setUint32(8, formatVersion, true)
   view.setUint32(12, generation, true)
-  view.setUint32(16, befores.indexOf(before), true)
+  view.setUint32(16, logStates.indexOf(before), true)
   view.setUint32(20, crc32(bytes.subarray(0, 20)), true)
   return bytes
 }
@@ -49,7 +49,7 @@ export function decodeHeader(bytes: Uint8Array): Header | null {
   if (bytes.length < headerBytes || magic.some((byte, at) => bytes[at] !== byte)) return null
   const view = viewOf(bytes)
   if (view.getUint32(20, true) !== crc32(bytes.subarray(0, 20))) return null
-  const before = befores[view.getUint32(16, true)] ?? 'damaged'
+  const before = logStates[view.getUint32(16, true)] ?? 'damaged'
   return { version: view.getUint32(8, true), generation: view.getUint32(12, true), before }
 }
 

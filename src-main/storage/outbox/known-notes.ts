@@ -7,7 +7,7 @@ import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
 import type { BaseChange, PendingNote } from '../../logic/edits/pending.ts'
 import {
   type CommitPosition,
-  noneOf,
+  emptyPending,
   type OutboxChange,
   pendingLength,
   updateFrom,
@@ -30,7 +30,7 @@ interface Known {
 }
 
 /** Committed changes of a base text that are not written yet. They lead to the text `to`. */
-interface Trail extends BaseChange {
+interface UnwrittenChanges extends BaseChange {
   readonly to: string
 }
 
@@ -39,21 +39,21 @@ export class KnownNotes {
   /** In the order in which they became pending. */
   readonly #pending = new Map<NoteId, Known>()
   readonly #idle = new Map<NoteId, Known>()
-  readonly #trails = new Map<NoteId, Trail>()
+  readonly #unwritten = new Map<NoteId, UnwrittenChanges>()
   #length = 0
 
   /** Collects a change of the base text for the note's next update. Several add up while nothing is pending, or during a write. */
-  follow({ noteId, baseText: to }: PendingNote, change: BaseChange): void {
+  recordBaseChange({ noteId, baseText: to }: PendingNote, change: BaseChange): void {
     const known = this.#get(noteId)
-    const last = this.#trails.get(noteId)
+    const last = this.#unwritten.get(noteId)
     if (known === undefined || to.length <= wholeLengthMax || to === last?.to) return
     const { from, changes } =
       last?.to === change.from
         ? { from: last.from, changes: [...last.changes, ...change.changes] }
         : change
     const weight = changes.reduce((sum, each) => sum + weightOf(each), 0)
-    if (changes.length > updatesMax || weight > to.length) this.#trails.delete(noteId)
-    else this.#trails.set(noteId, { from, changes, to })
+    if (changes.length > updatesMax || weight > to.length) this.#unwritten.delete(noteId)
+    else this.#unwritten.set(noteId, { from, changes, to })
   }
 
   /** The update that brings the log to `pending`. Null if the log needs none. */
@@ -63,8 +63,8 @@ export class KnownNotes {
     const known = this.#get(noteId)
     const isWhole =
       known === undefined || known.updates >= updatesMax || pendingLength(pending) <= wholeLengthMax
-    const before = isWhole ? noneOf(noteId) : known.pending
-    const update = updateFrom(before, pending, this.#consumeTrail(before, pending))
+    const before = isWhole ? emptyPending(noteId) : known.pending
+    const update = updateFrom(before, pending, this.#takeUnwritten(before, pending))
     return { after: isWhole ? 0 : known.sequence, committed, ...update }
   }
 
@@ -73,12 +73,12 @@ export class KnownNotes {
     const { noteId, commands, baseText } = pending
     if (commands.length > 0) return pending
     const isNew = this.#pending.get(noteId)?.pending.base === 0
-    return isNew || baseText.length <= wholeLengthMax ? noneOf(noteId) : pending
+    return isNew || baseText.length <= wholeLengthMax ? emptyPending(noteId) : pending
   }
 
   /** Whether all logged commands of the note have been sent. */
-  hasLeft(noteId: NoteId): boolean {
-    const { commands, sentCount } = this.#pending.get(noteId)?.pending ?? noneOf(noteId)
+  isAllSent(noteId: NoteId): boolean {
+    const { commands, sentCount } = this.#pending.get(noteId)?.pending ?? emptyPending(noteId)
     return sentCount === commands.length
   }
 
@@ -96,7 +96,7 @@ export class KnownNotes {
     const [oldest] = this.#idle.keys()
     if (oldest === undefined || this.#idle.size <= idleNotesMax) return
     this.#forget(this.#idle, oldest)
-    this.#trails.delete(oldest)
+    this.#unwritten.delete(oldest)
   }
 
   get pending(): readonly PendingNote[] {
@@ -112,11 +112,16 @@ export class KnownNotes {
     return this.#length
   }
 
-  /** The changes between the two base texts, if they are known. The next trail begins at the later text. */
-  #consumeTrail(before: PendingNote, { noteId, baseText }: PendingNote): Trail['changes'] | null {
-    const trail = this.#trails.get(noteId)
-    this.#trails.set(noteId, { from: baseText, changes: [], to: baseText })
-    return trail?.from === before.baseText && trail.to === baseText ? trail.changes : null
+  /** The changes between the two base texts, if they are known. Collecting starts again at the later text. */
+  #takeUnwritten(
+    before: PendingNote,
+    { noteId, baseText }: PendingNote,
+  ): UnwrittenChanges['changes'] | null {
+    const unwritten = this.#unwritten.get(noteId)
+    this.#unwritten.set(noteId, { from: baseText, changes: [], to: baseText })
+    return unwritten?.from === before.baseText && unwritten.to === baseText
+      ? unwritten.changes
+      : null
   }
 
   #get(noteId: NoteId): Known | undefined {

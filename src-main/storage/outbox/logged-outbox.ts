@@ -15,8 +15,8 @@ import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
 import {
   type CommitPosition,
   commandCount,
+  emptyPending,
   hasContent,
-  noneOf,
   type OutboxChange,
   pendingLength,
   updateFrom,
@@ -70,7 +70,7 @@ export class LoggedOutbox {
   #draining: Promise<void> | null = null
   #isClosed = false
   /** After a full disk, compaction is postponed until the file has this size. */
-  #switchAtBytes = 0
+  #compactAtBytes = 0
 
   readonly #garbageBytesMax: number
   readonly #offload: Offload
@@ -86,16 +86,16 @@ export class LoggedOutbox {
 
   /**
    * Replaces the note's whole pending state and resolves when it is durable. Exception: a put that only clears sent commands
-   * may resolve at once and be written at the next `settle`. Calls during a write share the next fsync, and the last put per
+   * may resolve at once and be written at the next `flushDeferred`. Calls during a write share the next fsync, and the last put per
    * note wins. Rejects with `DiskFailed`: after `full` and `read-only` the note is unchanged and the caller may retry; any
    * other failure is final, also for later calls.
    *
    * `change` led to the note's base text, and is written in its place. Without it the old and the new text are compared.
    */
   put(pending: PendingNote, change: BaseChange | null = null): Promise<void> {
-    if (change !== null) this.#known.follow(pending, change)
+    if (change !== null) this.#known.recordBaseChange(pending, change)
     const { noteId, commands } = pending
-    const isUrgent = this.#draining !== null || !this.#known.hasLeft(noteId)
+    const isUrgent = this.#draining !== null || !this.#known.isAllSent(noteId)
     if (commands.length === 0 && !isUrgent) {
       this.#deferred.set(noteId, { pending, callers: [] })
       return Promise.resolve()
@@ -113,7 +113,7 @@ export class LoggedOutbox {
   }
 
   /** Call when typing pauses: removes committed commands from the log, unless another write has done so. */
-  settle(): void {
+  flushDeferred(): void {
     if (this.#deferred.size > 0) this.#draining ??= this.#drain()
   }
 
@@ -141,7 +141,7 @@ export class LoggedOutbox {
   }
 
   /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
-  applied(at: CommitPosition): void {
+  recordApplied(at: CommitPosition): void {
     if (at.index > this.#committed.index) this.#committed = at
   }
 
@@ -154,7 +154,7 @@ export class LoggedOutbox {
   async close(): Promise<void> {
     if (this.#erased.size > 0) this.scrub()
     this.#isClosed = true
-    this.settle()
+    this.flushDeferred()
     await this.#draining
   }
 
@@ -186,9 +186,9 @@ export class LoggedOutbox {
     const logged = erased.filter((noteId) => this.#logged.has(noteId))
     if (this.#failed !== null || (logged.length === 0 && !this.#writer.hasLeftovers)) return
     const pending = new Set(this.#known.pending.map(({ noteId }) => noteId))
-    const cleared = logged.filter((noteId) => !pending.has(noteId)).map(noneOf)
+    const cleared = logged.filter((noteId) => !pending.has(noteId)).map(emptyPending)
     try {
-      if (await this.#switch(cleared)) return
+      if (await this.#compact(cleared)) return
     } catch (cause) {
       if (!isTransient(cause)) this.#failed ??= { cause }
     }
@@ -221,8 +221,8 @@ export class LoggedOutbox {
       return update === null ? [] : [{ pending, update }]
     })
     if (updates.length === 0) return
-    if (this.#isTimeToSwitch() && (await this.#switch(batch))) return
-    const bytes = await Promise.all(updates.map(({ update }) => this.#encoded(update)))
+    if (this.#isCompactionDue() && (await this.#compact(batch))) return
+    const bytes = await Promise.all(updates.map(({ update }) => this.#encode(update)))
     for (const { update } of updates) if (hasContent(update)) this.#logged.add(update.noteId)
     const sequence = await this.#writer.append(bytes)
     for (const { pending, update } of updates) {
@@ -230,45 +230,45 @@ export class LoggedOutbox {
     }
   }
 
-  #isTimeToSwitch(): boolean {
+  #isCompactionDue(): boolean {
     const { isAppendable, size, sizeAtSwitch } = this.#writer
     if (!isAppendable) return true
-    if (size < this.#switchAtBytes) return false
+    if (size < this.#compactAtBytes) return false
     const garbage = size - this.#garbageBytesMax
     return garbage > 2 * sizeAtSwitch || garbage > bytesPerUnitMax * this.#known.length
   }
 
   /** Compacts into a new file. False if there is no space for it but the old file is still appendable. */
-  async #switch(batch: readonly PendingNote[]): Promise<boolean> {
+  async #compact(batch: readonly PendingNote[]): Promise<boolean> {
     const next = new KnownNotes()
     for (const pending of [...this.#known.all, ...batch]) next.put(pending, 0)
     try {
       await this.#writer.switchTo(
-        this.#wholes(next.all, this.#committed),
+        this.#encodeInFull(next.all, this.#committed),
         ({ pending }, sequence) => next.put(pending, sequence),
       )
     } catch (failure) {
       if (!isTransient(failure) || !this.#writer.isAppendable) throw failure
-      this.#switchAtBytes = this.#writer.size + this.#garbageBytesMax
+      this.#compactAtBytes = this.#writer.size + this.#garbageBytesMax
       return false
     }
     this.#known = next
     const written = next.all.filter((pending) => pendingLength(pending) > 0)
     this.#logged = new Set(written.map(({ noteId }) => noteId))
-    this.#switchAtBytes = 0
+    this.#compactAtBytes = 0
     return true
   }
 
   /** Encodes each note in full, one at a time to limit memory use. */
-  async *#wholes(notes: readonly PendingNote[], committed: CommitPosition) {
+  async *#encodeInFull(notes: readonly PendingNote[], committed: CommitPosition) {
     // Only updates record the commit position, so there must be one [O3].
-    for (const pending of notes.length > 0 ? notes : [noneOf(noNoteId)]) {
-      const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, committed }
-      yield { pending, bytes: await this.#encoded(update) }
+    for (const pending of notes.length > 0 ? notes : [emptyPending(noNoteId)]) {
+      const update = { ...updateFrom(emptyPending(pending.noteId), pending), after: 0, committed }
+      yield { pending, bytes: await this.#encode(update) }
     }
   }
 
-  async #encoded(update: OutboxChange): Promise<Uint8Array> {
+  async #encode(update: OutboxChange): Promise<Uint8Array> {
     const stored = toStoredUpdate(update)
     const bytes = await offloadFor(this.#offload, updateLength(update)).run(writeJson, stored)
     assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')

@@ -4,15 +4,21 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
-  type Before,
   decodeFrameHeader,
   decodeHeader,
   type FrameHeader,
   formatVersion,
   frameHeaderBytes,
   headerBytes,
+  type LogState,
 } from './frame.ts'
-import { type CommitPosition, hasContent, noneOf, type OutboxChange, updated } from './update.ts'
+import {
+  applyUpdates,
+  type CommitPosition,
+  emptyPending,
+  hasContent,
+  type OutboxChange,
+} from './update.ts'
 import { decodeUpdates } from './update-codec.ts'
 
 export interface LogFile {
@@ -25,7 +31,7 @@ export interface OutboxRead {
   readonly pending: readonly PendingNote[]
   /** The raft log is known to be committed up to this entry. */
   readonly committed: CommitPosition
-  readonly state: Before
+  readonly state: LogState
   /** Offset of the first unreadable byte; the file's size if it is intact. */
   readonly offset: number
   /** The bytes of the last frame that was accepted, the only one whose fsync can have failed. */
@@ -35,7 +41,7 @@ export interface OutboxRead {
   /** Notes of which the file holds anything, pending or not. */
   readonly logged: readonly NoteId[]
   /** The state of the previous file, from this file's header. */
-  readonly before: Before
+  readonly before: LogState
 }
 
 /** The version of a log that this program cannot read. */
@@ -49,7 +55,7 @@ export interface NewerLog {
  * unreadable bytes proves damage. All readable frames are still used.
  */
 export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | NewerLog> {
-  const bytes = new Window(disk, file)
+  const bytes = new ReadBuffer(disk, file)
   const header = decodeHeader(await bytes.at(0, headerBytes))
   if (header !== null && header.version > formatVersion) return { version: header.version }
   const isWhole = header !== null && header.generation === file.generation
@@ -70,7 +76,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
     if (frame.sequence <= sequence) continue // a repeated frame has nothing new
     sequence = frame.sequence
     const updates = decodeUpdates(frame.payload)
-    for (const update of updates) applyUpdate(replay, update, sequence)
+    for (const update of updates) collectUpdate(replay, update, sequence)
     for (const { noteId } of updates.filter(hasContent)) logged.add(noteId)
     replay.committed = updates.at(-1)?.committed ?? replay.committed
     lastFrame = [at, at + frameHeaderBytes + frame.length]
@@ -112,7 +118,7 @@ interface History {
   readonly sequence: number
 }
 
-function applyUpdate(
+function collectUpdate(
   { notes, behind }: OutboxReplay,
   update: OutboxChange,
   sequence: number,
@@ -144,7 +150,7 @@ function hasCommands({ retained, commands }: OutboxChange): boolean {
 
 function pendingIn({ notes }: OutboxReplay): readonly PendingNote[] {
   return [...notes].flatMap(([noteId, history]) =>
-    isPending(history) ? [updated(noneOf(noteId), history.updates)] : [],
+    isPending(history) ? [applyUpdates(emptyPending(noteId), history.updates)] : [],
   )
 }
 
@@ -156,7 +162,7 @@ interface Frame extends FrameHeader {
 export async function* framesIn(
   disk: Disk,
   file: LogFile,
-  bytes = new Window(disk, file),
+  bytes = new ReadBuffer(disk, file),
 ): AsyncIterable<{ readonly at: number; readonly frame: Frame | null }> {
   for (let at = headerBytes; at < file.size; ) {
     const frame = await readFrame(bytes, file.generation, at)
@@ -167,7 +173,7 @@ export async function* framesIn(
 }
 
 /** Null: no whole frame begins at this byte. */
-async function readFrame(bytes: Window, generation: number, at: number): Promise<Frame | null> {
+async function readFrame(bytes: ReadBuffer, generation: number, at: number): Promise<Frame | null> {
   const header = decodeFrameHeader(generation, await bytes.at(at, frameHeaderBytes))
   if (header === null || at + frameHeaderBytes + header.length > bytes.size) return null
   const payload = await bytes.at(at + frameHeaderBytes, header.length)
@@ -176,9 +182,13 @@ async function readFrame(bytes: Window, generation: number, at: number): Promise
 }
 
 /** Where the next header with a sound checksum is; the end of the file when there is none. */
-async function nextFrameHeader(bytes: Window, generation: number, from: number): Promise<number> {
-  for (let at = from; at < bytes.size; at += windowBytes) {
-    const chunk = await bytes.at(at, windowBytes + frameHeaderBytes - 1)
+async function nextFrameHeader(
+  bytes: ReadBuffer,
+  generation: number,
+  from: number,
+): Promise<number> {
+  for (let at = from; at < bytes.size; at += readAheadBytes) {
+    const chunk = await bytes.at(at, readAheadBytes + frameHeaderBytes - 1)
     const view = new DataView(chunk.buffer, chunk.byteOffset, chunk.byteLength)
     for (let offset = 0; offset + frameHeaderBytes <= chunk.length; offset++) {
       // An impossible length rules out most offsets more cheaply than a checksum.
@@ -190,10 +200,10 @@ async function nextFrameHeader(bytes: Window, generation: number, from: number):
   return bytes.size
 }
 
-const windowBytes = 1024 * 1024
+const readAheadBytes = 1024 * 1024
 
 /** Reads ahead, so that many small frames are one call of the disk. */
-class Window {
+class ReadBuffer {
   readonly size: number
   readonly #disk: Disk
   readonly #name: string
@@ -210,7 +220,7 @@ class Window {
   async at(offset: number, length: number): Promise<Uint8Array> {
     const end = Math.min(offset + length, this.size)
     if (offset < this.#start || end > this.#start + this.#held.length) {
-      const to = Math.min(Math.max(end, offset + windowBytes), this.size)
+      const to = Math.min(Math.max(end, offset + readAheadBytes), this.size)
       this.#held = await this.#disk.read(this.#name, offset, to)
       this.#start = offset
     }

@@ -10,7 +10,7 @@ import {
   unlessTransient,
   writeAll,
 } from '../disk/durable.ts'
-import { type Before, encodeFrame, encodeHeader, headerBytes } from './frame.ts'
+import { encodeFrame, encodeHeader, headerBytes, type LogState } from './frame.ts'
 import { logNameOf } from './outbox-files.ts'
 
 /** Approximate frame size in a new file. A whole frame is held in memory while it is written. */
@@ -19,7 +19,7 @@ export const frameBytesTarget = 4 * 1024 * 1024
 /** A log file, and the state in which it was found. Once it is replaced, the state decides whether it is deleted or quarantined. */
 export interface Leftover {
   readonly name: string
-  readonly state: Before
+  readonly state: LogState
 }
 
 export interface FoundLogs {
@@ -103,7 +103,7 @@ export class OutboxWriter {
   ): Promise<void> {
     await this.#makeDir()
     // Clean up first: the new header records the state of the current file only, not of older files.
-    await this.#tidy()
+    await this.#clearLeftovers()
     this.#highestGeneration += 1
     const generation = this.#highestGeneration
     const name = `${this.#dir}/${logNameOf(generation)}`
@@ -118,7 +118,7 @@ export class OutboxWriter {
     this.#size = size
     this.#sizeAtSwitch = size
     this.#sequence = sequence
-    await unlessTransient(this.#tidy())
+    await unlessTransient(this.#clearLeftovers())
   }
 
   async #writeNew<T extends { readonly bytes: Uint8Array }>(
@@ -131,7 +131,7 @@ export class OutboxWriter {
     let sequence = 0
     try {
       await writeAll(this.#disk, temporary, 0, encodeHeader(generation, before))
-      for await (const group of grouped(updates)) {
+      for await (const group of groupIntoFrames(updates)) {
         sequence += 1
         const bytes = group.map((update) => update.bytes)
         const frame = encodeFrame(generation, sequence, bytes)
@@ -162,7 +162,7 @@ export class OutboxWriter {
   }
 
   /** Deletes the replaced files that are intact, and quarantines the others. A busy file is left for the next call. */
-  async #tidy(): Promise<void> {
+  async #clearLeftovers(): Promise<void> {
     if (this.#leftovers.length === 0) return
     const held: Leftover[] = []
     for (const { name, state } of this.#leftovers) {
@@ -190,7 +190,7 @@ export class OutboxWriter {
   }
 }
 
-async function* grouped<T extends { readonly bytes: Uint8Array }>(
+async function* groupIntoFrames<T extends { readonly bytes: Uint8Array }>(
   updates: AsyncIterable<T>,
 ): AsyncIterable<T[]> {
   let group: T[] = []

@@ -43,11 +43,11 @@ export function decodeUpdates(payload: Uint8Array): readonly OutboxChange[] {
     retained: kept,
     commands: commands.map(withLoadedNames),
     ...(rest.carried && {
-      carried: { ...rest.carried, parcels: rest.carried.parcels.map(loaded) },
+      carried: { ...rest.carried, parcels: rest.carried.parcels.map(fromStoredParcel) },
     }),
   }))
 }
 
-function loaded(parcel: Parcel): Parcel {
+function fromStoredParcel(parcel: Parcel): Parcel {
   return { ...parcel, command: withLoadedNames(parcel.command) }
 }

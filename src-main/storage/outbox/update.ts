@@ -49,7 +49,7 @@ type Splice = readonly [at: number, deleted: number, inserted: string]
 
 const unchanged: Splice = [0, 0, '']
 
-export function noneOf(noteId: NoteId): PendingNote {
+export function emptyPending(noteId: NoteId): PendingNote {
   return { noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
 }
 
@@ -85,15 +85,19 @@ function carriedChange({ carried: before }: PendingNote, after: Carried): Carrie
 function carriedAfter(before: Carried | undefined, change: CarriedChange): Carried {
   const { retained, start, parcels, ...rest } = change
   const older = before?.parcels.slice(retained[0], retained[0] + retained[1]) ?? []
-  return { ...rest, start: spliced(before?.start ?? '', start), parcels: [...older, ...parcels] }
+  return {
+    ...rest,
+    start: applySplice(before?.start ?? '', start),
+    parcels: [...older, ...parcels],
+  }
 }
 
-function spliced(text: string, [at, deleted, inserted]: Splice): string {
+function applySplice(text: string, [at, deleted, inserted]: Splice): string {
   return text.slice(0, at) + inserted + text.slice(at + deleted)
 }
 
 /** The state after consecutive updates. */
-export function updated(before: PendingNote, updates: readonly OutboxChange[]): PendingNote {
+export function applyUpdates(before: PendingNote, updates: readonly OutboxChange[]): PendingNote {
   let { carried, ...pending } = before
   let { baseText } = before
   let waiting: Changes[] = []
@@ -101,7 +105,7 @@ export function updated(before: PendingNote, updates: readonly OutboxChange[]): 
     const { base, sentCount, retained, commands, text, changes = [] } = update
     carried = update.carried && carriedAfter(carried, update.carried)
     if (text[1] > 0 || text[2] !== '') {
-      baseText = spliced(spliceAll(baseText, waiting), text)
+      baseText = applySplice(spliceAll(baseText, waiting), text)
       waiting = []
     }
     waiting.push(...changes)

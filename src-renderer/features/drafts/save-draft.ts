@@ -11,7 +11,7 @@ import { readProperties } from '../../../src-shared/properties/property-model.ts
 import { attempt, type ErrorMessage, errorMessageOf } from '../../bridge/bridge.ts'
 import { validateEdit, validateUniqueName } from '../../editor/properties/panel-actions.ts'
 import { announceRename } from '../../notes/rename-notice.ts'
-import { nothingUnsent } from '../../session/unconfirmed.ts'
+import { whenAllDurable } from '../../session/unconfirmed.ts'
 import { whenOpened } from '../../session/when-opened.ts'
 import { undoAction } from '../../ui/announce.ts'
 import { readNumber } from '../../ui/typed-number.ts'
@@ -116,7 +116,7 @@ async function editText(
   const changes = make(session.state.doc.toString())
   if (typeof changes === 'string') return changes
   session.change((state) => state.update({ changes, filter: false }))
-  await nothingUnsent(session)
+  await whenAllDurable(session)
   return null
 }
 

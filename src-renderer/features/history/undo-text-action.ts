@@ -4,7 +4,7 @@ import { difference } from '../../session/difference.ts'
 import { dataKindOfState } from '../../session/note-of.ts'
 import type { NoteSession } from '../../session/session.ts'
 import type { Sessions } from '../../session/sessions.ts'
-import { asUndoGroup, merged } from '../../session/undo-groups.ts'
+import { asUndoGroup, mergeUndo } from '../../session/undo-groups.ts'
 import type { NoticeAction } from '../../ui/announce.ts'
 
 /**
@@ -21,7 +21,7 @@ export function undoTextAction(
     void sessions.change(session, (state) => {
       const target = state.doc.eq(after)
         ? before
-        : merged(after, state.doc, before, dataKindOfState(state))
+        : mergeUndo(after, state.doc, before, dataKindOfState(state))
       return asUndoGroup(state, difference(state.doc, target))
     })
   return { label: t('Undo'), run }

@@ -129,11 +129,11 @@ function validateChanges(changes: Changes): string | null {
   return insertsWithin(changes, bodyBytesMax) ? null : `it inserts more than ${bodyMaxLabel}`
 }
 
-function validateConflictRecord({ base, receipt }: ChangeNote): string | null {
-  if (receipt === undefined) return null
-  const [first, last] = receipt.over
-  const isOrdered = receipt.base < first && first <= last && last <= base
+function validateConflictRecord({ base, receipt: conflict }: ChangeNote): string | null {
+  if (conflict === undefined) return null
+  const [first, last] = conflict.over
+  const isOrdered = conflict.base < first && first <= last && last <= base
   if (!isOrdered) return 'the revisions of the merge are out of order'
-  const isLong = receipt.changes !== null && weightOf(receipt.changes) > conflictRecordLengthMax
+  const isLong = conflict.changes !== null && weightOf(conflict.changes) > conflictRecordLengthMax
   return isLong ? 'the merge receipt is too long' : null
 }

@@ -49,8 +49,9 @@ export interface MergedFrom {
 /** `mine` is the later, merged edit; `theirs` is the edit committed first. `both` and `done` keep the text. */
 export type ReviewChoice = 'mine' | 'theirs' | 'both' | 'done'
 
-/** Ends the review of a conflict record, named by the log index of the command that made it. */
+/** Ends the review of a conflict record. */
 export interface Resolution {
+  /** Identifies the conflict: the log index of the command that made it. The outbox and backups store this property's name. */
   readonly receipt: number
   readonly as: ReviewChoice
 }
@@ -60,6 +61,7 @@ export interface ChangeNote extends CommandHeader {
   readonly kind: 'note.change'
   readonly base: number
   readonly changes: Changes
+  /** The conflict that the merge of this change has met. The outbox and backups store this property's name. */
   readonly receipt?: MergedFrom
   /** Makes the text change and the end of the review atomic. */
   readonly resolves?: Resolution

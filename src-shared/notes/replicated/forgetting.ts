@@ -14,7 +14,7 @@ export function textHash(text: string): string {
 
 /** A review needs the text at its conflict record's base revision. */
 export function isNeededByReview(note: Note, before: number): boolean {
-  return note.conflicts.some((receipt) => receipt.kind === 'text' && receipt.base < before)
+  return note.conflicts.some((conflict) => conflict.kind === 'text' && conflict.base < before)
 }
 
 /** Returns the patch for the note (empty if these revisions are forgotten already), or the reason for a rejection. */

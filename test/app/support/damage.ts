@@ -1,5 +1,5 @@
 import { emptyConfState } from '../../../src-main/consensus/raft/log/memory-storage.ts'
-import { decodedConfChange } from '../../../src-main/consensus/replica/conf-change.ts'
+import { confChangeOf } from '../../../src-main/consensus/replica/conf-change.ts'
 import { recover } from '../../../src-main/core/data-dir/recover.ts'
 import { StateMachine } from '../../../src-main/core/state/machine.ts'
 import { loadedNote, putNote } from '../../../src-main/logic/replicated/state.ts'
@@ -42,7 +42,7 @@ export async function damageNote(
   if (!entries.ok) throw new Error(entries.error)
   for (const entry of entries.value) {
     if (entry.type === 'EntryNormal') await machine.apply([entry])
-    else await machine.applyConfChange(entry, decodedConfChange(entry), emptyConfState)
+    else await machine.applyConfChange(entry, confChangeOf(entry), emptyConfState)
   }
   const note = loadedNote(machine.state, id)
   if (note === undefined) throw new Error('there is no such note')

@@ -71,12 +71,12 @@ export class Desk {
     this.machine = new StateMachine(
       {
         applied: (applied, at) => {
-          this.outbox.applied({ index: at.index, term: at.term })
-          this.documents.log.applied(applied)
+          this.outbox.recordApplied({ index: at.index, term: at.term })
+          this.documents.log.onApplied(applied)
         },
-        settled: () => this.documents.log.settle(),
+        settled: () => this.documents.log.finishBatch(),
         members: () => undefined,
-        restored: () => this.documents.log.restored(),
+        restored: () => this.documents.log.onRestored(),
         outdated: () => undefined,
       },
       offload,
@@ -97,7 +97,7 @@ export class Desk {
         isRenaming: () => false,
       }),
       isRemoved: () => false,
-      waitFor: () => 0,
+      parcelDelayMs: () => 0,
       blocked: (reason) => this.blocked.push(reason),
       failed: (error) => this.failures.push(error),
       idle: (open) => this.documents.release(open),
@@ -119,8 +119,8 @@ export class Desk {
         failed: (error) => this.failures.push(error),
         stepped: (steps) => this.steps.push(steps),
         changed: () => undefined,
-        gaveUp: (_id, reason) => this.gaveUp.push(reason),
-        notPurged: ({ id }) => this.notPurged.push(id),
+        onEditRejected: (_id, reason) => this.gaveUp.push(reason),
+        onPurgeWithdrawn: ({ id }) => this.notPurged.push(id),
       },
       0,
     )
@@ -147,8 +147,8 @@ export class Desk {
     const committed = Math.max(known, opened.value.committed.index)
     if (committed > 0) await desk.machine.apply(log.entries.slice(0, committed))
     desk.documents.resume(opened.value.pending)
-    desk.proposer.led(true)
-    desk.contact.led(true)
+    desk.proposer.setMayPropose(true)
+    desk.contact.setHasLeader(true)
     desk.clock.every(100, () => desk.contact.tick())
     return desk
   }

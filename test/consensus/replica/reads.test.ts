@@ -20,10 +20,10 @@ test('a read is answered when the confirmed index is applied, and not before', a
     return outcome
   })
   answer(0, 5)
-  reads.applied(4)
+  reads.onApplied(4)
   await Promise.resolve()
   expect(done).toBe(false)
-  reads.applied(6)
+  reads.onApplied(6)
   expect(await read).toEqual({ ok: true, value: 6 })
 })
 

@@ -22,7 +22,7 @@ test('a long log makes the next snapshot due, but not without a new entry or whi
   const needsLog = () => isNeeded
   const snapshots = new Snapshots({ journal, storage: new MemoryStorage(), needsLog })
   expect(snapshots.isDue).toBe(false)
-  snapshots.applied([{ type: 'EntryNormal', term: 1, index: 1, data: null }])
+  snapshots.onApplied([{ type: 'EntryNormal', term: 1, index: 1, data: null }])
   expect(snapshots.isDue).toBe(true)
   isNeeded = true
   expect(snapshots.isDue).toBe(false)
@@ -135,7 +135,7 @@ test.each<[string, Partial<SnapshotLimits>, readonly number[]]>([
   const [, limits, sizes] = row
   const { snapshots, take } = acceptor(limits)
   const due = sizes.map((size) => {
-    snapshots.applied([{ ...entryOf(1, 1), data: new Uint8Array(size) }])
+    snapshots.onApplied([{ ...entryOf(1, 1), data: new Uint8Array(size) }])
     return snapshots.isDue
   })
   expect(due).toEqual([false, false, true])
@@ -182,10 +182,10 @@ test('one snapshot is taken at a time, and none when nothing is new', async () =
   const state = () => snapshots.maybeTake(5, votersAlone(1n), machine)
   state()
   expect(saved).toEqual([])
-  snapshots.applied(entries)
+  snapshots.onApplied(entries)
   state()
   await Promise.resolve()
-  snapshots.applied(entries)
+  snapshots.onApplied(entries)
   state()
   const next = [take(5), take(10)]
   await Promise.resolve()
@@ -242,7 +242,7 @@ test.each([{ entries: 1 }, { bytes: 1 }])(
   (limits) => {
     const { snapshots } = acceptor(limits, () => true)
     const due = Array.from({ length: heldBackFactor }, () => {
-      snapshots.applied([{ ...entryOf(1, 1), data: new Uint8Array(1) }])
+      snapshots.onApplied([{ ...entryOf(1, 1), data: new Uint8Array(1) }])
       return snapshots.isDue
     })
     expect(due.indexOf(true)).toBe(heldBackFactor - 1)
@@ -254,7 +254,7 @@ test.each([{ entries: 1 }, { bytes: 1 }])(
   (limits) => {
     const { snapshots } = acceptor(limits, () => true)
     const urgent = Array.from({ length: urgentFactor }, () => {
-      snapshots.applied([{ ...entryOf(1, 1), data: new Uint8Array(1) }])
+      snapshots.onApplied([{ ...entryOf(1, 1), data: new Uint8Array(1) }])
       return snapshots.isUrgent
     })
     expect(urgent.indexOf(true)).toBe(urgentFactor - 1)

@@ -56,7 +56,7 @@ test('a device that restarts while a long text opens is asked for the text again
 
 test('a note that is deleted while its long text opens stays missing', async () => {
   const { authority, session } = await halfOpen()
-  session.purged()
+  session.onPurged()
   const calls = vi.spyOn(authority, 'call')
   await authority.settle()
   expect(calls).not.toHaveBeenCalled()

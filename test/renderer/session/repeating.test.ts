@@ -1,7 +1,7 @@
 /** [M6] Repeating tasks in windows whose steps cross. */
 import { expect, test } from 'vitest'
 import { difference, textOf } from '../../../src-renderer/session/difference.ts'
-import { merged } from '../../../src-renderer/session/undo-groups.ts'
+import { mergeUndo } from '../../../src-renderer/session/undo-groups.ts'
 import { check, routineOf, seeds } from '../../shared/merging/repeating/routines.ts'
 import { Authority, openView, type View } from './session-scene.ts'
 
@@ -42,5 +42,5 @@ test.each([
   ['the next check', check(check(dose(5), 2), 3), check(dose(5).replace('-01', '-02'), 3)],
 ])('Undo takes a check back after %s has arrived', (_, now, result) => {
   const texts = [check(dose(5), 2), now, dose(5)].map(textOf)
-  expect(merged(...texts, null).toString()).toBe(result)
+  expect(mergeUndo(...texts, null).toString()).toBe(result)
 })

@@ -147,7 +147,7 @@ test('a remote change waits for the end of a composition, and is then applied', 
   expect(view.text).toBe('xに')
   view.type(2, 'ほ')
   view.composing = false
-  view.session.compositionEnded()
+  view.session.onCompositionEnd()
   await authority.settle()
   expect(view.text).toBe('far xにほ')
   expect(authority.text.toString()).toBe('far xにほ')
@@ -382,10 +382,10 @@ test('a draft that is written without a connection becomes a note when there is 
 test('a purged note ends the session, which keeps its text if there was any', async () => {
   const authority = new Authority('a')
   const view = await openView(authority)
-  view.session.purged()
+  view.session.onPurged()
   expect(view.session.status.get().phase).toBe('gone')
   const other = authority.session('window-2')
-  other.purged()
+  other.onPurged()
   expect(other.status.get().phase).toBe('missing')
 })
 
@@ -399,7 +399,7 @@ test.each([
   authority.sessions.length = 0
   authority.refusal = refusal
   view.type(1, 'b')
-  view.session.purged()
+  view.session.onPurged()
   await authority.settle()
   expect(view.session.status.get()).toMatchObject({ phase: 'gone', unsent })
   expect(view.text).toBe('ab')
@@ -476,7 +476,7 @@ test('any order of typing, disconnects, lost responses and remote changes conver
         authority.isMute = false
         for (const view of views) {
           view.composing = false
-          view.session.compositionEnded()
+          view.session.onCompositionEnd()
           void view.session.resume()
         }
         await authority.settle()
@@ -534,7 +534,7 @@ test.each([
       `The title\n${typed.slice(0, typed.indexOf(` ${arrived} `) + 1)}`,
     )
     restarted.epoch = 'second'
-    const session = NoteSession.restored(restarted.ports('window-1'), { ...edits, sent })
+    const session = NoteSession.restore(restarted.ports('window-1'), { ...edits, sent })
     void session.resume()
     await restarted.settle()
     expect(restarted.text.toString()).toBe(`The title\n${typed}`)
@@ -554,7 +554,7 @@ test.each([0, pushStepsMax])(
     const edits = view.session.unsentEdits
     if (edits === null) throw new Error('nothing is unsent')
     const restarted = new Authority('The title\n')
-    void NoteSession.restored(restarted.ports('window-1'), {
+    void NoteSession.restore(restarted.ports('window-1'), {
       ...edits,
       sent,
       epoch: 'old',

@@ -1,13 +1,13 @@
 /** [H15] `SEED` and `RUNS` choose the generated cases. */
 import { expect, test } from 'vitest'
 import { textOf } from '../../../src-renderer/session/difference.ts'
-import { merged } from '../../../src-renderer/session/undo-groups.ts'
+import { mergeUndo } from '../../../src-renderer/session/undo-groups.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { Dice } from '../../sim/editing/dice.ts'
 import { lostChores } from './chores.ts'
 
 const undo = (before: string, after: string, now: string) =>
-  merged(textOf(after), textOf(now), textOf(before)).toString()
+  mergeUndo(textOf(after), textOf(now), textOf(before)).toString()
 
 function expectOnlyTheEdit(before: string, after: string, edited: string): void {
   for (const { text } of [merge(before, after, edited), merge(before, edited, after)])

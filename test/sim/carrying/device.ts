@@ -1,5 +1,5 @@
 import { Carrier } from '../../../src-main/core/notes/carrying/carrier.ts'
-import { waitOf } from '../../../src-main/core/notes/carrying/carrier-rules.ts'
+import { parcelDelayOf } from '../../../src-main/core/notes/carrying/carrier-rules.ts'
 import { Documents } from '../../../src-main/core/notes/documents/documents.ts'
 import { GroupContact } from '../../../src-main/core/notes/documents/group-contact.ts'
 import { longMerges } from '../../../src-main/core/notes/documents/long-merges.ts'
@@ -86,7 +86,7 @@ export class Device {
       offload: noOffload,
       propose: (entry) => ok(void (this.isLed && !this.isCut && world.propose(entry))),
       gate: new ProposalGate({ state, catchUp: async () => true, isRenaming: () => false }),
-      waitFor: (carried) => waitOf(id, online(), carried),
+      parcelDelayMs: (carried) => parcelDelayOf(id, online(), carried),
       blocked: () => undefined,
       idle: (open) => this.documents.release(open),
     })
@@ -112,8 +112,8 @@ export class Device {
           )
         },
         changed: () => undefined,
-        gaveUp: () => undefined,
-        notPurged: () => undefined,
+        onEditRejected: () => undefined,
+        onPurgeWithdrawn: () => undefined,
       },
       0,
     )
@@ -171,34 +171,34 @@ export class Device {
     this.carrier?.tick()
   }
 
-  led(isLed: boolean): void {
+  setHasLeader(isLed: boolean): void {
     if (isLed === this.isLed) return
     this.isLed = isLed
-    this.contact.led(isLed)
-    this.proposer.led(isLed)
+    this.contact.setHasLeader(isLed)
+    this.proposer.setMayPropose(isLed)
   }
 
   /** Applies the group's entries up to `index` as one batch. */
   learn(index: number): void {
     while (this.applied < index) {
       const applied = this.world.log.applyTo(this.state, ++this.applied)
-      this.outbox.applied({ index: this.applied, term: 1 })
-      this.documents.log.applied(applied)
+      this.outbox.recordApplied({ index: this.applied, term: 1 })
+      this.documents.log.onApplied(applied)
     }
-    this.documents.log.settle()
+    this.documents.log.finishBatch()
     if (isTombstoned(this.state.members, this.id)) this.proposer.stop()
   }
 
   install(index: number): void {
     this.state = this.world.log.stateAt(index)
     this.applied = index
-    this.documents.log.restored()
+    this.documents.log.onRestored()
     if (isTombstoned(this.state.members, this.id)) this.proposer.stop()
   }
 
   get noteIds(): string[] {
     const ids = [...this.state.notes.keys()]
-    for (const { noteId } of this.documents.uncreated()) ids.push(noteId)
+    for (const { noteId } of this.documents.pendingCreations()) ids.push(noteId)
     return [...new Set(ids)].filter((id) => this.textOf(id) !== null)
   }
 

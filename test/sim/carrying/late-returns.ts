@@ -28,7 +28,7 @@ export async function lateReturns(seed: number): Promise<CarryingOutcome> {
   const travelers = [carrier, ...late]
   await home.writes.editMetadata(id, { kind: 'set', field: 'notebook', value: notebook }, now)
   await stage.lead(home, ...travelers)
-  for (const device of travelers) device.led(false)
+  for (const device of travelers) device.setHasLeader(false)
 
   for (let turns = 1 + dice.below(4); turns > 0; turns--) {
     await stage.write(dice.pick(travelers), (text) => `${text}${dice.pick(lines)}\n`)

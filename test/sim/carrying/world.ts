@@ -194,7 +194,7 @@ export class CarryingWorld {
 
   #reconnect(id: string): void {
     const device = this.#devices.get(id)
-    device?.led(this.#places.get(id) === 0 && this.#isMember(id))
+    device?.setHasLeader(this.#places.get(id) === 0 && this.#isMember(id))
     for (const other of this.#devices.values()) {
       other.carrier?.onConnectionChange(id)
       device?.carrier?.onConnectionChange(other.id)

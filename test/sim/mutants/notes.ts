@@ -18,13 +18,13 @@ const outbox: readonly Mutant[] = [
   {
     name: 'the new name of the outbox is not synced',
     file: 'src-main/storage/outbox/outbox-writer.ts',
-    from: '    await syncDirOrFail(this.#disk, this.#dir)\n  }\n\n  /** Takes',
-    to: '  }\n\n  /** Takes',
+    from: '    await syncDirOrFail(this.#disk, this.#dir)\n  }\n\n  /** Deletes',
+    to: '  }\n\n  /** Deletes',
   },
   {
     name: 'what was taken back is not gone when that is said',
     file: 'src-main/storage/outbox/logged-outbox.ts',
-    from: ' || !this.#known.hasLeft(noteId)',
+    from: ' || !this.#known.isAllSent(noteId)',
     to: '',
     tests: ['test/storage/outbox/crash.test.ts'],
   },
@@ -57,8 +57,8 @@ const outbox: readonly Mutant[] = [
     also: [
       {
         file: 'src-main/core/notes/documents/proposer.ts',
-        from: 'if (!this.#isLed || this.#isStopped || open.durable === null) return',
-        to: 'if (!this.#isLed || this.#isStopped) return',
+        from: 'if (!this.#mayPropose || this.#isStopped || open.durable === null) return',
+        to: 'if (!this.#mayPropose || this.#isStopped) return',
       },
     ],
     tests: ['test/core/notes/documents/proposer.test.ts'],
@@ -155,7 +155,7 @@ const notes: readonly Mutant[] = [
   {
     name: 'a part of a long command may be missing',
     file: 'src-main/logic/replicated/apply-entry.ts',
-    from: '  if (part.part > storedParts + 1) return missing(part)\n',
+    from: '  if (part.part > storedParts + 1) return skipPart(part)\n',
     to: '',
     tests: ['test/logic/replicated/apply-entry.test.ts'],
   },

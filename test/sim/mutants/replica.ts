@@ -111,7 +111,7 @@ export const replicaMutants: readonly Mutant[] = [
   {
     name: 'a snapshot is installed while older entries are applied',
     file: applier,
-    from: '    await this.#appliesAreDone()\n',
+    from: '    await this.#drain()\n',
     to: '',
     tests: [
       'test/consensus/replica/replica.test.ts',

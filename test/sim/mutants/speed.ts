@@ -65,7 +65,7 @@ export const speedMutants: readonly Mutant[] = [
   {
     name: 'an acknowledgement is never repeated',
     file: 'src-main/consensus/replica/replica.ts',
-    from: "if (message.type !== 'MsgApp') this.#repetitions.forget()",
+    from: "if (message.type !== 'MsgApp') this.#duplicateAcks.forget()",
     to: '',
     tests: rest,
   },

@@ -43,7 +43,7 @@ test('an edit in an idle group commits at once, wakes all members, and does not 
   const traffic = overheard(world)
   await writeThrough(world, follower, 50)
   expect(idle(world)).toEqual([])
-  expect(follower.process?.contact.madeOffline(world.schedule.now / 1_000)).toBe(false)
+  expect(follower.process?.contact.isOfflineEdit(world.schedule.now / 1_000)).toBe(false)
   await comesToRest(world)
   expect(traffic).not.toContain('MsgPreVote')
   await endWell(world)

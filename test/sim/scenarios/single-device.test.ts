@@ -6,7 +6,7 @@ import { endWell, isolate, leaderOf, openStory } from './story.ts'
 /** All texts as the screen of that device has them. */
 function visibleTexts({ process }: Member): string {
   const ids = [...(process?.machine.state.notes.keys() ?? [])]
-  const pending = [...(process?.documents.uncreated() ?? [])].map(({ noteId }) => noteId)
+  const pending = [...(process?.documents.pendingCreations() ?? [])].map(({ noteId }) => noteId)
   const text = (id: string) =>
     process?.documents.get(id)?.text ?? process?.machine.state.notes.get(id)?.body
   return [...ids, ...pending].map(text).join('\n')

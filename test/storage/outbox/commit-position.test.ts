@@ -20,7 +20,7 @@ function visibleText(desk: Desk, id: string): string | undefined {
 }
 
 async function settled({ outbox }: Desk): Promise<void> {
-  outbox.settle()
+  outbox.flushDeferred()
   await turns()
 }
 

@@ -18,7 +18,7 @@ const turn = () => new Promise((resume) => setImmediate(resume))
 async function withCommittedSecret(disk: LyingDisk | WatchedDisk): Promise<Outbox> {
   const { outbox } = await opened(disk)
   await outbox.put(pendingNote(secret, { baseText, sentCount: 1 }))
-  outbox.applied(committed)
+  outbox.recordApplied(committed)
   await outbox.put(nothingOf(secret, baseText))
   return outbox
 }

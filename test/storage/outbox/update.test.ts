@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import {
-  noneOf,
+  applyUpdates,
+  emptyPending,
   type OutboxChange,
-  updated,
   updateFrom,
 } from '../../../src-main/storage/outbox/update.ts'
 import { decodeUpdates, toStoredUpdate } from '../../../src-main/storage/outbox/update-codec.ts'
@@ -57,10 +57,10 @@ function stored(
 test('any sequence of puts is reproduced by reading the updates back', () => {
   fc.assert(
     fc.property(pendings, (states) => {
-      let before = noneOf(id)
-      let read = noneOf(id)
+      let before = emptyPending(id)
+      let read = emptyPending(id)
       for (const pending of states) {
-        read = updated(read, [stored(before, pending)])
+        read = applyUpdates(read, [stored(before, pending)])
         expect(read).toEqual(pending)
         before = pending
       }
@@ -80,7 +80,7 @@ test('unchanged fields are not rewritten, and of a text only the committed chang
   const changes = [replacing(long.length, 999, 999, '!')]
   const update = stored(before, one, changes)
   expect(update).toMatchObject({ text: [0, 0, ''], changes, retained: [0, 2], commands: [] })
-  expect(updated(before, [update])).toEqual(one)
+  expect(applyUpdates(before, [update])).toEqual(one)
   const other = { ...one, baseText: one.baseText.slice(1_000) }
-  expect(updated(before, [update, stored(one, other)])).toEqual(other)
+  expect(applyUpdates(before, [update, stored(one, other)])).toEqual(other)
 })

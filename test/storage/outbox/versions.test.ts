@@ -49,7 +49,7 @@ async function diskWith(bytes: Uint8Array): Promise<WatchedDisk> {
 test('a log with conditional commands and parcels is written as exactly the bytes of version 5', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
-  outbox.applied(committed)
+  outbox.recordApplied(committed)
   for (const state of states(5)) await outbox.put(state)
   expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(5).toString('latin1'))
 })

@@ -21,7 +21,7 @@ import type { Documents } from '../../notes/documents/documents.ts'
 import type { NoteObserver } from '../../notes/note-observer.ts'
 
 export interface DataFilesPorts {
-  readonly documents: Pick<Documents, 'pending' | 'uncreated'>
+  readonly documents: Pick<Documents, 'pending' | 'pendingCreations'>
   state(): Pick<NotesState, 'notes'>
   wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
   /** Whether an attachment has this `fileKey`. A trashed note with the same path then gets a numbered one. */
@@ -59,7 +59,7 @@ export function isDataFile(record: FileRecord | null): record is DataFile {
 export const recentTextsLengthMax = 8_000_000
 
 const detachedPorts: DataFilesPorts = {
-  documents: { pending: () => null, uncreated: () => [] },
+  documents: { pending: () => null, pendingCreations: () => [] },
   state: () => ({ notes: new Map() }),
   wholeEach: async function* () {},
   isAttachment: () => false,
@@ -107,7 +107,7 @@ export class DataFiles implements NoteObserver {
   reset(): void {
     const { state, documents } = this.#ports
     for (const id of [...this.#entries.keys(), ...state().notes.keys()]) this.changed(id)
-    for (const { noteId } of documents.uncreated()) this.changed(noteId)
+    for (const { noteId } of documents.pendingCreations()) this.changed(noteId)
   }
 
   changed(id: NoteId): void {

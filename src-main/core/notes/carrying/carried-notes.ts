@@ -28,7 +28,7 @@ import { filterUnmarked, rescuedField } from '../../../logic/edits/parcels/rescu
 import { isSameForm } from '../../../logic/edits/rejected-commands.ts'
 import { reviewedAlready } from '../../../logic/replicated/apply.ts'
 import { offloadFor } from '../../../logic/scheduling/offload.ts'
-import { sharing } from '../documents/long-merges.ts'
+import { restoreIdentities } from '../documents/long-merges.ts'
 import { beforePurge, type OpenNote } from '../documents/open-note.ts'
 import type { DocumentsPorts, OpenNotes } from '../documents/open-notes.ts'
 import { appliedIndexOf, fromShipment, type Shipment } from './parcel-codec.ts'
@@ -57,8 +57,8 @@ export class CarriedNotes {
 
   /** Turns the note's pending commands into parcels. Resolves when they are durable, or the write has failed. */
   seal(open: OpenNote): Promise<void> {
-    if (open.late === null && this.#maySeal(open.document))
-      this.#notes.moved(open, seal(open.document))
+    if (open.deferredChanges === null && this.#maySeal(open.document))
+      this.#notes.update(open, seal(open.document))
     return open.saving.catch(() => undefined) // the proposer has reported the error
   }
 
@@ -68,13 +68,18 @@ export class CarriedNotes {
    */
   async replayKept(open: OpenNote): Promise<void> {
     const { document } = open
-    if (open.late !== null || this.#replaying.has(open) || !this.#maySeal(document)) return
+    if (open.deferredChanges !== null || this.#replaying.has(open) || !this.#maySeal(document))
+      return
     if (isTyping(open, this.#ports.clock.now())) return
     this.#replaying.add(open)
     try {
       const offload = offloadFor(this.#ports.offload, document.text.length)
-      const replayed = sharing(await offload.run(replayAll, document), document, document.note)
-      if (this.#mayReplace(open, document, replayed)) this.#notes.moved(open, replayed)
+      const replayed = restoreIdentities(
+        await offload.run(replayAll, document),
+        document,
+        document.note,
+      )
+      if (this.#mayReplace(open, document, replayed)) this.#notes.update(open, replayed)
     } finally {
       this.#replaying.delete(open)
     }
@@ -86,15 +91,15 @@ export class CarriedNotes {
     return parcels === durable?.carried?.parcels && canCarry(document) ? (parcels ?? null) : null
   }
 
-  heldBy(open: OpenNote, peer: DeviceId): void {
+  recordHolder(open: OpenNote, peer: DeviceId): void {
     const document = addHolder(open.document, peer)
     if (document === open.document) return
     this.#notes.setDocument(open, document)
-    this.#ports.proposer.persist(open).catch(() => undefined) // the proposer has reported the error
+    this.#ports.proposer.saveOnly(open).catch(() => undefined) // the proposer has reported the error
   }
 
   /** The keys of the offered parcels that are not durable here. Null: none can be accepted now. */
-  wanted({ id, index, keys }: Offer): readonly string[] | null {
+  missingKeys({ id, index, keys }: Offer): readonly string[] | null {
     const { notes, purged } = this.#ports.state()
     const open = this.#notes.byId.get(id)
     if (purged.has(id) || appliedIndexOf(notes.get(id) ?? null) !== index) return null
@@ -123,7 +128,7 @@ export class CarriedNotes {
    * Call when the state machine has rejected `command` as invalid. If it was proposed for the first parcel, its text is rescued, and
    * a command without effect is proposed in its place, so that the later parcels can follow.
    */
-  async refused(open: OpenNote, command: NoteCommand, reason: string): Promise<void> {
+  async onRejected(open: OpenNote, command: NoteCommand, reason: string): Promise<void> {
     const { noteId, note, replay } = open.document
     // A repeated creation, or a conflict that was resolved already, is visible in the note, and the next proposal adapts to it.
     if (!replay?.next || note === null || command.kind === 'note.create') return
@@ -131,35 +136,42 @@ export class CarriedNotes {
     const { client, seq } = next.command
     if (reason === reviewedAlready || !isSameForm(next.command, { ...command, client, seq })) return
     if (command.kind === 'note.change') await this.#rescue(open.document, null)
-    this.#ports.gaveUp(noteId, reason)
+    this.#ports.onEditRejected(noteId, reason)
     const now = open.document.replay
     if (now?.next !== next) return
     const empty = { ...next, command: withoutEffect(note, next.command), run: null }
-    this.#notes.moved(open, { ...open.document, replay: { ...now, next: empty }, proposedSeq: 0 })
+    this.#notes.update(open, { ...open.document, replay: { ...now, next: empty }, proposedSeq: 0 })
   }
 
   /** Resolves when the text that the purged note lacked is durable in another note. */
   async rescuePurged(open: OpenNote, purged: Purged): Promise<void> {
     const document = beforePurge(open)
-    const unreached = findUnapplied(document, purged, open.applied.stamps)
-    if (unreached.parcels.length + unreached.unsealed.length === 0) return
-    if (!(await this.#rescue(document, unreached))) return
-    this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
+    const unapplied = findUnapplied(document, purged, open.applied.stamps)
+    if (unapplied.parcels.length + unapplied.unsealed.length === 0) return
+    if (!(await this.#rescue(document, unapplied))) return
+    this.#ports.onEditRejected(
+      document.noteId,
+      'the note was permanently deleted on another device',
+    )
   }
 
   async #receive(open: OpenNote, shipment: Shipment, mayTake: MayTake): Promise<boolean> {
     const { document } = open
-    const isLevel = appliedIndexOf(document.note) === shipment.index
-    if (open.late !== null || !isLevel || !this.#maySeal(document)) return false
+    const isSameIndex = appliedIndexOf(document.note) === shipment.index
+    if (open.deferredChanges !== null || !isSameIndex || !this.#maySeal(document)) return false
     const arriving = fromShipment(shipment, document)
     if (arriving === null) return false
     const isLong = document.text.length >= longTextLength && arriving.start !== document.text
     const received = isLong
-      ? sharing(await this.#ports.offload.run(receive, document, arriving), document, document.note)
+      ? restoreIdentities(
+          await this.#ports.offload.run(receive, document, arriving),
+          document,
+          document.note,
+        )
       : receive(document, arriving)
     if (!this.#mayReplace(open, document, received)) return false
     if (!arriving.parcels.every(({ command }) => mayTake(command.client))) return false
-    this.#notes.moved(open, received)
+    this.#notes.update(open, received)
     return open.saving.then(
       () => !this.#ports.proposer.isStopped,
       () => false, // the proposer has reported the error
@@ -180,10 +192,10 @@ export class CarriedNotes {
 
   /**
    * Saves the document's text in its rescue note, whose id every holder derives alike. Returns false if another holder has rescued
-   * all of it already. `unreached`: the edits that the purged note lacked; null if the note still exists, and keeps its parcels.
+   * all of it already. `unapplied`: the edits that the purged note lacked; null if the note still exists, and keeps its parcels.
    */
-  async #rescue(document: Document, unreached: UnappliedEdits | null): Promise<boolean> {
-    const { parcels = [], unsealed = [] } = unreached ?? {}
+  async #rescue(document: Document, unapplied: UnappliedEdits | null): Promise<boolean> {
+    const { parcels = [], unsealed = [] } = unapplied ?? {}
     const { state, proposer, clock, load } = this.#ports
     let id = rescueIdOf(document.noteId)
     let left = parcels
@@ -199,13 +211,13 @@ export class CarriedNotes {
       left = filterUnmarked(left, draftOfDocument(known.document)?.fields[rescuedField])
     // The rescue note records the unsealed edits too. Otherwise another holder's rescue would be assumed to contain them.
     const edits = [...left, ...unsealed]
-    const isNeeded = unreached === null || edits.length > 0
+    const isNeeded = unapplied === null || edits.length > 0
     const open = known ?? (isNeeded ? this.#notes.rescue(rescueParcels(document, id, edits)) : null)
     if (open === null) return false
     if (isNeeded && known !== null) {
       const at = clock.wall()
       const whole = addRescuedText(known.document, document.text, at)
-      this.#notes.moved(open, markRescued(whole, edits, at))
+      this.#notes.update(open, markRescued(whole, edits, at))
     }
     // Wait even if an earlier call made the rescue note: the parcels must stay on disk until it is durable.
     await proposer.whenDurable(open)

@@ -11,7 +11,11 @@ export const carrierWaitMs = 1_000
  * How long this device waits before it proposes parcels. Carriers take turns by id. Two that propose at once are safe, but fill the
  * log with duplicates and interrupt each other's long commands, which share one series per author.
  */
-export function waitOf(selfId: DeviceId, online: readonly DeviceId[], carried: Carried): number {
+export function parcelDelayOf(
+  selfId: DeviceId,
+  online: readonly DeviceId[],
+  carried: Carried,
+): number {
   const holds = (id: DeviceId) =>
     carried.holders.includes(id) || carried.parcels[0]?.command.client === id
   return carrierWaitMs * online.filter((id) => Number(id) < Number(selfId) && holds(id)).length

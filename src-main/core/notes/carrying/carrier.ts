@@ -20,7 +20,7 @@ import {
 } from './parcel-sender.ts'
 import { SealTimes } from './seal-times.ts'
 
-export interface CarrierPorts extends Omit<SenderPorts, 'sealDue'> {
+export interface CarrierPorts extends Omit<SenderPorts, 'isSealDue'> {
   readonly clock: Clock
   readonly peers: Peers
   readonly notes: CarriedNotes
@@ -62,10 +62,10 @@ export class Carrier {
   constructor(ports: CarrierPorts) {
     this.#ports = ports
     ports.peers.on(offerRequest, offerSchema, (offers, from) =>
-      this.#meets(from) ? ok(offers.map((offer) => ports.notes.wanted(offer))) : notNow,
+      this.#acceptsFrom(from) ? ok(offers.map((offer) => ports.notes.missingKeys(offer))) : notNow,
     )
     ports.peers.on(putRequest, putSchema, (part, from) =>
-      this.#meets(from) ? this.#take(part, from) : notNow,
+      this.#acceptsFrom(from) ? this.#receivePart(part, from) : notNow,
     )
   }
 
@@ -88,7 +88,7 @@ export class Carrier {
   }
 
   /** A device that cannot write accepts no parcels, and none are accepted from a removed device [G8]. */
-  #meets(id: DeviceId): boolean {
+  #acceptsFrom(id: DeviceId): boolean {
     return this.#ports.mayWrite() && !this.#ports.isRemoved(id)
   }
 
@@ -104,13 +104,13 @@ export class Carrier {
       new ParcelSender(id, {
         ...this.#ports,
         isCutOff: () => isCutOff() && this.#sendsTo(id) && this.#senders.get(id) === sender,
-        sealDue: (open) => this.#sealTimes.isDue(open, clock.now()),
+        isSealDue: (open) => this.#sealTimes.isDue(open, clock.now()),
       })
     this.#senders.set(id, sender)
     return sender
   }
 
-  async #take(part: z.infer<typeof putSchema>, from: DeviceId): Promise<PeerReply> {
+  async #receivePart(part: z.infer<typeof putSchema>, from: DeviceId): Promise<PeerReply> {
     const before = part.offset === 0 ? '' : this.#arriving.get(from)
     this.#arriving.delete(from)
     if (before?.length !== part.offset) return notNow
@@ -121,15 +121,18 @@ export class Carrier {
     const shipments = shipmentsIn(before + part.text)
     if (shipments === null) return malformed
     const { notes, mayBring } = this.#ports
-    const mayTake = (author: DeviceId) => this.#meets(from) && (mayBring?.(from, author) ?? true)
-    const receiving = shipments.map((each) => notes.receive(each, mayTake).catch(this.#refusal))
+    const mayTake = (author: DeviceId) =>
+      this.#acceptsFrom(from) && (mayBring?.(from, author) ?? true)
+    const receiving = shipments.map((each) =>
+      notes.receive(each, mayTake).catch(this.#reportFailure),
+    )
     const taken = await Promise.all(receiving)
     const ids = shipments.flatMap(({ id }, at) => (taken[at] ? [id] : []))
     if (ids.length > 0) this.#ports.arrived(from, ids)
     return ok(taken)
   }
 
-  readonly #refusal = (error: unknown): false => {
+  readonly #reportFailure = (error: unknown): false => {
     this.#ports.failed(error)
     return false
   }

@@ -88,7 +88,7 @@ export function fromShipment(shipment: Shipment, document: Document): ParcelList
     const from = lead === undefined ? undefined : readChanges(lead)
     if (from === null || (from !== undefined && plain.kind !== 'note.change')) return null
     if (plain.kind === 'note.create') text = plain.body
-    if (plain.kind === 'note.change') text = fitting(fitting(text, from), plain.changes)
+    if (plain.kind === 'note.change') text = trySplice(trySplice(text, from), plain.changes)
     const command = seen === undefined ? plain : { ...plain, seen }
     const marks = {
       ...(rev && { rev }),
@@ -107,13 +107,13 @@ function startOf({ start }: Shipment, { pending }: Document): string | null {
   const { carried, baseText } = pending
   if (typeof start !== 'string') {
     const changes = readChanges(start)
-    return changes === null ? null : fitting(baseText, changes)
+    return changes === null ? null : trySplice(baseText, changes)
   }
   const at = carried?.parcels.findIndex(({ command }) => keyOf(command) === start) ?? -1
   return carried === undefined || at < 0 ? null : textAfterParcels(carried, at + 1)
 }
 
-function fitting(text: string | null, changes: Changes | undefined): string | null {
+function trySplice(text: string | null, changes: Changes | undefined): string | null {
   if (text === null || changes === undefined) return text
   return misfit(changes, text) === null ? splice(text, changes) : null
 }

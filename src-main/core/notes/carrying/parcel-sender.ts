@@ -33,7 +33,7 @@ export interface SenderPorts {
   /** Notes with something pending here. */
   pending(): Iterable<OpenNote>
   isCutOff(): boolean
-  sealDue(open: OpenNote): boolean
+  isSealDue(open: OpenNote): boolean
 }
 
 const wantedSchema = z.array(z.array(z.string()).nullable())
@@ -58,7 +58,7 @@ export class ParcelSender {
   readonly #whollyConfirmed = new WeakSet<readonly Parcel[]>()
   /** Nothing is sealed for a peer until it has answered an offer: an older release takes no parcels. */
   #hasAnswered = false
-  #isOlder = false
+  #isOlderRelease = false
   #nextRoundAt = 0
 
   constructor(peer: DeviceId, ports: SenderPorts) {
@@ -68,23 +68,23 @@ export class ParcelSender {
 
   /** Starts a round if one is due, and otherwise returns null. */
   tick(): Promise<void> | null {
-    const { clock, pending, sealDue } = this.#ports
-    if (this.#isOlder || clock.now() < this.#nextRoundAt) return null
-    const due = [...pending()].filter((open) => this.#lacks(open) || sealDue(open))
+    const { clock, pending, isSealDue } = this.#ports
+    if (this.#isOlderRelease || clock.now() < this.#nextRoundAt) return null
+    const due = [...pending()].filter((open) => this.#hasUnconfirmed(open) || isSealDue(open))
     if (due.length === 0) return null
     this.#nextRoundAt = Number.POSITIVE_INFINITY
-    return this.#round(due).finally(() => {
-      const isDone = this.#hasAnswered && !due.some((open) => this.#lacks(open))
+    return this.#runRound(due).finally(() => {
+      const isDone = this.#hasAnswered && !due.some((open) => this.#hasUnconfirmed(open))
       this.#nextRoundAt = clock.now() + (isDone ? 0 : retryMs)
     })
   }
 
-  #lacks({ document }: OpenNote): boolean {
+  #hasUnconfirmed({ document }: OpenNote): boolean {
     const parcels = document.pending.carried?.parcels
     return parcels !== undefined && !this.#whollyConfirmed.has(parcels)
   }
 
-  async #round(due: readonly OpenNote[]): Promise<void> {
+  async #runRound(due: readonly OpenNote[]): Promise<void> {
     this.#hasAnswered ||= (await this.#request(offerRequest, [], wantedSchema)) !== null
     // An import leaves thousands of notes pending, and sealing them in one turn would hold up typing.
     for (let at = 0; this.#hasAnswered && at < due.length; at += offerKeysMax) {
@@ -94,9 +94,9 @@ export class ParcelSender {
 
   /** False: the peer gave no answer, or this device has a leader again. */
   async #send(due: readonly OpenNote[]): Promise<boolean> {
-    const { notes, sealDue, isCutOff } = this.#ports
+    const { notes, isSealDue, isCutOff } = this.#ports
     if (!isCutOff()) return false
-    await Promise.all(due.filter(sealDue).map((open) => notes.seal(open)))
+    await Promise.all(due.filter(isSealDue).map((open) => notes.seal(open)))
     const waiting = due.toReversed()
     while (waiting.length > 0) {
       if (!isCutOff()) return false
@@ -131,7 +131,7 @@ export class ParcelSender {
       if (parcels.length > 0) offered.push({ open, document: open.document, parcels })
       else {
         this.#whollyConfirmed.add(held)
-        this.#ports.notes.heldBy(open, this.#peer)
+        this.#ports.notes.recordHolder(open, this.#peer)
       }
     }
     return offered
@@ -168,7 +168,8 @@ export class ParcelSender {
   async #request<T>(name: string, body: unknown, schema: z.ZodType<T>): Promise<T | null> {
     const reply = await this.#ports.peers.request(this.#peer, name, body, requestTimeoutMs)
     if (reply.ok) return schema.safeParse(reply.value).data ?? null
-    this.#isOlder ||= reply.error.kind === 'rejected' && reply.error.error.kind === 'unknown-ask'
+    this.#isOlderRelease ||=
+      reply.error.kind === 'rejected' && reply.error.error.kind === 'unknown-ask'
     return null
   }
 }

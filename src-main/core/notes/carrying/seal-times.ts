@@ -41,7 +41,7 @@ export class SealTimes {
 
   isDue(open: OpenNote, now: number): boolean {
     const typing = this.#typing.get(open)
-    if (typing === undefined || open.late !== null) return false
+    if (typing === undefined || open.deferredChanges !== null) return false
     const isPaused = now - typing.changedAt >= sealPauseMs
     return (isPaused || now - typing.since >= sealWaitMsMax) && hasSealable(open.document)
   }

@@ -13,18 +13,18 @@ import { sealPauseMs } from './seal-times.ts'
 /** An edit of the line that is being typed in waits for a pause this long. Any other waits for `sealPauseMs`. */
 export const linePauseMs = 5_000
 
-export function isTyping({ typed }: Pick<OpenNote, 'typed'>, now: number): boolean {
-  return typed !== null && now - typed.at < sealPauseMs
+export function isTyping({ lastKeystroke }: Pick<OpenNote, 'lastKeystroke'>, now: number): boolean {
+  return lastKeystroke !== null && now - lastKeystroke.at < sealPauseMs
 }
 
 /** Whether `next` changes the line of the user's last keystroke, too soon after it. */
 export function interruptsLine(
-  { typed, document }: OpenNote,
+  { lastKeystroke, document }: OpenNote,
   next: Document,
   now: number,
 ): boolean {
-  if (typed === null || now - typed.at >= linePauseMs) return false
-  const [keystroke, ...since] = stepsSince(document, typed.version - 1) ?? []
+  if (lastKeystroke === null || now - lastKeystroke.at >= linePauseMs) return false
+  const [keystroke, ...since] = stepsSince(document, lastKeystroke.version - 1) ?? []
   if (keystroke === undefined) return false
   const cursor = since.reduce(
     (at, { changes }) => mapPosition(changes, at, -1),

@@ -18,12 +18,12 @@ export class DiskRetry {
     this.#onFailure = onFailure
   }
 
-  get isOn(): boolean {
+  get isFailing(): boolean {
     return this.#triedAt !== null
   }
 
   recordFailure(failure: TransientFailure): void {
-    const isNew = !this.isOn
+    const isNew = !this.isFailing
     this.#triedAt = this.#clock.now()
     if (isNew) this.#onFailure(failure)
   }
@@ -42,8 +42,8 @@ export class DiskRetry {
   }
 
   /** Resolves when the disk accepts writes again, or the proposer stops. */
-  over(): Promise<void> {
-    if (!this.isOn) return Promise.resolve()
+  whenWritable(): Promise<void> {
+    if (!this.isFailing) return Promise.resolve()
     return new Promise((resolve) => this.#waiting.add(resolve))
   }
 
@@ -51,7 +51,7 @@ export class DiskRetry {
   release(): void {
     const waiting = [...this.#waiting]
     this.#waiting.clear()
-    for (const goOn of waiting) goOn()
+    for (const resolve of waiting) resolve()
   }
 }
 

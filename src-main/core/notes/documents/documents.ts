@@ -51,7 +51,7 @@ export class Documents {
   readonly #notes: OpenNotes
   readonly log: LogFollower
   readonly carried: CarriedNotes
-  #typed: OpenNote['typed'] = null
+  #lastKeystroke: OpenNote['lastKeystroke'] = null
 
   constructor(ports: DocumentsPorts, versionFloor: number) {
     this.#ports = ports
@@ -72,9 +72,9 @@ export class Documents {
       // An older release did not record which log index a command's author had seen, and knew of no rename.
       const seen = withSeen(each, this.#notes.committedNote(noteId), 0)
       const open = this.#notes.add(this.#notes.documentOf(noteId, seen), each)
-      open.made = [{ seq: lastSeqOf(open.document), at: Number.NEGATIVE_INFINITY }]
-      if (this.#ports.state().purged.has(noteId)) this.#notes.bury(open)
-      else this.#notes.moved(open, this.#notes.withoutOutdated(open))
+      open.editTimes = [{ seq: lastSeqOf(open.document), at: Number.NEGATIVE_INFINITY }]
+      if (this.#ports.state().purged.has(noteId)) this.#notes.handlePurge(open)
+      else this.#notes.update(open, this.#notes.withoutOutdated(open))
     }
     this.#notes.eraseDeleted()
   }
@@ -114,7 +114,7 @@ export class Documents {
   }
 
   /** Notes whose creation is still pending. */
-  *uncreated(): Iterable<Document> {
+  *pendingCreations(): Iterable<Document> {
     for (const document of this.withPending()) if (document.note === null) yield document
   }
 
@@ -136,7 +136,7 @@ export class Documents {
     this.#notes.release(open)
   }
 
-  windowClosed(window: WindowId): void {
+  closeAllFor(window: WindowId): void {
     for (const id of [...this.#notes.byId.keys()]) this.closeFor(id, window)
   }
 
@@ -156,15 +156,15 @@ export class Documents {
     }
     open.windows.add(window)
     this.#notes.setDocument(open, pushed.value)
-    open.typed = { at: this.#ports.clock.now(), version: open.document.version }
-    this.#typed = open.typed
+    open.lastKeystroke = { at: this.#ports.clock.now(), version: open.document.version }
+    this.#lastKeystroke = open.lastKeystroke
     this.#saveKeystroke(open)
     return ok({ version: open.document.version })
   }
 
   /** Whether the user has just typed in any note. */
   get isUserTyping(): boolean {
-    return isTyping({ typed: this.#typed }, this.#ports.clock.now())
+    return isTyping({ lastKeystroke: this.#lastKeystroke }, this.#ports.clock.now())
   }
 
   /** Resolves when the note's edits so far are durable; rejects if the disk breaks or the proposer stops. */
@@ -216,7 +216,7 @@ export class Documents {
     if (state().purged.has(noteId)) {
       const rescued = rescuePurged(created.value)
       const open = rescued === null ? null : this.#notes.rescue(rescued)
-      if (open !== null) await proposer.save(open)
+      if (open !== null) await proposer.saveAndSend(open)
       return
     }
     const trashed =
@@ -224,7 +224,7 @@ export class Documents {
         ? applyMetadataEdit(created.value, { kind: 'trash' }, note.at)
         : created
     const { pending } = trashed.ok ? trashed.value : created.value
-    await proposer.save(this.#notes.addUnsaved(this.#notes.documentOf(noteId, pending)))
+    await proposer.saveAndSend(this.#notes.addUnsaved(this.#notes.documentOf(noteId, pending)))
   }
 
   /**
@@ -245,13 +245,13 @@ export class Documents {
   enqueue(pending: PendingNote): Promise<void> {
     const open = this.#notes.addUnsaved(this.#notes.documentOf(pending.noteId, pending))
     open.document = this.#notes.withoutOutdated(open)
-    return this.#ports.proposer.save(open)
+    return this.#ports.proposer.saveAndSend(open)
   }
 
   /** Replaces the note's document by an edited one. Resolves when the edit is durable; rejects if the write fails. */
   edit(open: OpenNote, document: Document): Promise<void> {
     this.#notes.setDocument(open, document)
-    return this.#ports.proposer.save(open)
+    return this.#ports.proposer.saveAndSend(open)
   }
 
   release(open: OpenNote): void {
@@ -262,7 +262,9 @@ export class Documents {
 
   /** Resolves when all edits are durable; rejects if a write fails. */
   async flush(): Promise<void> {
-    const saving = [...this.#notes.byId.values()].map((open) => this.#ports.proposer.save(open))
+    const saving = [...this.#notes.byId.values()].map((open) =>
+      this.#ports.proposer.saveAndSend(open),
+    )
     await Promise.all(saving)
   }
 
@@ -276,8 +278,8 @@ export class Documents {
   }
 
   /** Reopens the previous membership's notes. Windows get any difference in the text as one step. */
-  takeOver(handed: readonly Handover[]): void {
-    for (const { noteId, windows, version, text } of handed) {
+  takeOver(handovers: readonly Handover[]): void {
+    for (const { noteId, windows, version, text } of handovers) {
       const open = this.find(noteId)
       if (open === null) continue
       for (const window of windows) open.windows.add(window)
@@ -289,13 +291,14 @@ export class Documents {
     }
   }
 
+  /** Whether the id is taken, by a note that is committed, purged or still pending. */
   isGiven(id: NoteId): boolean {
     const { notes, purged } = this.#ports.state()
     return notes.has(id) || purged.has(id) || this.#notes.byId.has(id)
   }
 
   /** The note's revision and log index, even if it was purged since. Null: its creation is not committed. */
-  committed(id: NoteId): { readonly rev: number; readonly index: number } | null {
+  committedPosition(id: NoteId): { readonly rev: number; readonly index: number } | null {
     const { notes, purged } = this.#ports.state()
     const tombstone = purged.get(id)
     const { rev, index } = notes.get(id) ?? { rev: 0, index: tombstone?.index }
@@ -306,14 +309,14 @@ export class Documents {
   #saveKeystroke(open: OpenNote): void {
     const { clock, proposer } = this.#ports
     const wait = open.savedAt + burstMs - clock.now()
-    const isBurst = open.stopBurst !== null || wait > 0
-    if (isBurst) open.stopBurst ??= clock.after(wait, () => this.#flushBurst(open))
-    const saving = isBurst ? proposer.persist(open) : proposer.save(open)
+    const isBurst = open.cancelBurst !== null || wait > 0
+    if (isBurst) open.cancelBurst ??= clock.after(wait, () => this.#flushBurst(open))
+    const saving = isBurst ? proposer.saveOnly(open) : proposer.saveAndSend(open)
     saving.catch(() => undefined) // the proposer has reported the error
   }
 
   #flushBurst(open: OpenNote): void {
-    if (open.stopBurst === null) return
-    this.#ports.proposer.save(open).catch(() => undefined) // the proposer has reported the error
+    if (open.cancelBurst === null) return
+    this.#ports.proposer.saveAndSend(open).catch(() => undefined) // the proposer has reported the error
   }
 }

@@ -17,7 +17,7 @@ interface Arrival {
   readonly rev: number
   readonly at: number
   /** It arrived without a leader, or just after contact returned, so it may have been made long before. */
-  readonly isLate: boolean
+  readonly isBacklog: boolean
 }
 
 /**
@@ -31,7 +31,7 @@ export class GroupContact {
   /** Start of the current unbroken contact; null: no contact. */
   #since: number | null = null
   #lostAt: number
-  #seenAt: number
+  #refreshedAt: number
   #gapMs = 0
   #arrivals: Arrival[] = []
 
@@ -39,7 +39,7 @@ export class GroupContact {
   constructor(clock: Clock, expectsLeader = true) {
     this.#clock = clock
     this.#cutOffMs = expectsLeader ? cutOffMs : 0
-    this.#seenAt = clock.now()
+    this.#refreshedAt = clock.now()
     this.#lostAt = clock.now()
   }
 
@@ -48,15 +48,15 @@ export class GroupContact {
     return this.#since === null && this.#clock.now() - this.#lostAt >= this.#cutOffMs
   }
 
-  led(isLed: boolean): void {
+  setHasLeader(hasLeader: boolean): void {
     this.#refresh()
-    if (!isLed && this.#since !== null) this.#lostAt = this.#clock.now()
-    if (!isLed) this.#since = null
+    if (!hasLeader && this.#since !== null) this.#lostAt = this.#clock.now()
+    if (!hasLeader) this.#since = null
     else this.#since ??= this.#clock.now()
   }
 
   /** Called after system sleep, which breaks the contact. */
-  woke(): void {
+  onWake(): void {
     if (this.#since !== null) this.#since = this.#clock.now()
   }
 
@@ -72,16 +72,16 @@ export class GroupContact {
   }
 
   /** Whether a pending edit made at `at` counts as an offline edit, when it is merged with the changes that arrive now. */
-  madeOffline(at: number): boolean {
+  isOfflineEdit(at: number): boolean {
     const now = this.#refresh()
     return now - at > liveMs || this.#since === null || at < this.#since + catchingUpMs
   }
 
   /** Call when a change by another device is applied. */
-  arrived(noteId: NoteId, rev: number): void {
+  recordArrival(noteId: NoteId, rev: number): void {
     const at = this.#refresh()
-    const isLate = this.#since === null || at < this.#since + catchingUpMs
-    this.#arrivals.push({ noteId, rev, at, isLate })
+    const isBacklog = this.#since === null || at < this.#since + catchingUpMs
+    this.#arrivals.push({ noteId, rev, at, isBacklog })
     if (this.#arrivals.length > 2 * arrivalsMax) this.#arrivals.splice(0, arrivalsMax)
   }
 
@@ -89,14 +89,14 @@ export class GroupContact {
   isLive(noteId: NoteId, rev: number): boolean {
     const now = this.#refresh()
     const arrival = this.#arrivals.findLast((each) => each.noteId === noteId && each.rev === rev)
-    return arrival !== undefined && !arrival.isLate && now - arrival.at <= liveMs
+    return arrival !== undefined && !arrival.isBacklog && now - arrival.at <= liveMs
   }
 
   /** Restarts the period of contact if the process has slept since the last call. Returns the current time. */
   #refresh(): number {
     const now = this.#clock.now()
-    if (this.#since !== null && now - this.#seenAt > sleptMs + this.#gapMs) this.#since = now
-    this.#seenAt = now
+    if (this.#since !== null && now - this.#refreshedAt > sleptMs + this.#gapMs) this.#since = now
+    this.#refreshedAt = now
     return now
   }
 }

@@ -42,23 +42,24 @@ export class LogFollower {
   }
 
   /** Call for each applied entry. Its change is only collected here; the documents catch up in `finishBatch`. */
-  applied(applied: Applied): void {
+  onApplied(applied: Applied): void {
     switch (applied.kind) {
       case 'note':
         if (applied.change !== null && applied.change.client !== this.#ports.client) {
-          this.#ports.contact.arrived(applied.command.noteId, applied.change.rev)
+          this.#ports.contact.recordArrival(applied.command.noteId, applied.change.rev)
         }
         if (deletesText(applied)) this.#ports.proposer.scrubber.erase(applied.command.noteId)
-        if (this.#notes.byId.has(applied.command.noteId)) this.#appliedTo(applied)
+        if (this.#notes.byId.has(applied.command.noteId)) this.#onNoteCommand(applied)
         return
       case 'torn': {
         // A long command lacked one of its parts in the log, so it must be proposed again.
         const open = this.#notes.byId.get(applied.noteId)
         if (open === undefined) return
         // If it was a parcel, another device that holds it may be proposing too, and the two would interrupt each other again.
-        if (open.document.pending.carried !== undefined) return this.#ports.proposer.giveWay(open)
+        if (open.document.pending.carried !== undefined)
+          return this.#ports.proposer.yieldToOtherHolders(open)
         if (applied.client !== this.#ports.client) return
-        this.#notes.moved(open, resend(open.document))
+        this.#notes.update(open, resend(open.document))
         return
       }
       default:
@@ -67,7 +68,7 @@ export class LogFollower {
   }
 
   /** Called after each batch of applied entries. */
-  settle(): void {
+  finishBatch(): void {
     if (this.#appliedInBatch.size === 0) return
     const received = this.#appliedInBatch
     this.#appliedInBatch = new Map()
@@ -78,7 +79,7 @@ export class LogFollower {
   }
 
   /** Call when a snapshot has replaced the whole state. `isSuspect`: the previous state may have been damaged. */
-  restored(isSuspect = false): void {
+  onRestored(isSuspect = false): void {
     this.#notes.eraseDeleted()
     for (const open of [...this.#notes.byId.values()]) {
       // Base -1 matches no revision, which forces a diff between the old text and the new one.
@@ -91,16 +92,16 @@ export class LogFollower {
   /** Reopens a note with parcels from the outbox. Catching up may need its history. */
   resume(pending: PendingNote): void {
     const open = this.#notes.add(this.#notes.documentOf(pending.noteId, pending, null), pending)
-    this.#ports.proposer.moved(open)
+    this.#ports.proposer.onQueueChanged(open)
     this.#catchUp(open, [])
   }
 
   /** The highest seq of the commands that were made out of contact with the group. */
-  #offlineUpTo({ made }: OpenNote): number {
-    return made.findLast(({ at }) => this.#ports.contact.madeOffline(at))?.seq ?? noneOffline
+  #offlineUpTo({ editTimes }: OpenNote): number {
+    return editTimes.findLast(({ at }) => this.#ports.contact.isOfflineEdit(at))?.seq ?? noneOffline
   }
 
-  #appliedTo(applied: AppliedToNote): void {
+  #onNoteCommand(applied: AppliedToNote): void {
     const { command, result, change } = applied
     const received = this.#appliedInBatch.get(command.noteId) ?? []
     if (change !== null) received.push(change)
@@ -110,30 +111,32 @@ export class LogFollower {
     open.applied.note = applied.note ?? open.applied.note
     const isOurs = command.client === this.#ports.client
     if (isOurs && result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
-    if (open.document.pending.carried !== undefined) return this.#appliedToCarried(open, applied)
+    if (open.document.pending.carried !== undefined)
+      return this.#onCommandWithParcels(open, applied)
     if (!isOurs) return
     if (result.kind !== 'gap' && result.kind !== 'invalid') return
     if (result.kind === 'invalid' && result.reason === changedSinceSeen) return // see withoutOutdated
     const response = handleResult(open.document, command, result)
     if (response.rescued !== null) this.#notes.rescue(response.rescued)
-    this.#notes.moved(open, response.document)
+    this.#notes.update(open, response.document)
     if (response.rejection === null) return
     settleWaiters(open, { kind: 'refused', reason: response.rejection })
-    this.#ports.gaveUp(command.noteId, response.rejection)
+    this.#ports.onEditRejected(command.noteId, response.rejection)
   }
 
-  #appliedToCarried(open: OpenNote, { command, result, byRename }: AppliedToNote): void {
+  #onCommandWithParcels(open: OpenNote, { command, result, byRename }: AppliedToNote): void {
     const { client, seq, at } = command
     if (result.kind === 'applied' && !byRename) open.applied.stamps.push({ client, seq, at })
     if (result.kind !== 'invalid') return
-    this.#carried.refused(open, command, result.reason).catch(this.#ports.failed)
+    this.#carried.onRejected(open, command, result.reason).catch(this.#ports.failed)
   }
 
   /** Advances the document to the note's applied state. `received` are the text changes that led there, as far as they are known. */
   #catchUp(open: OpenNote, received: readonly AppliedChange[]): void {
     const { document } = open
     const note = this.#notes.committedNote(document.noteId)
-    if (note !== null && open.late !== null) open.late = [...open.late, ...received]
+    if (note !== null && open.deferredChanges !== null)
+      open.deferredChanges = [...open.deferredChanges, ...received]
     else if (note !== null) {
       if (note !== document.note) {
         const { stamps, hasHistory } = open.applied
@@ -147,15 +150,15 @@ export class LogFollower {
           void this.#mergeLong(open, merging, longMerges)
           return
         }
-        this.#advanced(open, advance(document, note, received, merging.offlineUpTo, stamps))
+        this.#acceptMerge(open, advance(document, note, received, merging.offlineUpTo, stamps))
       }
       settleAppliedWaiters(open)
       this.#notes.release(open)
     } else {
       const purged = this.#ports.state().purged.get(document.noteId)
       if (purged === undefined) return
-      if (document.pending.carried === undefined) this.#notes.bury(open)
-      else this.#buryCarried(open, purged).catch(this.#ports.failed)
+      if (document.pending.carried === undefined) this.#notes.handlePurge(open)
+      else this.#handlePurgeWithParcels(open, purged).catch(this.#ports.failed)
     }
   }
 
@@ -164,50 +167,50 @@ export class LogFollower {
    * whether by that parcel or by another command.
    */
   async #readHistory(open: OpenNote): Promise<void> {
-    open.late = []
+    open.deferredChanges = []
     const history = await this.#ports.history(open.document.noteId)
-    const { late, applied } = open
-    open.late = null
+    const { deferredChanges, applied } = open
+    open.deferredChanges = null
     const stamps = [
       ...history.map(({ client, seq, at }) => ({ client, seq, at })),
       ...applied.stamps,
     ]
     open.applied = { ...applied, stamps, hasHistory: true }
-    if (this.#notes.byId.get(open.document.noteId) === open) this.#catchUp(open, late)
+    if (this.#notes.byId.get(open.document.noteId) === open) this.#catchUp(open, deferredChanges)
   }
 
   /** Handles a purged note that has parcels. They stay until their text is durable in another note, with anything typed meanwhile. */
-  async #buryCarried(open: OpenNote, purged: Purged): Promise<void> {
+  async #handlePurgeWithParcels(open: OpenNote, purged: Purged): Promise<void> {
     for (let text: string | null = null; text !== open.document.text; ) {
       text = open.document.text
       await this.#carried.rescuePurged(open, purged)
     }
-    if (open.document.pending.commands.length > 0) this.#notes.bury(open, true)
+    if (open.document.pending.commands.length > 0) this.#notes.handlePurge(open, true)
   }
 
-  #advanced(open: OpenNote, document: Document): void {
+  #acceptMerge(open: OpenNote, document: Document): void {
     const { pending } = open.document
-    const isLevel = document.note?.rev === document.pending.base
+    const isOnBase = document.note?.rev === document.pending.base
     // More commands may have been applied while a thread merged. Their stamps are still needed.
     const isNewest = document.note === this.#notes.committedNote(document.noteId)
-    if (pending.carried !== undefined && isLevel && isNewest) open.applied = noneApplied()
+    if (pending.carried !== undefined && isOnBase && isNewest) open.applied = noneApplied()
     this.#notes.setDocument(open, document)
     renumberWaiters(open, pending)
-    this.#notes.moved(open, this.#notes.withoutOutdated(open))
+    this.#notes.update(open, this.#notes.withoutOutdated(open))
   }
 
   /** Merges in a thread. The document keeps its text until the merge ends, and a local edit meanwhile restarts the merge. */
   async #mergeLong(open: OpenNote, merging: Merging, merge: LongMerges): Promise<void> {
     const { document, received } = merging
-    open.late = []
+    open.deferredChanges = []
     const merged = await merge(merging)
-    const { late } = open
-    open.late = null
+    const { deferredChanges } = open
+    open.deferredChanges = null
     if (this.#notes.byId.get(document.noteId) !== open) return
     // A resend replaces the document object, but is no edit.
     const isSame =
       open.document.pending === document.pending && open.document.version === document.version
-    if (isSame) this.#advanced(open, merged)
-    this.#catchUp(open, isSame ? late : [...received, ...late])
+    if (isSame) this.#acceptMerge(open, merged)
+    this.#catchUp(open, isSame ? deferredChanges : [...received, ...deferredChanges])
   }
 }

@@ -22,7 +22,7 @@ export type LongMerges = (merging: Merging) => Promise<Document>
 export function longMerges(offload: Offload): LongMerges {
   return async ({ document, note, received, offlineUpTo, stamps }) => {
     const merged = await offload.run(advance, document, note, received, offlineUpTo, stamps)
-    return sharing(merged, document, note)
+    return restoreIdentities(merged, document, note)
   }
 }
 
@@ -30,14 +30,14 @@ export function longMerges(offload: Offload): LongMerges {
  * A document that comes back from a thread is a deep copy. This puts the original text and parcel objects back into it, because the
  * outbox compares parcels by identity and would write every copy again.
  */
-export function sharing(copy: Document, before: Document, note: Note | null): Document {
+export function restoreIdentities(copy: Document, before: Document, note: Note | null): Document {
   const baseText = note?.body ?? ''
   const text = copy.text === baseText ? baseText : copy.text
   const { carried } = copy.pending
   const document = { ...copy, note, text, pending: { ...copy.pending, baseText } }
   if (carried === undefined || copy.replay === undefined) return document
   const held = new Map(before.pending.carried?.parcels.map((each) => [keyOf(each.command), each]))
-  const shared = (parcel: Parcel): Parcel => {
+  const originalOf = (parcel: Parcel): Parcel => {
     const known = held.get(keyOf(parcel.command))
     if (known === undefined || known.isDisplaced !== parcel.isDisplaced) return parcel
     const from = parcel.from
@@ -45,17 +45,20 @@ export function sharing(copy: Document, before: Document, note: Note | null): Do
     return (from && knownFrom ? areEqual(from, knownFrom) : from === knownFrom) ? known : parcel
   }
   const { next, checkpoints } = copy.replay
-  const withShared = <T extends { parcel: Parcel }>(each: T) => ({
+  const withOriginal = <T extends { parcel: Parcel }>(each: T) => ({
     ...each,
-    parcel: shared(each.parcel),
+    parcel: originalOf(each.parcel),
   })
   return {
     ...document,
-    pending: { ...document.pending, carried: { ...carried, parcels: carried.parcels.map(shared) } },
+    pending: {
+      ...document.pending,
+      carried: { ...carried, parcels: carried.parcels.map(originalOf) },
+    },
     replay: {
       ...copy.replay,
-      next: next && withShared(next),
-      checkpoints: checkpoints.map(withShared),
+      next: next && withOriginal(next),
+      checkpoints: checkpoints.map(withOriginal),
     },
   }
 }

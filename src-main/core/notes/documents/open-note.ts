@@ -13,10 +13,10 @@ import { touchedAt } from '../../../logic/replicated/purging.ts'
 export interface Waiter {
   /** Seq of its last command. `renumberWaiters` updates it if that command gets a higher seq, but not for a lower one. */
   seq: number
-  settle(fate: Fate): void
+  settle(outcome: WriteOutcome): void
 }
 
-export type Fate =
+export type WriteOutcome =
   | { readonly kind: 'applied'; readonly rev: number; readonly index: number }
   /** Another device purged the note; any pending text went into a new note. */
   | { readonly kind: 'gone' }
@@ -32,16 +32,16 @@ export interface OpenNote {
   /** The newest state of the queue that is known to be on disk; null: none yet. Only its commands may be proposed. */
   durable: PendingNote | null
   /** The state of the queue that was last passed to `Outbox.put`. Its write may still be running. */
-  handed: PendingNote
-  /** Resolves when `handed` is durable; rejects if the write fails. */
+  lastPut: PendingNote
+  /** Resolves when `lastPut` is durable; rejects if the write fails. */
   saving: Promise<void>
-  /** Monotonic times of the last `Proposer.save` and the last proposal. */
+  /** Monotonic times of the last `Proposer.saveAndSend` and the last proposal. */
   savedAt: number
   proposedAt: number
   /** When the pending commands up to each seq were made; ascending in seq and time. */
-  made: readonly Made[]
+  editTimes: readonly EditTime[]
   /** While a long merge or a read of the history runs, the changes that are applied wait here. Null: neither is running. */
-  late: readonly AppliedChange[] | null
+  deferredChanges: readonly AppliedChange[] | null
   /**
    * What was applied since the document last caught up. `stamps` identify the commands, and are collected only while the note has
    * parcels. `note` is the result of the last one. `hasHistory`: the stamps include those from the note's history.
@@ -50,12 +50,12 @@ export interface OpenNote {
   /** The monotonic time from which this device waits for other holders to propose the note's parcels. Progress restarts it. */
   yieldedAt: number
   /** The monotonic time of a window's last edit, and the version that it made. */
-  typed: { readonly at: number; readonly version: number } | null
+  lastKeystroke: { readonly at: number; readonly version: number } | null
   /** Set while keystrokes are being batched; cancels the batch's timer without saving. */
-  stopBurst: (() => void) | null
+  cancelBurst: (() => void) | null
 }
 
-interface Made {
+interface EditTime {
   readonly seq: number
   readonly at: number
 }
@@ -76,34 +76,34 @@ export function renumberWaiters({ document, waiters }: OpenNote, before: Pending
 }
 
 /** Monotonic time of the oldest pending command, if any. */
-export function waitingSince({ document, made }: OpenNote): number | null {
+export function waitingSince({ document, editTimes }: OpenNote): number | null {
   if (document.pending.commands.length === 0) return null
   if (document.pending.carried !== undefined) return Number.NEGATIVE_INFINITY
-  return made[0]?.at ?? Number.NEGATIVE_INFINITY
+  return editTimes[0]?.at ?? Number.NEGATIVE_INFINITY
 }
 
 /** Whether the note can be closed. */
-export function isIdle({ document, windows, waiters, stopBurst }: OpenNote): boolean {
+export function isIdle({ document, windows, waiters, cancelBurst }: OpenNote): boolean {
   const isEmpty = document.pending.commands.length === 0
-  return isEmpty && windows.size === 0 && waiters.size === 0 && stopBurst === null
+  return isEmpty && windows.size === 0 && waiters.size === 0 && cancelBurst === null
 }
 
-export function newlyOpen(document: Document, durable: PendingNote | null): OpenNote {
+export function newOpenNote(document: Document, durable: PendingNote | null): OpenNote {
   return {
     document,
     windows: new Set(),
     waiters: new Set(),
     durable,
-    handed: durable ?? document.pending,
+    lastPut: durable ?? document.pending,
     saving: Promise.resolve(),
     savedAt: Number.NEGATIVE_INFINITY,
     proposedAt: 0,
-    made: [],
-    late: null,
-    typed: null,
+    editTimes: [],
+    deferredChanges: null,
+    lastKeystroke: null,
     applied: noneApplied(),
     yieldedAt: Number.NEGATIVE_INFINITY,
-    stopBurst: null,
+    cancelBurst: null,
   }
 }
 
@@ -120,12 +120,12 @@ export function noneApplied(): OpenNote['applied'] {
 }
 
 /** Records the time of newly queued commands. */
-export function noteWhenMade(open: OpenNote, now: number): void {
+export function recordEditTime(open: OpenNote, now: number): void {
   const first = open.document.pending.commands[0]?.seq ?? Number.POSITIVE_INFINITY
   const last = lastSeqOf(open.document)
-  const made = open.made.filter(({ seq }) => seq >= first)
-  if (last > (made.at(-1)?.seq ?? 0)) made.push({ seq: last, at: now })
-  open.made = made
+  const editTimes = open.editTimes.filter(({ seq }) => seq >= first)
+  if (last > (editTimes.at(-1)?.seq ?? 0)) editTimes.push({ seq: last, at: now })
+  open.editTimes = editTimes
 }
 
 export function lastSeqOf({ pending }: Document): number {
@@ -143,8 +143,8 @@ export function settleAppliedWaiters({ waiters, document }: OpenNote): void {
   if (waiters.size === 0 || note === null) return
   const last = note.seqs[client]
   for (const waiter of [...waiters]) {
-    const isCounted = last !== undefined && last.seq >= waiter.seq
-    if (!isCounted && pending.commands.length > 0) continue
+    const isApplied = last !== undefined && last.seq >= waiter.seq
+    if (!isApplied && pending.commands.length > 0) continue
     waiters.delete(waiter)
     const { rev, index } = last ?? note
     waiter.settle({ kind: 'applied', rev, index })
@@ -152,8 +152,8 @@ export function settleAppliedWaiters({ waiters, document }: OpenNote): void {
 }
 
 /** Settles the waiters that wait for `fromSeq` or a later command. */
-export function settleWaiters({ waiters }: OpenNote, fate: Fate, fromSeq = 0): void {
+export function settleWaiters({ waiters }: OpenNote, outcome: WriteOutcome, fromSeq = 0): void {
   const settled = [...waiters].filter(({ seq }) => seq >= fromSeq)
   for (const waiter of settled) waiters.delete(waiter)
-  for (const waiter of settled) waiter.settle(fate)
+  for (const waiter of settled) waiter.settle(outcome)
 }

@@ -19,9 +19,9 @@ import {
   awaitedSeqOf,
   beforePurge,
   isIdle,
-  newlyOpen,
-  noteWhenMade,
+  newOpenNote,
   type OpenNote,
+  recordEditTime,
   settleWaiters,
 } from './open-note.ts'
 import type { Proposer } from './proposer.ts'
@@ -48,9 +48,9 @@ export interface DocumentsPorts {
   /** What the list shows of the note may have changed. */
   changed(id: NoteId): void
   /** The group refused an edit; its text is kept in a separate note. */
-  gaveUp(id: NoteId, reason: string): void
+  onEditRejected(id: NoteId, reason: string): void
   /** This device's purge was withdrawn, because another device has changed the note. */
-  notPurged(note: Note): void
+  onPurgeWithdrawn(note: Note): void
   /** See `BulkRenames.mustPrecede`. Absent: this device renames nothing. */
   awaitsRename?(document: Document): boolean
 }
@@ -94,7 +94,7 @@ export class OpenNotes {
 
   /** Closes the note, unless a window, a waiter, a pending command or an unwritten change still needs it. */
   release(open: OpenNote): void {
-    if (!isIdle(open) || open.handed !== open.document.pending) return
+    if (!isIdle(open) || open.lastPut !== open.document.pending) return
     const { noteId, version } = open.document
     if (this.#open.get(noteId) !== open) return
     this.#versionFloor = Math.max(this.#versionFloor, version)
@@ -110,7 +110,7 @@ export class OpenNotes {
   setDocument(open: OpenNote, document: Document): void {
     const before = open.document
     open.document = this.#withSeen(document)
-    noteWhenMade(open, this.#ports.clock.now())
+    recordEditTime(open, this.#ports.clock.now())
     const { noteId, version, pending } = document
     if (pending.carried !== undefined)
       for (const each of open.waiters) each.seq = awaitedSeqOf(document)
@@ -133,12 +133,12 @@ export class OpenNotes {
     const { document, purge } = withdrawOutdated(open.document, this.#ports.state().renames)
     if (purge === null || document.note === null) return document
     settleWaiters(open, { kind: 'refused', reason: changedSinceSeen }, purge.seq)
-    this.#ports.notPurged(document.note)
+    this.#ports.onPurgeWithdrawn(document.note)
     return document
   }
 
   add(document: Document, durable: PendingNote | null): OpenNote {
-    const open = newlyOpen(this.#withSeen(document), durable)
+    const open = newOpenNote(this.#withSeen(document), durable)
     this.#open.set(document.noteId, open)
     return open
   }
@@ -146,7 +146,7 @@ export class OpenNotes {
   /** Adds a document whose commands the outbox does not hold yet. */
   addUnsaved(document: Document): OpenNote {
     const open = this.add(document, null)
-    open.handed = { ...document.pending, commands: [] }
+    open.lastPut = { ...document.pending, commands: [] }
     this.#ports.changed(document.noteId)
     return open
   }
@@ -162,22 +162,25 @@ export class OpenNotes {
   }
 
   /** Like `setDocument`, and also has the proposer save and send the new queue. */
-  moved(open: OpenNote, document: Document): void {
+  update(open: OpenNote, document: Document): void {
     this.setDocument(open, document)
-    this.#ports.proposer.moved(open)
+    this.#ports.proposer.onQueueChanged(open)
   }
 
   /**
    * Drops the pending commands of a purged note. If another device purged it without these edits, their text becomes a new note,
    * unless the caller has seen to that (`isRescued`).
    */
-  bury(open: OpenNote, isRescued = false): void {
+  handlePurge(open: OpenNote, isRescued = false): void {
     const { document } = open
     const purged = this.#ports.state().purged.get(document.noteId)
     const rescued = isRescued ? null : rescuePurged(beforePurge(open), purged)
     if (rescued !== null) {
       this.rescue(rescued)
-      this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
+      this.#ports.onEditRejected(
+        document.noteId,
+        'the note was permanently deleted on another device',
+      )
     }
     const isOurs = purged?.client === this.#ports.client
     const rev = document.note?.rev ?? 0
@@ -185,7 +188,7 @@ export class OpenNotes {
     settleWaiters(open, isOurs ? { kind: 'applied', rev, index } : { kind: 'gone' })
     open.windows.clear()
     const { carried: _dropped, ...pending } = document.pending
-    this.moved(open, { ...document, note: null, pending: { ...pending, commands: [] } })
+    this.update(open, { ...document, note: null, pending: { ...pending, commands: [] } })
   }
 
   /** See `Scrubber.eraseDeleted`. An open note is skipped here, and erased through `handlePurge`. */
@@ -199,7 +202,7 @@ export class OpenNotes {
     const { noteId } = pending
     if (this.#open.has(noteId) || this.#ports.state().notes.has(noteId)) return null
     const open = this.addUnsaved(this.documentOf(noteId, pending))
-    this.#ports.proposer.moved(open)
+    this.#ports.proposer.onQueueChanged(open)
     return open
   }
 }

@@ -106,10 +106,10 @@ export class PresenceExchange {
   readonly #inFlight = new Set<DeviceId>()
   readonly #unsent = new Set<DeviceId>()
   /** Members that have refused `carriedPresenceRequest` since they connected. */
-  readonly #older = new Set<DeviceId>()
+  readonly #olderReleases = new Set<DeviceId>()
   readonly #stopClock: () => void
   readonly #sending: Coalesced
-  readonly #moved: Coalesced
+  readonly #redrawing: Coalesced
   #sentAt = Number.NEGATIVE_INFINITY
   #isClosed = false
 
@@ -121,7 +121,7 @@ export class PresenceExchange {
     )
     this.#stopClock = ports.clock.every(1_000, () => this.#expire())
     this.#sending = new Coalesced(ports.clock, presenceGapMs, () => this.#send())
-    this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
+    this.#redrawing = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
   }
 
   /** Sets a window's note and cursors; null: it has no note open. */
@@ -167,7 +167,7 @@ export class PresenceExchange {
       for (const entry of places) {
         const { note } = entry
         const document = this.#ports.document(note)
-        entry.drawn = document === undefined ? null : drawnIn(document, id, entry)
+        entry.drawn = document === undefined ? null : screenCursorsOf(document, id, entry)
         all.push({
           id,
           note,
@@ -180,12 +180,12 @@ export class PresenceExchange {
   }
 
   /** The note's text changed: a cursor at a revision that was missing here may be placeable now. */
-  moved(note: NoteId): void {
+  onTextChanged(note: NoteId): void {
     this.#followParcels(note)
     const isIn = (presence: NotePresence): boolean =>
       presence.note === note && presence.cursors.length > 0
     if ([...this.#peerPresence.values()].some(({ places }) => places.some(isIn)))
-      this.#moved.request()
+      this.#redrawing.request()
   }
 
   /** Sealing or receiving parcels changes the text that our cursors refer to. No window reports that, so they are recomputed here. */
@@ -202,14 +202,14 @@ export class PresenceExchange {
 
   /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
   onConnectionChange(id: DeviceId, online: boolean): void {
-    this.#older.delete(id)
+    this.#olderReleases.delete(id)
     if (online) {
       if (this.#local.size > 0) this.#sendSoon()
     } else if (this.#peerPresence.delete(id)) this.#ports.changed()
   }
 
   /** The setting changed. Turning it off sends an empty presence and drops the presence received. */
-  turned(): void {
+  onSettingChanged(): void {
     if (!this.#ports.isOn()) this.#peerPresence.clear()
     this.#sendSoon()
     this.#ports.changed()
@@ -219,7 +219,7 @@ export class PresenceExchange {
     this.#isClosed = true
     this.#stopClock()
     this.#sending.close()
-    this.#moved.close()
+    this.#redrawing.close()
   }
 
   #expire(): void {
@@ -246,7 +246,8 @@ export class PresenceExchange {
     for (const id of due) {
       this.#unsent.delete(id)
       this.#inFlight.add(id)
-      const isCarried = !this.#older.has(id) && places.some(({ carried }) => carried !== null)
+      const isCarried =
+        !this.#olderReleases.has(id) && places.some(({ carried }) => carried !== null)
       const name = isCarried ? carriedPresenceRequest : presenceRequest
       const body = { places: places.map((each) => presenceOnWire(each, isCarried)) }
       // Any other failure needs no retry: the renewal repeats the message before it expires.
@@ -255,7 +256,7 @@ export class PresenceExchange {
         const isUnknown =
           !reply.ok && reply.error.kind === 'rejected' && reply.error.error.kind === 'unknown-ask'
         if (isCarried && isUnknown) {
-          this.#older.add(id)
+          this.#olderReleases.add(id)
           this.#unsent.add(id)
         }
         if (this.#unsent.has(id)) this.#sending.request()
@@ -269,7 +270,11 @@ function isEditor(author: string): boolean {
   return !isDeviceId(author) && author !== unknownAuthor && author !== scriptAuthor
 }
 
-function drawnIn(document: Document, peer: DeviceId, entry: RemotePresence): ScreenCursors | null {
+function screenCursorsOf(
+  document: Document,
+  peer: DeviceId,
+  entry: RemotePresence,
+): ScreenCursors | null {
   const { carried, drawn } = entry
   const cursors =
     carried === null ? toScreen(document, peer, entry) : fromCarried(document, carried)

@@ -20,7 +20,7 @@ import { isTransient } from '../../../storage/disk/durable.ts'
 import type { Outbox } from '../../../storage/outbox/outbox.ts'
 import { CommandEncoder } from './command-encoder.ts'
 import { DiskRetry, Stopped } from './disk-retry.ts'
-import { Flights } from './flights.ts'
+import { InFlight } from './in-flight.ts'
 import { isIdle, type OpenNote } from './open-note.ts'
 import type { ProposalGate } from './proposal-gate.ts'
 import { Scrubber } from './scrubber.ts'
@@ -34,7 +34,7 @@ export interface ProposerPorts {
   readonly gate: Pick<ProposalGate, 'admits' | 'inFormat'>
   isRemoved(id: DeviceId): boolean
   /** How long this device waits for other holders to propose these parcels, before it does so itself. */
-  waitFor(carried: Carried): number
+  parcelDelayMs(carried: Carried): number
   /** Reports why the disk refuses edits; null: it accepts them again. */
   blocked(failure: TransientFailure | null): void
   /** The disk failed for good. */
@@ -56,11 +56,11 @@ export class Proposer {
   readonly #ports: ProposerPorts
   /** Notes with commands pending. */
   readonly #pending = new Map<NoteId, OpenNote>()
-  readonly #flying = new Flights()
+  readonly #inFlight = new InFlight()
   /** Notes held back by the in-flight limits, in order. */
-  readonly #waiting = new Set<NoteId>()
+  readonly #waitingForRoom = new Set<NoteId>()
   readonly #encoder: CommandEncoder
-  #isLed = false
+  #mayPropose = false
   /** When a message to the leader was last reported lost. */
   #lostAt = Number.NEGATIVE_INFINITY
   #putAt = Number.NEGATIVE_INFINITY
@@ -89,7 +89,7 @@ export class Proposer {
   /** The disk refuses writes, and some of the note's pending commands are only in memory. */
   isUnsaved({ document, durable }: OpenNote): boolean {
     // Compare the commands only: marking them as sent does not make them unsaved.
-    return this.#diskRetry.isOn && document.pending.commands !== durable?.commands
+    return this.#diskRetry.isFailing && document.pending.commands !== durable?.commands
   }
 
   /** Once the proposer is stopped, `saveAndSend` and `saveOnly` write nothing. */
@@ -109,21 +109,21 @@ export class Proposer {
    * Ends a burst of typing: marks the note's commands as sent, saves the queue, and proposes them after the fsync. Resolves when the
    * queue is durable. Rejects when the disk is full or broken; the queue then stays in memory for a retry.
    */
-  save(open: OpenNote): Promise<void> {
-    open.stopBurst?.()
-    open.stopBurst = null
-    open.document = markSent(open.document, undefined, this.#isLed)
-    if (open.document.pending !== open.handed) open.savedAt = this.#ports.clock.now()
-    return this.persist(open)
+  saveAndSend(open: OpenNote): Promise<void> {
+    open.cancelBurst?.()
+    open.cancelBurst = null
+    open.document = markSent(open.document, undefined, this.#mayPropose)
+    if (open.document.pending !== open.lastPut) open.savedAt = this.#ports.clock.now()
+    return this.saveOnly(open)
   }
 
   /** Saves the queue but marks no further command as sent, so that the next keystrokes can still join the last one. */
-  persist(open: OpenNote): Promise<void> {
+  saveOnly(open: OpenNote): Promise<void> {
     const { noteId, pending } = open.document
     if (pending.commands.length > 0) this.#pending.set(noteId, open)
-    else this.#landed(noteId)
-    if (pending === open.handed || this.#isStopped) return open.saving
-    open.handed = pending
+    else this.#removePending(noteId)
+    if (pending === open.lastPut || this.#isStopped) return open.saving
+    open.lastPut = pending
     this.#putAt = this.#ports.clock.now()
     open.saving = this.#put(open, pending)
     // The note was purged, perhaps before its creation was ever sent.
@@ -139,37 +139,40 @@ export class Proposer {
       } catch (error) {
         if (!isTransient(error)) throw error
       }
-      await this.#diskRetry.over()
+      await this.#diskRetry.whenWritable()
       if (this.#isStopped) throw new Stopped()
       if (open.saving === saving) return // the note has nothing pending any more
     }
   }
 
   /** Call when commands may have left the note's queue, or were rebased. Saves the queue and proposes what is next. */
-  moved(open: OpenNote): void {
+  onQueueChanged(open: OpenNote): void {
     // If nothing of ours was in flight, another device has made this progress, and keeps its turn with the parcels.
-    if (!this.#flying.has(open.document.noteId)) open.yieldedAt = this.#ports.clock.now()
-    if (open.document.proposedSeq === 0) this.#flying.land(open.document.noteId)
-    this.save(open).catch(() => undefined) // #put has reported the error
+    if (!this.#inFlight.has(open.document.noteId)) open.yieldedAt = this.#ports.clock.now()
+    if (open.document.proposedSeq === 0) this.#inFlight.remove(open.document.noteId)
+    this.saveAndSend(open).catch(() => undefined) // #put has reported the error
     this.#propose(open)
   }
 
-  /** Call when the leader changes. A new leader gets everything again, because proposals to the previous one may be lost. */
-  led(isLed: boolean): void {
-    this.#isLed = isLed
-    if (!isLed) return
+  /**
+   * Proposing needs a leader, and a state that this device can trust. Call it for each new leader too: everything is then resent,
+   * because proposals to the previous one may be lost.
+   */
+  setMayPropose(mayPropose: boolean): void {
+    this.#mayPropose = mayPropose
+    if (!mayPropose) return
     for (const open of this.#pending.values()) {
       open.yieldedAt = this.#ports.clock.now()
-      this.save(open).catch(() => undefined) // #put has reported the error
-      this.#again(open)
+      this.saveAndSend(open).catch(() => undefined) // #put has reported the error
+      this.#resend(open)
     }
     this.#proposeWaiting()
   }
 
   /** Proposes the note's first parcel again, but only after the other holders have had their turn. */
-  giveWay(open: OpenNote): void {
+  yieldToOtherHolders(open: OpenNote): void {
     open.yieldedAt = this.#ports.clock.now()
-    this.#again(open)
+    this.#resend(open)
   }
 
   /** Tries the commands that the gate has held back, without waiting for the next tick. */
@@ -178,23 +181,23 @@ export class Proposer {
   }
 
   /** Call when a message to the leader was lost. What is in flight is then resent after `resendMs`, however large it is. */
-  lost(): void {
+  onMessageLost(): void {
     this.#lostAt = this.#ports.clock.now()
   }
 
   /** Does the outbox's deferred work, retries failed writes, and resends the proposals that have timed out. */
   tick(): void {
     const now = this.#ports.clock.now()
-    if (now - this.#putAt >= typingPauseMs) this.#ports.outbox.settle()
+    if (now - this.#putAt >= typingPauseMs) this.#ports.outbox.flushDeferred()
     if (!this.#isStopped) this.scrubber.tick(now)
     if (this.#diskRetry.isDue()) this.#saveAll()
-    if (!this.#isLed) return
-    const needed = Math.max(resendMs, this.#flying.bytes / resendBytesPerMs)
-    const patience = Math.min(resendMsMax, needed)
+    if (!this.#mayPropose) return
+    const transferMs = Math.max(resendMs, this.#inFlight.bytes / resendBytesPerMs)
+    const timeoutMs = Math.min(resendMsMax, transferMs)
     for (const open of this.#pending.values()) {
-      const waitMs = open.proposedAt <= this.#lostAt ? resendMs : patience
+      const waitMs = open.proposedAt <= this.#lostAt ? resendMs : timeoutMs
       if (open.document.proposedSeq > 0 && now - open.proposedAt < waitMs) continue
-      this.#again(open)
+      this.#resend(open)
     }
     this.#proposeWaiting()
   }
@@ -202,7 +205,7 @@ export class Proposer {
   /** Stops proposing and saving. */
   stop(): void {
     this.#isStopped = true
-    for (const open of this.#pending.values()) open.stopBurst?.()
+    for (const open of this.#pending.values()) open.cancelBurst?.()
     this.#diskRetry.release()
   }
 
@@ -213,7 +216,7 @@ export class Proposer {
       this.#onDiskFailure(open, error)
       throw error
     }
-    this.#unblock()
+    this.#onDiskSuccess()
     open.durable = pending
     if (isIdle(open)) this.#ports.idle(open)
     else this.#propose(open)
@@ -222,13 +225,13 @@ export class Proposer {
   #onDiskFailure(open: OpenNote, error: unknown): void {
     if (!isTransient(error)) return this.#ports.failed(error)
     // Otherwise the retry would take the queue for written, and skip it.
-    open.handed = open.durable ?? { ...open.handed, commands: [] }
+    open.lastPut = open.durable ?? { ...open.lastPut, commands: [] }
     this.#diskRetry.recordFailure(error.failure)
   }
 
   /** A write has succeeded. If earlier ones failed, the other notes' queues are saved now too. */
-  #unblock(): void {
-    if (!this.#diskRetry.isOn) return
+  #onDiskSuccess(): void {
+    if (!this.#diskRetry.isFailing) return
     this.#diskRetry.end()
     this.#saveAll()
     this.#diskRetry.release()
@@ -236,20 +239,20 @@ export class Proposer {
 
   #saveAll(): void {
     for (const open of this.#pending.values()) {
-      this.save(open).catch(() => undefined) // #put has reported the error
+      this.saveAndSend(open).catch(() => undefined) // #put has reported the error
     }
   }
 
-  #again(open: OpenNote): void {
-    this.#flying.land(open.document.noteId)
+  #resend(open: OpenNote): void {
+    this.#inFlight.remove(open.document.noteId)
     open.document = resend(open.document)
     this.#propose(open)
   }
 
   #proposeWaiting(): void {
-    for (const id of this.#waiting) {
-      if (!this.#flying.hasRoom) return
-      this.#waiting.delete(id)
+    for (const id of this.#waitingForRoom) {
+      if (!this.#inFlight.hasRoom) return
+      this.#waitingForRoom.delete(id)
       const open = this.#pending.get(id)
       if (open !== undefined) this.#propose(open)
     }
@@ -257,12 +260,12 @@ export class Proposer {
 
   /** Proposes the note's commands that are durable, marked as sent and not in flight. If it cannot yet, a later tick retries. */
   #propose(open: OpenNote): void {
-    if (!this.#isLed || this.#isStopped || open.durable === null) return
+    if (!this.#mayPropose || this.#isStopped || open.durable === null) return
     const { noteId, pending } = open.document
-    const { clock, waitFor, isRemoved } = this.#ports
-    if (pending.carried && clock.now() < open.yieldedAt + waitFor(pending.carried)) return
-    if (!this.#flying.has(noteId) && !this.#flying.hasRoom) {
-      this.#waiting.add(noteId)
+    const { clock, parcelDelayMs, isRemoved } = this.#ports
+    if (pending.carried && clock.now() < open.yieldedAt + parcelDelayMs(pending.carried)) return
+    if (!this.#inFlight.has(noteId) && !this.#inFlight.hasRoom) {
+      this.#waitingForRoom.add(noteId)
       return
     }
     const { document, commands } = takeProposals(open.document, open.durable, isRemoved)
@@ -271,7 +274,7 @@ export class Proposer {
     if (!commands.every((each) => this.#encoder.isReady(each, retry))) return
     if (!this.#ports.gate.admits(open.document, commands, retry)) {
       // Reserve the note's slot. If none were free after the gate's catch-up, the note would have to catch up again.
-      this.#flying.add(noteId, 0)
+      this.#inFlight.add(noteId, 0)
       return
     }
     open.document = document
@@ -281,7 +284,7 @@ export class Proposer {
       open.document = resend(open.document) // the next tick tries again
       return
     }
-    this.#flying.add(noteId, bytes)
+    this.#inFlight.add(noteId, bytes)
   }
 
   /** Returns the bytes proposed; null: a proposal was refused. */
@@ -298,10 +301,10 @@ export class Proposer {
     return bytes
   }
 
-  #landed(noteId: NoteId): void {
+  #removePending(noteId: NoteId): void {
     this.#pending.delete(noteId)
-    this.#waiting.delete(noteId)
-    this.#flying.land(noteId)
+    this.#waitingForRoom.delete(noteId)
+    this.#inFlight.remove(noteId)
     this.#proposeWaiting()
   }
 }

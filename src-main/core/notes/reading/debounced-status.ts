@@ -26,7 +26,7 @@ export interface DebouncedStatusPorts {
 export class DebouncedStatus {
   readonly #ports: DebouncedStatusPorts
   /** Samples of the applied index, back to one that is at least a second old. */
-  #passed: { readonly at: number; readonly index: number }[] = []
+  #samples: { readonly at: number; readonly index: number }[] = []
   #sampledAt = Number.NEGATIVE_INFINITY
   /** The counts at the last tick; empty while nothing waits. */
   #counts = ''
@@ -37,15 +37,15 @@ export class DebouncedStatus {
 
   /** The applied index a second ago; infinite during the first second. */
   get index(): number {
-    const [oldest] = this.#passed
-    if (oldest === undefined || oldest.at > this.#before) return Number.POSITIVE_INFINITY
+    const [oldest] = this.#samples
+    if (oldest === undefined || oldest.at > this.#cutoff) return Number.POSITIVE_INFINITY
     return oldest.index
   }
 
   /** Whether a command of the note has been pending for a second. */
   isWaiting(open: OpenNote): boolean {
     const since = waitingSince(open)
-    return since !== null && since <= this.#before
+    return since !== null && since <= this.#cutoff
   }
 
   /** The number of notes for which `isWaiting` is true. */
@@ -60,8 +60,8 @@ export class DebouncedStatus {
     const { byIndex, clock, applied, notes, status } = this.#ports
     const before = this.index
     const index = applied()
-    if (this.#passed.at(-1)?.index !== index) this.#passed.push({ at: clock.now(), index })
-    while ((this.#passed[1]?.at ?? Number.POSITIVE_INFINITY) <= this.#before) this.#passed.shift()
+    if (this.#samples.at(-1)?.index !== index) this.#samples.push({ at: clock.now(), index })
+    while ((this.#samples[1]?.at ?? Number.POSITIVE_INFINITY) <= this.#cutoff) this.#samples.shift()
     const aged = [...byIndex.between(before, this.index), ...this.#agedPending()]
     this.#sampledAt = clock.now()
     const counts = this.waiting === 0 ? '' : this.#ports.counts().join()
@@ -75,13 +75,14 @@ export class DebouncedStatus {
     const aged: NoteId[] = []
     for (const open of this.#ports.pending()) {
       const since = waitingSince(open)
-      const isNews = since !== null && since > this.#sampledAt - debounceMs && since <= this.#before
-      if (isNews) aged.push(open.document.noteId)
+      const hasJustAged =
+        since !== null && since > this.#sampledAt - debounceMs && since <= this.#cutoff
+      if (hasJustAged) aged.push(open.document.noteId)
     }
     return aged
   }
 
-  get #before(): number {
+  get #cutoff(): number {
     return this.#ports.clock.now() - debounceMs
   }
 }

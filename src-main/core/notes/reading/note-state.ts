@@ -53,14 +53,14 @@ export function stateAt(
     if (earlier.length === 0) return { ...latest, history: 'deleted' }
     if (!reaches(frames, latest.index)) return { ...latest, history: 'missing' }
     // Older versions were deleted, and the creation with them. Values that no remaining command sets come from today's note.
-    const state = replayed({ ...latest, rev: first.rev }, earlier, renames)
-    return withoutLater(state, earlier, steps.slice(earlier.length))
+    const state = replay({ ...latest, rev: first.rev }, earlier, renames)
+    return correctForLater(state, earlier, steps.slice(earlier.length))
   }
   if (!reaches(known, position)) return { ...latest, history: 'missing' }
-  return earlier.length === 0 ? null : replayed(latest, earlier, renames)
+  return earlier.length === 0 ? null : replay(latest, earlier, renames)
 }
 
-function replayed(
+function replay(
   start: NoteState,
   steps: readonly StepFrame[],
   renames: ReadonlySet<number>,
@@ -119,7 +119,7 @@ function patchOf(
  * Corrects a state that was filled in from today's note. It is marked as partial if a later command has overwritten a value that no
  * earlier command sets, because the old value is then unknown.
  */
-function withoutLater(
+function correctForLater(
   state: NoteState,
   earlier: readonly StepFrame[],
   later: readonly StepFrame[],

@@ -125,13 +125,13 @@ export class NotesView {
 
   get total(): number {
     let total = this.#ports.state().notes.size
-    for (const _ of this.#ports.documents.uncreated()) total++
+    for (const _ of this.#ports.documents.pendingCreations()) total++
     return total
   }
 
   /** The data notes among `total` that the group does not have yet. */
   get uncreatedDataNotes(): number {
-    return [...this.#ports.documents.uncreated()].filter(dataKindOfDocument).length
+    return [...this.#ports.documents.pendingCreations()].filter(dataKindOfDocument).length
   }
 
   /** Null: there is no such note (any more). */
@@ -160,7 +160,7 @@ export class NotesView {
   }
 
   /** Leaves out canvases and bases, unless the request's option asks for them. */
-  included(ids: Iterable<NoteId>, option: DataNotesOption | null): NoteId[] {
+  filterByKind(ids: Iterable<NoteId>, option: DataNotesOption | null): NoteId[] {
     return [...ids].filter((id) => isIncluded(this.dataKind(id), option))
   }
 
@@ -187,7 +187,7 @@ export class NotesView {
   /** The top of the list as a window shows it first: pinned ones, then the newest. */
   first(option: DataNotesOption | null): FirstRow[] {
     const group = this.#ports.group()
-    return topOf(this.#listKeys(this.included(this.#ids(), option))).flatMap(({ id }) => {
+    return topOf(this.#listKeys(this.filterByKind(this.#ids(), option))).flatMap(({ id }) => {
       const { durability: _, inlineTags: _tags, ...row } = this.summary(id, group) ?? {}
       return 'id' in row ? [row] : []
     })
@@ -264,7 +264,7 @@ export class NotesView {
 
   *#ids(): Iterable<NoteId> {
     yield* this.#ports.state().notes.keys()
-    for (const { noteId } of this.#ports.documents.uncreated()) yield noteId
+    for (const { noteId } of this.#ports.documents.pendingCreations()) yield noteId
   }
 
   /** Unsorted; includes pending edits. */

@@ -61,14 +61,14 @@ export class BulkRenames {
   open(): Promise<void> {
     return this.#lock.run(async () => {
       await this.log.open()
-      for (const job of this.#unsent) this.lateTexts.made(job.id, job.checked)
+      for (const job of this.#unsent) this.lateTexts.recordRename(job.id, job.checked)
       for (const job of this.#unsent) if (job.stage === 'moving') await this.#move(job)
       if (!this.isRenaming) this.#ports.released()
     })
   }
 
   /** Resolves when the moves of the stored entries are queued. */
-  async moved(): Promise<void> {
+  async whenMovesQueued(): Promise<void> {
     await this.#lock.settled()
   }
 
@@ -166,14 +166,14 @@ export class BulkRenames {
       visibleAt: null,
       knownSince: {},
     }
-    this.lateTexts.made(id, entry.checked)
+    this.lateTexts.recordRename(id, entry.checked)
     const isStored = await this.log.update(id, (job = jobOf(entry, 'done')) => ({ ...job, entry }))
     return isStored ? ok(await this.#move(entry)) : fail(notStored)
   }
 
   #renameBlocker(change: NameChange): ApiError | null {
     const validate = change.what === 'tag' ? validateTag : validateNotebook
-    const names = [...this.#covered(change).values()].flat().map(({ to }) => to)
+    const names = [...this.#changesByNote(change).values()].flat().map(({ to }) => to)
     for (const name of new Set([change.from, change.to, ...names])) {
       const error = validate(name)
       if (error !== null) return doesNotFit(error)
@@ -182,7 +182,7 @@ export class BulkRenames {
   }
 
   /** The names that change in each note, as this device shows it. */
-  #covered(change: NameChange): ReadonlyMap<NoteId, readonly NameChange[]> {
+  #changesByNote(change: NameChange): ReadonlyMap<NoteId, readonly NameChange[]> {
     const covered = new Map<NoteId, readonly NameChange[]>()
     for (const note of this.#ports.state().notes.values()) {
       covered.set(note.id, changesIn(note, change))
@@ -196,7 +196,7 @@ export class BulkRenames {
 
   /** If the disk refuses a move, the move stays in memory like any edit, and the rename goes on. */
   async #move(job: RenameEntry): Promise<readonly NoteId[]> {
-    const covered = [...this.#covered(job)]
+    const covered = [...this.#changesByNote(job)]
     const moving = covered.map(([id, changes]) =>
       this.#ports.writes.change(
         id,
@@ -211,7 +211,7 @@ export class BulkRenames {
       ),
     )
     await Promise.all(moving)
-    if (this.#ports.writeBlocker() === null) await this.#reach(job, 'waiting')
+    if (this.#ports.writeBlocker() === null) await this.#setStage(job, 'waiting')
     return covered.map(([id]) => id)
   }
 
@@ -239,11 +239,11 @@ export class BulkRenames {
       propose(encodeRename({ ...job, kind: 'names.rename', client: selfId }, job.seen))
       if (!(await conditions.until(isInLog, resendMs))) return false
     }
-    if (isInLog()) return this.#reach(job, 'committed')
-    return this.#reach(job, isSoleMember(state()) ? 'moved' : 'watching')
+    if (isInLog()) return this.#setStage(job, 'committed')
+    return this.#setStage(job, isSoleMember(state()) ? 'moved' : 'watching')
   }
 
-  async #reach({ id }: RenameEntry, stage: RenameEntry['stage']): Promise<boolean> {
+  async #setStage({ id }: RenameEntry, stage: RenameEntry['stage']): Promise<boolean> {
     const isStored = await this.log.updateEntry(id, () => ({ stage }))
     if (!isStored) this.#retryAt = this.#ports.clock.now() + resendMs
     return isStored

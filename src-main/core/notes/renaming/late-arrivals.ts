@@ -74,7 +74,7 @@ export class LateArrivals {
   }
 
   /** Call for each applied command. */
-  applied(command: NoteCommand, index: number): void {
+  onApplied(command: NoteCommand, index: number): void {
     if (command.client === this.#ports.selfId || !usesNames(command) || this.#isIdle) return
     const { noteId, client, at } = command
     const arrival = { noteId, client, at, index, notebook: [], tag: [], removedTags: [] }
@@ -88,7 +88,7 @@ export class LateArrivals {
   }
 
   /** Call when a snapshot has replaced the state. It shows only each device's last command on a note, which stands for all. */
-  restored(): void {
+  onRestored(): void {
     if (this.#isIdle) return
     const checked = Math.min(...this.#jobs.map((job) => job.checked))
     for (const note of this.#ports.state().notes.values()) {
@@ -107,7 +107,7 @@ export class LateArrivals {
     if (this.#isIdle) this.#arrivals = []
     if (this.#jobs.length === 0) return
     void this.#markVisible()
-    for (const { id } of currentMembers(this.#ports.state().members)) void this.#request(id)
+    for (const { id } of currentMembers(this.#ports.state().members)) void this.#pollMember(id)
     void this.#moveArrivals()
   }
 
@@ -155,7 +155,7 @@ export class LateArrivals {
   }
 
   /** Finds out how far the member has applied, and records since when it has known each rename, by its own clock. */
-  async #request(id: DeviceId): Promise<void> {
+  async #pollMember(id: DeviceId): Promise<void> {
     const { selfId, progress, clock } = this.#ports
     const unseen = this.#unseenBy(id)
     if (id === selfId || unseen.length === 0 || this.#inFlight.has(id)) return

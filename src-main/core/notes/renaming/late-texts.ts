@@ -38,7 +38,7 @@ export class LateTexts {
     this.#ports = ports
   }
 
-  made(renameId: string, applied: number): void {
+  recordRename(renameId: string, applied: number): void {
     this.#madeAt.set(renameId, applied)
   }
 
@@ -47,23 +47,25 @@ export class LateTexts {
     for (const rename of this.#ports.state().renames) {
       if (rename.index <= this.#last) continue
       this.#last = rename.index
-      const ids = this.#missed(rename)
+      const ids = this.#missedNotes(rename)
       const bases = this.#missedBases(rename)
       if (bases.size > 0) void this.#followInBases(rename, bases)
       this.#madeAt.delete(rename.id)
       // If the write is refused, the note keeps the old name beside the new one, which loses nothing.
       queueMicrotask(() => {
-        for (const id of ids) void this.#ports.writes.change(id, following(rename), { ms: 0 })
+        for (const id of ids) void this.#ports.writes.change(id, retagEdit(rename), { ms: 0 })
       })
     }
   }
 
-  #missed(rename: Rename): readonly NoteId[] {
+  #missedNotes(rename: Rename): readonly NoteId[] {
     if (rename.what !== 'tag') return []
-    return rename.client === this.#ports.selfId ? this.#arrived(rename) : this.#held(rename)
+    return rename.client === this.#ports.selfId
+      ? this.#notesChangedByOthers(rename)
+      : this.#pendingNotesWithOldTag(rename)
   }
 
-  #arrived({ id, client }: Rename): readonly NoteId[] {
+  #notesChangedByOthers({ id, client }: Rename): readonly NoteId[] {
     const madeAt = this.#madeAt.get(id)
     if (madeAt === undefined) return []
     return [...this.#ports.state().notes.values()]
@@ -77,7 +79,7 @@ export class LateTexts {
    * The notes whose pending edits have introduced the old tag. If the committed text has the tag too, the renaming device rewrites
    * it, and the merge carries that over to the pending edits.
    */
-  #held(rename: Rename): readonly NoteId[] {
+  #pendingNotesWithOldTag(rename: Rename): readonly NoteId[] {
     const isMissed = (document: Document): boolean => {
       const kind = dataKindOfDocument(document)
       const countIn = (text: string): number =>
@@ -97,7 +99,7 @@ export class LateTexts {
     if (rename.client === selfId) {
       const isBase = (id: NoteId): boolean => dataKindOf(state().notes.get(id)?.fields) === 'base'
       return new Map(
-        this.#arrived(rename)
+        this.#notesChangedByOthers(rename)
           .filter(isBase)
           .map((id) => [id, '']),
       )
@@ -113,7 +115,7 @@ export class LateTexts {
     const rewrite = (yaml: string) => {
       let count = 0
       const text = renamedInBase(yaml, rename.what, (name) => {
-        const renamed = renamedOnce(name, rename)
+        const renamed = renameOnce(name, rename)
         if (renamed !== name) count++
         return renamed
       })
@@ -131,7 +133,7 @@ export class LateTexts {
   }
 }
 
-function following(rename: Rename): Edit {
+function retagEdit(rename: Rename): Edit {
   return (document, at) => {
     const draft = draftOfDocument(document)
     if (draft === null || draft.purged) return ok(document)
@@ -140,21 +142,27 @@ function following(rename: Rename): Edit {
     const edits = sourceEdits(kind, document.text, inMarkdown)
     // The job may not have reached this note yet, and must not rename the result again.
     const step = `${rename.id} tag`
-    const renamed = (tag: string) => renamedOnce(tag, rename)
-    return withRewrites(document, edits, at, renamed, isStepMade(document, step) ? undefined : step)
+    const renameTag = (tag: string) => renameOnce(tag, rename)
+    return withRewrites(
+      document,
+      edits,
+      at,
+      renameTag,
+      isStepMade(document, step) ? undefined : step,
+    )
   }
 }
 
 function editsFor(text: string, rename: NameChange, withInline: boolean): readonly TextEdit[] {
   return retaggingEdits(
     text,
-    (tag) => renamedOnce(tag, rename),
+    (tag) => renameOnce(tag, rename),
     withInline && isInlineTag(rename.to),
   )
 }
 
 /** After a rename of `a` to `a/b`, an `a/b` in a text may be its result, and so stays. */
-function renamedOnce(tag: string, { from, to }: NameChange): string {
+function renameOnce(tag: string, { from, to }: NameChange): string {
   const isNested = isUnderTag(to, from) && !isSameName(to, from)
   return isNested && isUnderTag(tag, to) ? tag : renamedTag(tag, from, to)
 }

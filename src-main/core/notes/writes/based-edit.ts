@@ -35,7 +35,6 @@ import { validateData, validateNewData } from './data-checks.ts'
 import { doesNotFit } from './metadata-edit.ts'
 import type { Edited, PlannedEdit } from './planned-edit.ts'
 
-
 export const tooLarge: ApiError = userError(
   'too-large',
   message(
@@ -92,7 +91,7 @@ export function planChanges(
       isDrawing(base) ||
       mayRepeat(base))
   const length = isMerged ? weight + base.length : weight
-  return ok({ work: rebaseEdit, args: [document.text, changes, since], length, finish: pushed })
+  return ok({ work: rebaseEdit, args: [document.text, changes, since], length, finish: pushEdit })
 }
 
 /** Plans to replace the text by its diff against the text at `baseRev`, or against the screen if that is null. */
@@ -110,7 +109,7 @@ export function planText(
     since = sinceBase(document, base, { baseRev, isLive })
   }
   const length = Math.max(body.length, document.text.length)
-  return ok({ work: rebaseEdit, args: [document.text, body, since], length, finish: pushed })
+  return ok({ work: rebaseEdit, args: [document.text, body, since], length, finish: pushEdit })
 }
 
 export function validateBody(body: string): ApiError | null {
@@ -152,7 +151,7 @@ function sinceBase(
 }
 
 /** Adds a rebased edit to the document's pending commands. Fails if it would make a canvas or a base unreadable. */
-export function pushed(document: Document, edit: Rebased, at: string): Edited {
+export function pushEdit(document: Document, edit: Rebased, at: string): Edited {
   const after = pushUnchecked(document, edit, at)
   const error =
     after.ok && after.value !== document ? validateData(document, after.value.text) : null

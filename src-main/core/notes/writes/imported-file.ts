@@ -4,10 +4,10 @@ import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/ed
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { conflictWithoutSides, revAfter } from '../../../logic/edits/queue.ts'
 import { type RebasedFile, rebaseFile } from '../../../logic/edits/rebase.ts'
-import { pushed } from './based-edit.ts'
+import { pushEdit } from './based-edit.ts'
 import { settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { PlannedEdit } from './planned-edit.ts'
-import { pushingMerge } from './text-edits.ts'
+import { mergeFinisher } from './text-edits.ts'
 
 /** The current content of a file that a note was imported from. */
 export interface ImportedFile {
@@ -49,12 +49,12 @@ export function planFile(
     finish(document, edit, at) {
       const isUnsure = file.isCopied && base === null && screen !== '' && edit.conflicting === null
       const after = isUnsure
-        ? pushed(
+        ? pushEdit(
             document,
             { ...edit, merged: conflictWithoutSides(revAfter(document.pending)) },
             at,
           )
-        : pushingMerge(baseRev)(document, edit, at)
+        : mergeFinisher(baseRev)(document, edit, at)
       if (!after.ok) return after
       const merged = { rev: Math.max(1, revAfter(after.value.pending)), text: after.value.text }
       if (keepsOrigin) return withMetadataEdits(after.value, file.edits?.(merged) ?? [], at)

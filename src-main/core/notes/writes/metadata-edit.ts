@@ -30,7 +30,7 @@ export function withMetadataEdits(
 }
 
 /** `after` with the edit time of `before`, for changes that organize a note without changing its content. */
-export function keepingDate(before: Document, after: Edited, at: string): Edited {
+export function keepDate(before: Document, after: Edited, at: string): Edited {
   const updatedAt = draftOfDocument(before)?.updatedAt
   if (!after.ok || updatedAt === undefined) return after
   return withMetadataEdits(after.value, [{ kind: 'dates', updatedAt }], at)

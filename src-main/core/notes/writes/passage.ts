@@ -18,8 +18,8 @@ const notFound = failWith(
 
 /** Both texts are literal, apart from what a reader cannot see: the kind of line break, and whether an accent is stored separately. */
 export function withPassageReplaced(text: string, request: Replacement): Outcome<string, ApiError> {
-  const find = normalized(request.find)
-  const searched = normalized(text)
+  const find = normalize(request.find)
+  const searched = normalize(text)
   const starts = occurrencesOf(find, searched)
   const [start] = starts
   if (start === undefined) return notFound
@@ -31,11 +31,11 @@ export function withPassageReplaced(text: string, request: Replacement): Outcome
       `\`find\` occurs ${count} times in the note, and must occur exactly once. Include more of the text around it.`,
     )
   }
-  const stored = (offset: number) => (searched === text ? offset : storedOffset(text, offset))
-  const from = stored(start)
-  const to = stored(start + find.length)
+  const toStored = (offset: number) => (searched === text ? offset : storedOffset(text, offset))
+  const from = toStored(start)
+  const to = toStored(start + find.length)
   // Normalizing can reorder the marks of one letter, and `find` may end between them.
-  if (normalized(text.slice(from, to)) !== find) return notFound
+  if (normalize(text.slice(from, to)) !== find) return notFound
   return ok(text.slice(0, from) + withLineBreaksOf(text, request.replace) + text.slice(to))
 }
 
@@ -45,7 +45,7 @@ export function withLineBreaksOf(text: string, added: string): string {
   return isCrlf ? added.replace(/\r?\n/g, '\r\n') : added
 }
 
-function normalized(text: string): string {
+function normalize(text: string): string {
   return text.replaceAll('\r\n', '\n').normalize('NFC')
 }
 
@@ -55,7 +55,7 @@ function storedOffset(text: string, offset: number): number {
   let high = text.length
   while (low < high) {
     const middle = Math.ceil((low + high) / 2)
-    if (normalized(text.slice(0, middle)).length <= offset) low = middle
+    if (normalize(text.slice(0, middle)).length <= offset) low = middle
     else high = middle - 1
   }
   return low

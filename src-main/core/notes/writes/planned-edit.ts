@@ -23,7 +23,7 @@ export type Edit = (document: Document, at: string) => Edited | Promise<void>
 export const threadTriesMax = 3
 
 /** The edit that `plan` describes, with long work done in a thread. */
-export function offloaded<A extends readonly unknown[], R>(
+export function offloadEdit<A extends readonly unknown[], R>(
   offload: Offload,
   plan: (document: Document) => Outcome<PlannedEdit<A, R>, ApiError>,
 ): Edit {

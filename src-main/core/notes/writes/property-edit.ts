@@ -9,7 +9,7 @@ import { setProperty } from '../../../../src-shared/properties/set-property.ts'
 import { dataKindOfDocument, requireMerge } from '../../../logic/edits/document.ts'
 import { failWith, type Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
-import { pushed } from './based-edit.ts'
+import { pushEdit } from './based-edit.ts'
 import { notMarkdown } from './data-checks.ts'
 import type { Edit } from './planned-edit.ts'
 import type { Written } from './write-requests.ts'
@@ -35,7 +35,7 @@ export async function writeProperty(
     if (!set.ok) return failWith('does-not-fit', explainPropertyError(set.error, name))
     undo = set.value.undo
     isUnchanged = set.value.text === document.text
-    const edited = pushed(document, { changes: diff(document.text, set.value.text) }, at)
+    const edited = pushEdit(document, { changes: diff(document.text, set.value.text) }, at)
     return edited.ok && edited.value !== document ? ok(requireMerge(edited.value)) : edited
   }
   const written = await writes.changeAmended(id, edit, wait)

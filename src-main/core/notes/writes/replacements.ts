@@ -5,7 +5,7 @@ import { disjointEdits, type Edit as TextEdit } from '../../../../src-shared/mar
 import { diffLines } from '../../../../src-shared/merging/diff.ts'
 import { normalize, type Section } from '../../../../src-shared/notes/replicated/splice.ts'
 import { type Document, dataKindOfDocument } from '../../../logic/edits/document.ts'
-import { pushed } from './based-edit.ts'
+import { pushEdit } from './based-edit.ts'
 import type { Edited } from './planned-edit.ts'
 
 /** `edits` may be in any order. Of two that overlap, the first is made. */
@@ -18,7 +18,7 @@ export function withTextEdits(document: Document, edits: readonly TextEdit[], at
     end = to
   }
   const changes = normalize([...sections, document.text.length - end])
-  return pushed(document, { changes }, at)
+  return pushEdit(document, { changes }, at)
 }
 
 /** The document's Markdown: its text, or the cards of a canvas. */

@@ -8,9 +8,9 @@ import { type Document, draftOfDocument } from '../../../logic/edits/document.ts
 import type { Rebased } from '../../../logic/edits/rebase.ts'
 import { restorationRecord } from '../../../logic/edits/restorations/records.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
-import { planText, pushed } from './based-edit.ts'
+import { planText, pushEdit } from './based-edit.ts'
 import { settingEdit, withMetadataEdits } from './metadata-edit.ts'
-import { type Edit, type Edited, offloaded } from './planned-edit.ts'
+import { type Edit, type Edited, offloadEdit } from './planned-edit.ts'
 
 export function pushRestoration(document: Document, edit: Rebased, at: string): Edited {
   if (isIdle(edit.changes)) return ok(document)
@@ -18,12 +18,12 @@ export function pushRestoration(document: Document, edit: Rebased, at: string): 
   const record = restorationRecord(fields, document.client, splice(document.text, edit.changes), at)
   // The record goes first, so that no device gets the text without it.
   const recorded = withMetadataEdits(document, [settingEdit(record)], at)
-  return recorded.ok ? pushed(recorded.value, edit, at) : recorded
+  return recorded.ok ? pushEdit(recorded.value, edit, at) : recorded
 }
 
 /** The edit that replaces the text by an older one. */
-export function restoringText(offload: Offload, body: string): Edit {
-  return offloaded(offload, (document) => {
+export function restorationEdit(offload: Offload, body: string): Edit {
+  return offloadEdit(offload, (document) => {
     const planned = planText(document, { body, baseRev: null, isLive: () => false })
     return planned.ok ? ok({ ...planned.value, finish: pushRestoration }) : planned
   })

@@ -7,36 +7,36 @@ import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
 import { hasStep, recordRewrites, stepRecord } from '../../../logic/edits/rewrites/records.ts'
-import { keepingDate, settingEdit, withMetadataEdits } from './metadata-edit.ts'
+import { keepDate, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
 
 /**
- * Each edit replaces a link's path, heading or label, or a tag's name. `renamed`: what the edits do to the `tags` property. `step`:
+ * Each edit replaces a link's path, heading or label, or a tag's name. `renameTag`: what the edits do to the `tags` property. `step`:
  * an id for these edits. The note records it, so that a job that is resumed does not make them twice.
  */
 export function withRewrites(
   document: Document,
   edits: readonly TextEdit[],
   at: string,
-  renamed?: (tag: string) => string,
+  renameTag?: (tag: string) => string,
   step?: string,
 ): Edited {
   if (edits.length === 0 || (step !== undefined && isStepMade(document, step))) return ok(document)
   const { text } = document
   const inText = edits.map(({ from, to, insert }) => {
-    const mark = renamed !== undefined || text[from - 1] === '#' ? '#' : ''
+    const mark = renameTag !== undefined || text[from - 1] === '#' ? '#' : ''
     return [mark + text.slice(from, to), mark + insert] as const
   })
-  const inProperty = (renamed ? propertyTagsOf(text) : []).map(
-    (tag) => [`#${tag}`, `#${renamed?.(tag)}`] as const,
+  const inProperty = (renameTag ? propertyTagsOf(text) : []).map(
+    (tag) => [`#${tag}`, `#${renameTag?.(tag)}`] as const,
   )
   const replaced = [...inProperty, ...inText].filter(([before, after]) => before !== after)
   const records = step === undefined ? replaced : [stepRecord(step), ...replaced]
   // The record goes first, so that no device gets the text without it.
   const recorded = withRecords(document, records, at)
   if (!recorded.ok) return recorded
-  return keepingDate(document, withTextEdits(recorded.value, edits, at), at)
+  return keepDate(document, withTextEdits(recorded.value, edits, at), at)
 }
 
 export function isStepMade(document: Document, step: string): boolean {

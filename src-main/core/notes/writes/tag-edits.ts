@@ -5,7 +5,9 @@
 
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
-import { hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
+import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import { folded, hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
 import {
@@ -13,13 +15,13 @@ import {
   dataKindOfDocument,
   draftOfDocument,
 } from '../../../logic/edits/document.ts'
+import type { NoteDraft } from '../../../logic/edits/draft.ts'
 import {
   metadataEditsOf,
   settingEdit,
   tagsEditBetween,
   withMetadataEdits,
 } from './metadata-edit.ts'
-import { patchedTags, patchedTagsRecord } from './patched-tags.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
 import type { EditNote } from './write-requests.ts'
@@ -39,11 +41,11 @@ export function withNoteEdit(
     'add' in request.tags ? request.tags : tagsEditBetween(before(), request.tags)
   // A tag that takes another's place in the set takes its place in the text.
   const successors = add.filter((tag) => !propertyTagsOf(document.text).includes(tag))
-  const renamed = (tag: string) => {
+  const renameTag = (tag: string) => {
     const place = remove.findIndex((each) => hasName([each], tag))
     return place < 0 || add.includes(tag) ? tag : (successors[place] ?? null)
   }
-  const edited = withTextEdits(document, tagsPropertyEdits(document.text, renamed, add), at)
+  const edited = withTextEdits(document, tagsPropertyEdits(document.text, renameTag, add), at)
   if (!edited.ok) return edited
   const edits = metadataEditsOf(seen, { ...request, tags: { add, remove } })
   const draft = draftOfDocument(document)
@@ -90,4 +92,28 @@ export function withoutDroppedTags(
   const dates = { kind: 'dates', updatedAt: draft.updatedAt } as const
   const untagged = withMetadataEdits(after, [{ kind: 'tags', add: [], remove }, dates], at)
   return untagged.ok ? untagged.value : after
+}
+
+/**
+ * Remembers which tags a script's PATCH wrote into the `tags` property. The script may hold the text from before, and its PUT must not
+ * take them off again. The record is a note field, which every release replicates without knowing it. It holds a short hash of each
+ * name, because the names of `tagsMax` tags would not fit into a field.
+ */
+const patchedTagsField = 'patchedTags'
+const hashLength = 8
+
+function hashOf(tag: string): string {
+  return textHash(folded(tag)).slice(0, hashLength)
+}
+
+/** Those of the note's own tags that a PATCH added. */
+function patchedTags({ tags, fields }: NoteDraft): readonly string[] {
+  const recorded = fields[patchedTagsField]
+  if (typeof recorded !== 'string') return []
+  const hashes = recorded.split(' ')
+  return tags.filter((tag) => hashes.includes(hashOf(tag)))
+}
+
+function patchedTagsRecord(tags: readonly string[]): FieldSetting {
+  return { field: patchedTagsField, value: [...new Set(tags.map(hashOf))].join(' ') || null }
 }

@@ -9,7 +9,7 @@ import { conflictRecordSince } from '../../../logic/edits/merge-offline.ts'
 import { conflictWithoutSides, revAfter } from '../../../logic/edits/queue.ts'
 import { type RebasedFile, rebaseFile } from '../../../logic/edits/rebase.ts'
 import { removalFrom, removesWords } from '../../../logic/edits/removal.ts'
-import { pushed, validateBody } from './based-edit.ts'
+import { pushEdit, validateBody } from './based-edit.ts'
 import { notMarkdown } from './data-checks.ts'
 import { doesNotFit, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
@@ -45,11 +45,11 @@ export function planMerge(
     const { changes } = merge
     const rev = revAfter(now.pending)
     if (listsRemoved && removesWords(now.text, splice(now.text, changes), kind))
-      return pushed(now, { changes, merged: removalFrom(rev) }, at)
+      return pushEdit(now, { changes, merged: removalFrom(rev) }, at)
     if (staleRev === undefined || merge.conflicting !== null)
-      return pushingMerge(baseRev)(now, merge, at)
+      return mergeFinisher(baseRev)(now, merge, at)
     const isKnown = staleRev !== null && staleRev < rev
-    return pushed(
+    return pushEdit(
       now,
       { changes, merged: isKnown ? removalFrom(rev, staleRev) : conflictWithoutSides(rev) },
       at,
@@ -66,16 +66,16 @@ export function planMerge(
  * Returns the last step of a merge, which adds its result to the document, with a conflict record if needed. `baseRev`: the revision
  * that has the merge's base text; null: none is known.
  */
-export function pushingMerge(baseRev: number | null) {
+export function mergeFinisher(baseRev: number | null) {
   return (document: Document, { changes, conflicting }: RebasedFile, at: string): Edited => {
-    if (conflicting === null) return pushed(document, { changes }, at)
+    if (conflicting === null) return pushEdit(document, { changes }, at)
     const merged = conflictRecordSince(document.pending, baseRev, conflicting)
-    return pushed(document, { changes, merged }, at)
+    return pushEdit(document, { changes, merged }, at)
   }
 }
 
 /** Adds `text` on a new line. A note that ended with a line break still does. */
-export function appended(document: Document, text: string, at: string): Edited {
+export function appendLine(document: Document, text: string, at: string): Edited {
   if (dataKindOfDocument(document) !== null) return fail(notMarkdown)
   const error = validateText(text)
   if (error !== null) return fail(doesNotFit(error))
@@ -85,5 +85,5 @@ export function appended(document: Document, text: string, at: string): Edited {
   const end = before.endsWith('\n') && !text.endsWith('\n') ? lineBreak : ''
   const added = (isLineOpen ? lineBreak : '') + text + end
   const { length } = before
-  return pushed(document, { changes: replacing(length, length, length, added) }, at)
+  return pushEdit(document, { changes: replacing(length, length, length, added) }, at)
 }

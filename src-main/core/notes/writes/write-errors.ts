@@ -6,7 +6,7 @@ import type { Document } from '../../../logic/edits/document.ts'
 import { reviewedAlready } from '../../../logic/replicated/apply.ts'
 import { changedSinceSeen } from '../../../logic/replicated/purging.ts'
 import type { ApiError } from '../../requests/errors.ts'
-import type { Fate } from '../documents/open-note.ts'
+import type { WriteOutcome } from '../documents/open-note.ts'
 import { doesNotFit } from './metadata-edit.ts'
 import { reviewedElsewhere, type Written } from './write-requests.ts'
 
@@ -32,12 +32,15 @@ export const unreadable: ApiError = userError(
 )
 
 /** A null `outcome` means that the commands are saved here, but were not applied within the caller's wait. */
-export function writeResult(document: Document, fate: Fate | null): Outcome<Written, ApiError> {
+export function writeResult(
+  document: Document,
+  outcome: WriteOutcome | null,
+): Outcome<Written, ApiError> {
   const { noteId: id, note } = document
-  if (fate === null) return ok({ state: 'saved', id, rev: note?.rev ?? 0 })
-  switch (fate.kind) {
+  if (outcome === null) return ok({ state: 'saved', id, rev: note?.rev ?? 0 })
+  switch (outcome.kind) {
     case 'applied':
-      return ok({ state: 'applied', id, rev: fate.rev, index: fate.index })
+      return ok({ state: 'applied', id, rev: outcome.rev, index: outcome.index })
     case 'gone':
       return fail(
         userError(
@@ -49,9 +52,9 @@ export function writeResult(document: Document, fate: Fate | null): Outcome<Writ
         ),
       )
     case 'refused':
-      if (fate.reason === reviewedAlready) return fail(reviewedElsewhere)
-      if (fate.reason === changedSinceSeen) return fail(notPurged)
-      return fail(doesNotFit(fate.reason))
+      if (outcome.reason === reviewedAlready) return fail(reviewedElsewhere)
+      if (outcome.reason === changedSinceSeen) return fail(notPurged)
+      return fail(doesNotFit(outcome.reason))
     case 'removed':
       return fail(
         userError('removed', message('status.removed', 'This device was removed from its group.')),

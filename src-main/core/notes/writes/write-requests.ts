@@ -28,7 +28,7 @@ export interface EditNote extends Partial<FieldValues> {
   readonly tags?: TagsEdit | readonly string[]
   /** `tags` means the note's own tags alone, as a backup holds them. */
   readonly keepsText?: true
-  /** A script's PATCH: the tags that it adds are recorded (patched-tags.ts). */
+  /** A script's PATCH: the tags that it adds are recorded (tag-edits.ts). */
   readonly isPatch?: true
   /** The edit time stays as it is. */
   readonly keepsDate?: boolean

@@ -11,16 +11,21 @@ import { type ApiError, noSuchNote } from '../../requests/errors.ts'
 import type { NotebookLimit } from '../../requests/notebook-limit.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../documents/documents.ts'
-import { awaitedSeqOf, type Fate, type OpenNote, type Waiter } from '../documents/open-note.ts'
+import {
+  awaitedSeqOf,
+  type OpenNote,
+  type Waiter,
+  type WriteOutcome,
+} from '../documents/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
-import { doesNotFit, keepingDate, withMetadataEdits, withTrashRecord } from './metadata-edit.ts'
+import { doesNotFit, keepDate, withMetadataEdits, withTrashRecord } from './metadata-edit.ts'
 import { type Replacement, withLineBreaksOf, withPassageReplaced } from './passage.ts'
-import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
+import { type Edit, offloadEdit, type PlannedEdit } from './planned-edit.ts'
 import { type Confirm, createRecorded, type NoteChange, type RecordChange } from './recorder.ts'
-import { restoringText } from './restoring.ts'
+import { restorationEdit } from './restoring.ts'
 import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
-import { appended, planMerge, type TextMerge } from './text-edits.ts'
+import { appendLine, planMerge, type TextMerge } from './text-edits.ts'
 import { notSaved, unreadable, writeResult } from './write-errors.ts'
 import type { ChangeText, EditNote, PutText, Written } from './write-requests.ts'
 
@@ -81,7 +86,7 @@ export class Writes {
     const { noteId } = planned.value
     return createRecorded(documents, record, planned.value, {
       create: () => this.#create(note, wait, noteId),
-      repeat: () => this.#again(noteId, wait),
+      repeat: () => this.#answerRetry(noteId, wait),
     })
   }
 
@@ -111,13 +116,15 @@ export class Writes {
 
   /** Idempotent: the caller chooses the id, so a retry creates no second note. */
   async createOnce(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId): Promise<Result> {
-    return this.#ports.documents.isGiven(id) ? this.#again(id, wait) : this.create(note, wait, id)
+    return this.#ports.documents.isGiven(id)
+      ? this.#answerRetry(id, wait)
+      : this.create(note, wait, id)
   }
 
   /** Answers a retry by a caller that missed the first response. */
-  async #again(id: NoteId, wait: Wait): Promise<Result> {
+  async #answerRetry(id: NoteId, wait: Wait): Promise<Result> {
     const { documents } = this.#ports
-    const committed = documents.committed(id)
+    const committed = documents.committedPosition(id)
     if (committed !== null) return ok({ state: 'applied', id, ...committed, isRepeat: true })
     const open = documents.find(id)
     if (open === null) return fail(noSuchNote)
@@ -129,18 +136,18 @@ export class Writes {
 
   putText(id: NoteId, request: PutText, wait: Wait): Promise<Result> {
     const isLive = this.#isLive(id)
-    const text = offloaded(this.#ports.offload, (now) => planText(now, { ...request, isLive }))
+    const text = offloadEdit(this.#ports.offload, (now) => planText(now, { ...request, isLive }))
     const edit: Edit = (document, at) => {
       const after = text(document, at)
       if (after instanceof Promise || !after.ok) return after
       return withNoteEdit(document, after.value, request, at)
     }
-    return this.#edit(id, wait, edit, this.#amending(request.keepsPatchedTags))
+    return this.#edit(id, wait, edit, this.#amender(request.keepsPatchedTags))
   }
 
   /** Replaces the text by one that the note had before. */
   restoreText(id: NoteId, body: string, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, restoringText(this.#ports.offload, body))
+    return this.#edit(id, wait, restorationEdit(this.#ports.offload, body))
   }
 
   mergeText(id: NoteId, merge: TextMerge, wait: Wait): Promise<Result> {
@@ -151,7 +158,7 @@ export class Writes {
   appendText(id: NoteId, text: string, wait: Wait): Promise<Result> {
     const isExact = this.#ports.record === undefined
     return this.#edit(id, wait, (document, at) =>
-      appended(document, isExact ? text : withLineBreaksOf(document.text, text), at),
+      appendLine(document, isExact ? text : withLineBreaksOf(document.text, text), at),
     )
   }
 
@@ -162,13 +169,13 @@ export class Writes {
       const body = withPassageReplaced(document.text, replacement)
       return body.ok ? planText(document, { body: body.value, baseRev: null, isLive }) : body
     }
-    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
+    return this.#edit(id, wait, offloadEdit(this.#ports.offload, plan))
   }
 
   changeText(id: NoteId, request: ChangeText, wait: Wait): Promise<Result> {
     const isLive = this.#isLive(id)
     const plan = (document: Document) => planChanges(document, { isLive, ...request })
-    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
+    return this.#edit(id, wait, offloadEdit(this.#ports.offload, plan))
   }
 
   /** Merges the changes in an imported file with the edits made to its note. */
@@ -179,7 +186,7 @@ export class Writes {
   edit(id: NoteId, request: EditNote, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, (document, at) => {
       const edited = withNoteEdit(document, document, request, at)
-      return request.keepsDate ? keepingDate(document, edited, at) : edited
+      return request.keepsDate ? keepDate(document, edited, at) : edited
     })
   }
 
@@ -218,7 +225,7 @@ export class Writes {
     const { offload, revisionOf } = this.#ports
     // Without a base, the merge starts from the empty text before the creation.
     let baseRev: number | null | undefined = base ? undefined : 0
-    const edit = offloaded(offload, (document) => plan(document, baseRev ?? null))
+    const edit = offloadEdit(offload, (document) => plan(document, baseRev ?? null))
     return this.#edit(id, wait, (document, at) => {
       if (baseRev !== undefined || document.text === base || !revisionOf) return edit(document, at)
       return revisionOf(id, base ?? '').then((rev) => {
@@ -231,7 +238,7 @@ export class Writes {
    * Makes one edit under the note's write lock. The user may type during any wait, for a thread or for an assistant's record, so the
    * loop then starts again from the current document.
    */
-  async #edit(id: NoteId, wait: Wait, change: Edit, amend = this.#amending()): Promise<Result> {
+  async #edit(id: NoteId, wait: Wait, change: Edit, amend = this.#amender()): Promise<Result> {
     const { documents, clock, record } = this.#ports
     let recorded: { readonly at: string; readonly confirm: Confirm } | undefined
     let made: NoteChange | null = null
@@ -260,7 +267,7 @@ export class Writes {
           }
           made = planned
           // Not awaited: the document has the edit at once, and the next write need not wait for the group.
-          return this.#submit(open, this.#signed(open.document, amended), wait)
+          return this.#submit(open, this.#attributeToWindow(open.document, amended), wait)
         }
         documents.release(open)
         if (!(changed instanceof Promise)) return changed
@@ -272,7 +279,7 @@ export class Writes {
     }
   }
 
-  #amending(keepsPatchedTags = false): NonNullable<WritesPorts['amend']> {
+  #amender(keepsPatchedTags = false): NonNullable<WritesPorts['amend']> {
     return (before, after, at) => {
       const untagged = withoutDroppedTags(before, after, at, keepsPatchedTags)
       return this.#ports.amend?.(before, untagged, at) ?? untagged
@@ -280,7 +287,7 @@ export class Writes {
   }
 
   /** Makes the requesting window the author of the new steps, so that they enter its undo history. */
-  #signed(before: Document, after: Document): Document {
+  #attributeToWindow(before: Document, after: Document): Document {
     const { by } = this.#ports
     const first = after.steps.length - (after.version - before.version)
     if (by === undefined || first === after.steps.length) return after
@@ -298,17 +305,17 @@ export class Writes {
       const { noteId: id, note } = document
       return ok({ state: 'applied', id, rev: note?.rev ?? 0, index: note?.index ?? 0 })
     }
-    let fate: Fate | null = null
+    let outcome: WriteOutcome | null = null
     let onSettled = (): void => undefined
     const waiter: Waiter = {
       seq: awaitedSeqOf(document),
       settle: (result) => {
-        fate = result
+        outcome = result
         onSettled()
       },
     }
     // Without a command, the note was purged before it was ever sent.
-    if (waiter.seq === 0) fate = { kind: 'applied', rev: 0, index: 0 }
+    if (waiter.seq === 0) outcome = { kind: 'applied', rev: 0, index: 0 }
     else open.waiters.add(waiter)
     try {
       await documents.edit(open, document)
@@ -317,7 +324,7 @@ export class Writes {
       return fail(notSaved) // the proposer has reported the error
     }
     if (isPurged(document)) this.#ports.purged?.()
-    if (fate === null && wait.ms > 0) {
+    if (outcome === null && wait.ms > 0) {
       await new Promise<void>((resolve) => {
         const stopClock = this.#ports.clock.after(wait.ms, resolve)
         onSettled = () => {
@@ -328,7 +335,7 @@ export class Writes {
     }
     open.waiters.delete(waiter)
     documents.release(open)
-    return writeResult(document, fate)
+    return writeResult(document, outcome)
   }
 }
 

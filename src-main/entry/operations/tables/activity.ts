@@ -53,7 +53,7 @@ export const activityOperations = [
     run: async ({ limit, ...option }, device) => {
       const { machine, view } = await device.member()
       const events = (await device.activity.list()).events.flatMap((event) => {
-        const notes = view.included(event.notes, option)
+        const notes = view.filterByKind(event.notes, option)
         const count = event.count - (event.notes.length - notes.length)
         return count === 0 && event.count > 0 ? [] : { ...event, notes, count }
       })

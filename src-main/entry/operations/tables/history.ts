@@ -23,7 +23,7 @@ import type { Device } from '../../../app/device/open-device.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import type { Edit } from '../../../core/notes/writes/planned-edit.ts'
-import { restoringText } from '../../../core/notes/writes/restoring.ts'
+import { restorationEdit } from '../../../core/notes/writes/restoring.ts'
 import { withoutDroppedTags } from '../../../core/notes/writes/tag-edits.ts'
 import { noSuchNote } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
@@ -187,7 +187,7 @@ async function restoreInWindow(device: Device, id: NoteId, rev: number, window: 
   const { historyView, offload, links, writes } = await device.member()
   const found = await historyView.version(id, rev)
   if (!found.ok) return found
-  const restore = restoringText(offload, found.value.text)
+  const restore = restorationEdit(offload, found.value.text)
   const edit: Edit = (before, at) => {
     const after = restore(before, at)
     if (after instanceof Promise || !after.ok) return after

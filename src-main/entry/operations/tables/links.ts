@@ -187,7 +187,7 @@ export const linkOperations = [
       const isApplied = results.every((result) => !result.ok || result.value.state === 'applied')
       return {
         id,
-        updated: view.included(updated, { dataNotes }),
+        updated: view.filterByKind(updated, { dataNotes }),
         state: isApplied ? undefined : ('saved' as const),
       }
     },

@@ -276,7 +276,7 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
       const progress = index === null ? ({ state: 'saved' } as const) : { index }
       return {
         ...names,
-        notes: view.included(renamed.value.notes, { dataNotes }).length,
+        notes: view.filterByKind(renamed.value.notes, { dataNotes }).length,
         ...progress,
       }
     },

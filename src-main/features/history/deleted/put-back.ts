@@ -18,7 +18,7 @@ import {
   isInsidePair,
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
-import { type Edit, offloaded } from '../../../core/notes/writes/planned-edit.ts'
+import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../../../core/requests/errors.ts'
@@ -62,7 +62,7 @@ export async function putBack(
   }
   const { source, match } = lastMatch
   const oldestOf = (now: Document): number => oldestShownRev(now.note ?? history.note, now)
-  const inText = offloaded(offload, (now) => {
+  const inText = offloadEdit(offload, (now) => {
     const args = deletionAround(lastMatch, history, now, oldestOf(now))
     return ok({
       work: reinsertPassage,
@@ -71,7 +71,7 @@ export async function putBack(
       finish,
     })
   })
-  const inCard = offloaded(offload, (now) => {
+  const inCard = offloadEdit(offload, (now) => {
     const args: Parameters<typeof reinsertInCanvas> = [source ?? '', match, now.text]
     return ok({ work: reinsertInCanvas, args, length: now.text.length, finish })
   })

@@ -26,7 +26,7 @@ import { type Collection, type TimelinePorts, Timelines, type When } from './tim
 import { type FactsPorts, VersionFacts } from './version-facts.ts'
 
 export interface PastPorts extends TimelinePorts, FactsPorts {
-  readonly documents: Pick<Documents, 'get' | 'pending' | 'withPending' | 'uncreated'>
+  readonly documents: Pick<Documents, 'get' | 'pending' | 'withPending' | 'pendingCreations'>
   readonly texts: Pick<TextEviction, 'wholeIfReadable'>
   readonly fetcher: Pick<HistoryFetcher, 'fetch'>
   readonly view: Pick<NotesView, 'summary' | 'searchIndex'>

@@ -12,8 +12,8 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import type { PastChange, Restored, RestoreScope } from '../../../../src-shared/ipc/past.ts'
 import type { TextChange } from '../../../../src-shared/merging/undoing.ts'
 import { withMetadataEdits, withTrashRecord } from '../../../core/notes/writes/metadata-edit.ts'
-import { type Edit, offloaded } from '../../../core/notes/writes/planned-edit.ts'
-import { pushRestoration, restoringText } from '../../../core/notes/writes/restoring.ts'
+import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
+import { pushRestoration, restorationEdit } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import {
@@ -154,7 +154,7 @@ export class Restorer {
     if (target === null)
       return fail(change.kind === 'deleted' ? versionDeleted : versionUnavailable)
     const { text } = target
-    const replace = restoringText(this.#ports.offload, text ?? '')
+    const replace = restorationEdit(this.#ports.offload, text ?? '')
     const editText: Edit = (document, at) => {
       if (text === undefined || text === document.text) return ok(document)
       return hasPendingText(document) && !replacesWaiting
@@ -166,7 +166,9 @@ export class Restorer {
 
   #undoNote({ id, before, after, rev }: NoteRestoration): Promise<NoteOutcome> {
     const change = { before: before.text, after: after.text }
-    const merge = offloaded(this.#ports.offload, (document) => ok(planUndo(document, change, rev)))
+    const merge = offloadEdit(this.#ports.offload, (document) =>
+      ok(planUndo(document, change, rev)),
+    )
     const editText: Edit = (document, at) => {
       if (before.text === after.text) return ok(document)
       const isDeleted = document.note !== null && rev < oldestShownRev(document.note, document)

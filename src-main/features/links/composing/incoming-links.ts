@@ -5,7 +5,7 @@ import { sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
-import { keepingDate } from '../../../core/notes/writes/metadata-edit.ts'
+import { keepDate } from '../../../core/notes/writes/metadata-edit.ts'
 import { markdownOfDocument, withTextEdits } from '../../../core/notes/writes/replacements.ts'
 import { withRewrites } from '../../../core/notes/writes/rewrites.ts'
 import { dataKindOfDocument } from '../../../logic/edits/document.ts'
@@ -66,7 +66,7 @@ export async function redirectAll(
       const edits = sourceEdits(dataKindOfDocument(document), document.text, fitting)
       const after = isRename
         ? withRewrites(document, edits, at)
-        : keepingDate(document, withTextEdits(document, edits, at), at)
+        : keepDate(document, withTextEdits(document, edits, at), at)
       return after.ok ? ok(withFormerName(ports, document, after.value, at)) : after
     })
     writing.push(written)

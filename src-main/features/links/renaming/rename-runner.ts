@@ -103,7 +103,7 @@ export class RenameRunner {
     const { bulk, warn } = this.#ports
     this.inTurn(async () => {
       const jobs = await bulk.log.opened
-      await bulk.moved()
+      await bulk.whenMovesQueued()
       const at = (stage: RenameJob['stage']) => jobs.filter((job) => job.stage === stage)
       for (const job of at('saved')) this.#finish(job).catch(warn)
       for (const job of [...at('planned'), ...at('requested')]) {

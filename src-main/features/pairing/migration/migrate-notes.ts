@@ -36,7 +36,7 @@ export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'doc
     const isCommitted = document === undefined && (title !== null || body.length > 0)
     if (isCommitted || (document !== undefined && isWritten(document))) return true
   }
-  return [...documents.uncreated()].some(isWritten)
+  return [...documents.pendingCreations()].some(isWritten)
 }
 
 /**

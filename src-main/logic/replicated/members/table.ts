@@ -29,11 +29,11 @@ export function applyMemberChange(
   for (const id of change.added) {
     const known = table.get(id)
     if (known === undefined) next.set(id, newMemberEntry(id, context, index))
-    else if (known.removedAt === null) next.set(id, refreshed(known, context, index))
+    else if (known.removedAt === null) next.set(id, updateAddresses(known, context, index))
   }
   for (const id of change.kept) {
     const known = table.get(id)
-    if (known?.removedAt === null) next.set(id, refreshed(known, context, index))
+    if (known?.removedAt === null) next.set(id, updateAddresses(known, context, index))
   }
   for (const id of change.removed) {
     const known = table.get(id) ?? newMemberEntry(id, context, index)
@@ -58,7 +58,7 @@ function newMemberEntry(id: DeviceId, context: MemberContext, index: number): Me
   }
 }
 
-function refreshed(known: MemberEntry, context: MemberContext, index: number): MemberEntry {
+function updateAddresses(known: MemberEntry, context: MemberContext, index: number): MemberEntry {
   if (context.id !== known.id || context.addresses === null) return known
   return { ...known, addresses: context.addresses, changedAt: index }
 }
@@ -133,9 +133,10 @@ export function mergeTables(
   for (const member of older.members) merged.set(member.id, member)
   for (const member of newer.members) {
     const before = merged.get(member.id)
-    const isBuried = member.removedAt === null && before !== undefined && before.removedAt !== null
+    const isRemovedInOlder =
+      member.removedAt === null && before !== undefined && before.removedAt !== null
     // A removal is final, so a tombstone wins even if it comes from the older list.
-    if (!isBuried) merged.set(member.id, member)
+    if (!isRemovedInOlder) merged.set(member.id, member)
   }
   assert(merged.size >= newer.members.length, 'a merge forgets nobody')
   return [...merged.values()].sort((a, b) => Number(a.id) - Number(b.id))

@@ -186,7 +186,7 @@ export class CarryingDevice {
       memberIds: () => [...state.members.values()].flatMap((m) => (m.removedAt ? [] : m.id)),
       isLed: () => this.isLed,
       isLeader: () => false,
-      documents: { pending: () => null, uncreated: () => [] },
+      documents: { pending: () => null, pendingCreations: () => [] },
       isCutOff: () => !this.isLed,
       isClosed: () => disk !== this.disk,
       writeBlocker: () => null,

@@ -61,7 +61,7 @@ test('while the parcels are committed one by one, the conflict has exactly one m
     await stage.write(a, swap('- tent', `- tent\n- ${item}`))
     await stage.meet(a, b)
   }
-  a.led(true)
+  a.setHasLeader(true)
   let isCommittedEarly = false
   for (let round = 0; round < 50 && parcelsOf(a).length > 0; round++) {
     await stage.pass(1)
@@ -82,7 +82,7 @@ test('a conflict with an edit that the other device got from the group is marked
   await stage.write(a, swap('noon', 'ten'))
   await stage.write(home, swap('noon', 'three'))
   await stage.lead(b)
-  b.led(false)
+  b.setHasLeader(false)
   await stage.meet(a, b)
   const marks = { carried: [both('ten', 'three')], committed: [] }
   expect([await marksOn(a), await marksOn(b)]).toEqual([marks, marks])
@@ -92,7 +92,7 @@ test('a conflict with an edit that the other device got from the group is marked
 
 test('three versions of one sentence have one mark', async () => {
   const { stage, a, b, home } = await apart()
-  home.led(false)
+  home.setHasLeader(false)
   await stage.write(home, swap('noon', 'five'))
   await stage.meet(a, b, home)
   const { carried } = await marksOn(a)

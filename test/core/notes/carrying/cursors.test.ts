@@ -57,7 +57,7 @@ function linked(a: Device, b: Device, { isOld = false, note = id } = {}) {
     /** The line in which the device draws the other's cursor, with a bar for it. */
     async drawnOn(device: Device): Promise<string | null> {
       const { text } = device.open(note)
-      for (const { presence } of ends.values()) presence.moved(note)
+      for (const { presence } of ends.values()) presence.onTextChanged(note)
       for (let round = 0; round < 3; round++) {
         clock.advance(presenceGapMs)
         await turns()
@@ -100,7 +100,7 @@ test('a cursor follows its typing once that has arrived, and stays when the edit
 
 test('while the devices hold different parcels a cursor stays where it was, and a new one is not drawn', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
-  home.led(false)
+  home.setHasLeader(false)
   await stage.write(a, add('Day one.\nDay two.\n'))
   await stage.meet(a, b)
   const { point, drawnOn } = linked(a, b)

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { carrierWaitMs, waitOf } from '../../../../src-main/core/notes/carrying/carrier-rules.ts'
+import {
+  carrierWaitMs,
+  parcelDelayOf,
+} from '../../../../src-main/core/notes/carrying/carrier-rules.ts'
 import {
   offerKeysMax,
   offerRequest,
@@ -51,7 +54,7 @@ test('typing without a pause is sealed after a while, and not at every key', asy
 
 test('malformed parcels are refused, and change nothing', async () => {
   const { stage, a, b, home } = await Stage.withNote('Start\n')
-  home.led(false)
+  home.setHasLeader(false)
   await stage.write(a, (text) => `${text}One.`)
   await stage.meet(a, home)
   const { body } = stage.requests.find(({ name }) => name === putRequest)
@@ -88,8 +91,8 @@ test('malformed parcels are refused, and change nothing', async () => {
 
 test('a holder waits for each connected holder with a lower id', () => {
   const carried = { parcels: [{ command: { client: '10' } }], holders: ['9', '30'] }
-  expect(waitOf('20', ['8', '9', '10', '30'], carried)).toBe(2 * carrierWaitMs)
-  expect(waitOf('20', ['8', '30'], carried)).toBe(0)
+  expect(parcelDelayOf('20', ['8', '9', '10', '30'], carried)).toBe(2 * carrierWaitMs)
+  expect(parcelDelayOf('20', ['8', '30'], carried)).toBe(0)
 })
 
 test('of two carriers that rejoin the group together, one proposes', async () => {

@@ -53,7 +53,7 @@ test('a device that is alone, or with an older release, seals nothing', async ()
 
 test('a parcel is sent together with the parcels that it is based on [G5]', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
-  home.led(false)
+  home.setHasLeader(false)
   await stage.write(a, add('One.'))
   await stage.meet(a, b)
   await stage.write(b, swap('One.', 'One. Two.'))
@@ -67,7 +67,7 @@ test('parcels are accepted only by a device that has the same committed note [G5
   const { stage, a, b, home } = await Stage.withNote(list)
   await stage.write(home, swap('Monday', 'Sunday'))
   await stage.lead(a)
-  a.led(false)
+  a.setHasLeader(false)
   await stage.write(a, swap('Sunday', 'Sunday at six'))
   await stage.meet(a, home)
   const offer = stage.requests.find(({ body }) => Array.isArray(body) && body.length > 0)
@@ -116,7 +116,7 @@ test('a restart shows carried edits, before and after they are applied [G7]', as
 
 test('a removed author’s parcels are applied once, and it can pass on no more [G8]', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
-  home.led(false)
+  home.setHasLeader(false)
   await stage.write(a, add('One.'))
   await stage.meet(a, b)
   await stage.write(a, add('Two.'))
@@ -156,7 +156,7 @@ test('commands in an offline leader’s log keep their seqs, and are never appli
   await stage.write(a, swap('tent', 'tent pegs'))
   await stage.pass(1)
   const asleep = stage.mail.splice(0)
-  a.led(false)
+  a.setHasLeader(false)
   stage.isMailHeld = false
   await stage.meet(a, b)
   // The first parcel now changes nothing.
@@ -196,8 +196,8 @@ test('of two review choices the first wins, and text typed after the second is k
   await stage.write(a, swap('Monday', 'Sunday'))
   await stage.pass(12)
   await stage.lead(a, b)
-  a.led(false)
-  b.led(false)
+  a.setHasLeader(false)
+  b.setHasLeader(false)
   const choose = (device, drop: RegExp) => {
     const open = device.documents.find(id)
     const { text, note } = open.document
@@ -296,8 +296,8 @@ test('a rename’s move is not sealed, and later typing is carried without it', 
   const { stage, a, b, home } = await Stage.withNote(list)
   await home.writes.editMetadata(id, { kind: 'tags', add: ['old'], remove: [] }, now)
   await stage.lead(a, b)
-  a.led(false)
-  b.led(false)
+  a.setHasLeader(false)
+  b.setHasLeader(false)
   const open = a.documents.find(id)
   const move = { what: 'tag', from: 'old', to: 'new' } as const
   await a.documents.edit(open, withMoves(open.document, [move], '2026-12-02T00:00:00.000Z'))

@@ -69,7 +69,7 @@ const paths: Record<string, (scene: Scene) => Promise<void>> = {
     await typeAll(scene)
   },
   async 'meeting in pairs'(scene) {
-    scene.stage.devices.get('3').led(false)
+    scene.stage.devices.get('3').setHasLeader(false)
     const [a, b, c] = await typeAll(scene)
     await scene.stage.meet(a, b)
     await scene.stage.meet(b, c)

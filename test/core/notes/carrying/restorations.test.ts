@@ -46,7 +46,7 @@ describe.each(Object.entries(ways))('%s', (_, meet) => {
     const { stage, a, b, home } = scene
     if (damaged !== null) await home.writes.create({ ...blank, body: damaged }, now, id)
     await stage.lead(a, b, home)
-    for (const device of [a, b, home]) device.led(false)
+    for (const device of [a, b, home]) device.setHasLeader(false)
     const restore = ({ writes }, body: string) => {
       const note = { ...blank, body, createdAt, fields: { [backupField]: shortHash(body) } }
       return damaged === null ? writes.create(note, now, id) : writes.restoreText(id, body, now)
@@ -130,7 +130,7 @@ test('the text stands once after more revisions than the note remembers', async 
   const { stage, a, b, home } = await Stage.withNote('')
   await home.writes.create({ ...blank, body: 'House\n' }, now, id)
   await stage.lead(a, b, home)
-  b.led(false)
+  b.setHasLeader(false)
   for (const { writes } of [a, b]) value(await writes.restoreText(id, house, now))
   for (let count = 0; count <= recentChangesMax; count++) {
     await stage.pass(1)

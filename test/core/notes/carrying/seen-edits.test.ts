@@ -27,7 +27,7 @@ test.each(['a', 'b'])('%s deletes an item that both had added', async (who) => {
 
 test('a third device deletes an item that two others had added', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
-  home.led(false)
+  home.setHasLeader(false)
   await stage.write(a, addMilk)
   await stage.write(b, addMilk)
   await stage.meet(a, b, home)
@@ -65,7 +65,7 @@ test.each(['a', 'b'])('%s takes back an item, and one that it has not seen stays
 
 test('a deletion is not joined to an equal addition when the parcels between them are committed', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
-  home.led(false)
+  home.setHasLeader(false)
   for (const device of [a, b, home]) await stage.write(device, addMilk)
   await stage.meet(a, b)
   await stage.write(a, (text) => `${text}- [ ] jam\n`)
@@ -99,7 +99,7 @@ test('holders agree when the leader is lost in the middle of a run', async () =>
   }
   stage.isMailHeld = true
   await stage.lead(a)
-  a.led(false)
+  a.setHasLeader(false)
   stage.log.append(stage.mail.splice(0)[0])
   a.learn(stage.log.length)
   stage.isMailHeld = false
@@ -117,8 +117,8 @@ test('holders agree on a review choice whose conflict another device has ended',
   await stage.write(a, swap('5', '15'))
   await stage.pass(12)
   await stage.lead(a, b)
-  a.led(false)
-  b.led(false)
+  a.setHasLeader(false)
+  b.setHasLeader(false)
   const both = stage.note.body
   const choose = (device, as, changes) => {
     const open = device.documents.find(id)

@@ -41,8 +41,8 @@ export class Stage {
     const [a, b, home] = await Promise.all(['1', '2', '3'].map((each) => stage.start(each)))
     await home.writes.create({ ...blank, body, fields }, now, id)
     await stage.lead(a, b, home)
-    a.led(false)
-    b.led(false)
+    a.setHasLeader(false)
+    b.setHasLeader(false)
     return { stage, a, b, home }
   }
 
@@ -112,7 +112,7 @@ export class Stage {
   async lead(...devices: Device[]): Promise<void> {
     for (const device of devices) {
       device.learn(this.log.length)
-      device.led(true)
+      device.setHasLeader(true)
     }
     await this.pass(6)
     for (let length = -1; length < this.log.length; await this.pass(1)) length = this.log.length

@@ -39,7 +39,7 @@ async function play(cases: readonly Edits[]) {
   }
   const lead = async (...devices) => {
     await stage.lead(...devices)
-    for (const device of devices) device.led(false)
+    for (const device of devices) device.setHasLeader(false)
   }
   await lead(...all)
   const write = async (device, textOf: (edits: Edits, shown: string) => string) => {

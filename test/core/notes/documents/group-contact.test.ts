@@ -68,7 +68,7 @@ test('a concurrent edit is recorded as a conflict only if it waited over five se
     mine.clock.advance(waited)
     mine.isLed = true
     await mine.learn(log)
-    mine.proposer.led(true)
+    mine.proposer.setMayPropose(true)
     await settle([mine, theirs], log)
     expect(conflictRecordsOf(theirs, id), `${waited} ms`).toHaveLength(conflictRecords)
     expect(conflictRecordsOf(mine, id)).toEqual(conflictRecordsOf(theirs, id))
@@ -79,10 +79,10 @@ test('an edit made without a leader or during an unnoticed disconnection is reco
   const { mine, theirs, log, id } = await two()
   await type(mine, id, 'oat milk')
   mine.sent.length = 0
-  mine.contact.led(false)
+  mine.contact.setHasLeader(false)
   await type(theirs, id, 'milk x2')
   await theirs.commit(log)
-  mine.contact.led(true)
+  mine.contact.setHasLeader(true)
   await mine.learn(log)
   await settle([mine, theirs], log)
   expect(conflictRecordsOf(mine, id)).toMatchObject([{ kind: 'text', client: '1', over: [2, 2] }])

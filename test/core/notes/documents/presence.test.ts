@@ -128,12 +128,12 @@ test('remote cursors shifted by edits emit throttled events, and none when there
   const { clock, presence, hear, state } = scene()
   await hear({ places: [{ note: noteId, rev: 1, cursors: [] }] })
   const before = state.changes
-  presence.moved(noteId)
+  presence.onTextChanged(noteId)
   clock.advance(presenceMovedMs)
   expect(state.changes).toBe(before)
   await hear(reportAt(5))
   for (let key = 0; key < 4; key++) {
-    presence.moved(noteId)
+    presence.onTextChanged(noteId)
     clock.advance(presenceMovedMs / 5)
   }
   expect(state.changes).toBe(before + 2)
@@ -162,7 +162,7 @@ test('turning presence off clears it, sends nothing more and shows nobody', asyn
   clock.advance(0)
   await respondToAll()
   state.isOn = false
-  presence.turned()
+  presence.onSettingChanged()
   clock.advance(presenceGapMs)
   expect(requests.at(-1)?.body).toEqual({ places: [] })
   expect(await hear(reportAt(5))).toEqual(ok(null))

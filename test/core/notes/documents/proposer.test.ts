@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { diskRetryMs } from '../../../../src-main/core/notes/documents/disk-retry.ts'
 import { burstMs } from '../../../../src-main/core/notes/documents/documents.ts'
-import { flyingNotesMax } from '../../../../src-main/core/notes/documents/flights.ts'
+import { inFlightNotesMax } from '../../../../src-main/core/notes/documents/in-flight.ts'
 import {
   resendBytesPerMs,
   resendMs,
@@ -70,7 +70,7 @@ test('neither a tick nor a new leader proposes a command that is still being wri
   await turns()
   desk.clock.advance(resendMs)
   desk.proposer.tick()
-  desk.proposer.led(true)
+  desk.proposer.setMayPropose(true)
   expect(desk.sent).toEqual([])
   free()
   value(await writing)
@@ -148,13 +148,13 @@ test('an unanswered command is proposed again and applied once', async () => {
 
 test('a command waits for a leader and is then proposed', async () => {
   const desk = await Desk.open('1')
-  desk.proposer.led(false)
+  desk.proposer.setMayPropose(false)
   value(await desk.writes.create(note('patient'), now))
   await turns()
   desk.proposer.tick()
   expect(desk.sent).toEqual([])
   expect(desk.proposer.sizes).toMatchObject({ commands: 1 })
-  desk.proposer.led(true)
+  desk.proposer.setMayPropose(true)
   expect(desk.drainSent()).toHaveLength(1)
 })
 
@@ -246,7 +246,7 @@ test('the retry timeout grows with a command’s size, up to 20 s, unless it is 
     value(await desk.writes.create(note('x'.repeat(bytes)), now))
     await turns()
     expect(desk.drainSent()).not.toEqual([])
-    if (isLost) desk.proposer.lost()
+    if (isLost) desk.proposer.onMessageLost()
     for (let ms = 0; ms < 2 * resendMsMax; ms += 100) {
       if (desk.sent.length > 0) return ms
       desk.clock.advance(100)
@@ -261,19 +261,19 @@ test('the retry timeout grows with a command’s size, up to 20 s, unless it is 
   expect(await waited(4_000_000, false)).toBe(resendMsMax)
 })
 
-test(`at most ${flyingNotesMax} notes are in flight, and the next follows when one is applied`, async () => {
+test(`at most ${inFlightNotesMax} notes are in flight, and the next follows when one is applied`, async () => {
   const desk = await Desk.open('1')
   const log = new FakeLog()
-  const all = Array.from({ length: flyingNotesMax + 1 }, (_, n) =>
+  const all = Array.from({ length: inFlightNotesMax + 1 }, (_, n) =>
     desk.writes.create(note(String(n)), now),
   )
   await Promise.all(all)
   await turns()
-  expect(desk.sent).toHaveLength(flyingNotesMax)
+  expect(desk.sent).toHaveLength(inFlightNotesMax)
   const [first] = desk.sent.splice(0, 1)
   log.add(first ?? new Uint8Array())
   await desk.learn(log)
-  expect(desk.sent).toHaveLength(flyingNotesMax)
+  expect(desk.sent).toHaveLength(inFlightNotesMax)
 })
 
 test('edits to a note that another device purged become a new note', async () => {

@@ -28,7 +28,7 @@ test('with an outbox ahead of the applied state, the note keeps its title and me
     desk.disk.crash(() => false),
   )
   await again.learn(sure)
-  expect([...again.documents.uncreated()]).toEqual([])
+  expect([...again.documents.pendingCreations()]).toEqual([])
   expect(draftOfDocument(again.documents.get(id) as Document)).toMatchObject({
     title: 'Title',
     tags: ['tag'],
@@ -66,7 +66,7 @@ test('outbox edits for a purged note become a new note at startup, and a pending
   const image = desk.disk.crash(() => false)
   const again = await Desk.open('1', image, log)
   again.isLed = false
-  const pending = [...again.documents.uncreated()]
+  const pending = [...again.documents.pendingCreations()]
   expect(pending.map(({ text }) => text)).toEqual(['one two'])
   expect(again.proposer.sizes.commands).toBe(1)
 })
@@ -97,7 +97,7 @@ test('a write that reuses a sequence number of an earlier incarnation resolves o
   await desk.learn(log)
   expect(reported).toBe(null)
   desk.isLed = true
-  desk.proposer.led(true)
+  desk.proposer.setMayPropose(true)
   await turns()
   await desk.commit(log)
   expect(reported).toMatchObject({ ok: true, value: { state: 'applied', rev: 3 } })

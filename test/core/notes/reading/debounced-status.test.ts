@@ -34,7 +34,7 @@ function scene() {
 const pending = (since: number) =>
   ({
     document: { noteId: note, pending: { commands: [{}] } },
-    made: [{ seq: 1, at: since }],
+    editTimes: [{ seq: 1, at: since }],
   }) as unknown as OpenNote
 
 test('the debounced index is unlimited for the first second, then lags by a second', () => {

@@ -89,7 +89,7 @@ export class MirroredDesk {
     const { machine, documents } = this.desk
     return [
       ...machine.state.notes.keys(),
-      ...Array.from(documents.uncreated(), ({ noteId }) => noteId),
+      ...Array.from(documents.pendingCreations(), ({ noteId }) => noteId),
     ]
   }
 

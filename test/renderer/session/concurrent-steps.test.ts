@@ -1,7 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { mapOnce } from '../../../src-renderer/session/equal-steps.ts'
+import { mapOnce } from '../../../src-renderer/session/concurrent-steps.ts'
 import { Authority, openView } from './session-scene.ts'
 
 const tick = { from: 3, to: 4, insert: 'x' }

@@ -1,11 +1,11 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 
 /** The proposer stays within these limits, so that the connection to the leader need not drop messages. */
-export const flyingNotesMax = 256
-const flyingBytesMax = 4 * 1024 * 1024
+export const inFlightNotesMax = 256
+const inFlightBytesMax = 4 * 1024 * 1024
 
 /** Counts the bytes of each note that are in flight: proposed to the leader, but not applied here yet. */
-export class Flights {
+export class InFlight {
   readonly #byNote = new Map<NoteId, number>()
   #bytes = 0
 
@@ -14,7 +14,7 @@ export class Flights {
   }
 
   get hasRoom(): boolean {
-    return this.#byNote.size < flyingNotesMax && this.#bytes < flyingBytesMax
+    return this.#byNote.size < inFlightNotesMax && this.#bytes < inFlightBytesMax
   }
 
   has(noteId: NoteId): boolean {
@@ -26,7 +26,7 @@ export class Flights {
     this.#bytes += bytes
   }
 
-  land(noteId: NoteId): void {
+  remove(noteId: NoteId): void {
     this.#bytes -= this.#byNote.get(noteId) ?? 0
     this.#byNote.delete(noteId)
   }
