@@ -2,7 +2,7 @@
 import { countsOf } from '../base/collections.ts'
 import { repeatedTexts, type SegmentLink } from './entries.ts'
 import { itemFor, match } from './matching.ts'
-import { type Moved, movedAmong } from './moved-segments.ts'
+import type { Item, Pair } from './matching.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'
 import { type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
@@ -263,4 +263,36 @@ export function isCorrection(one: string, other: string): boolean {
   let end = 0
   while (end < shorter - start && letters.at(-1 - end) === others.at(-1 - end)) end++
   return 2 * (start + end) >= Math.max(letters.length, others.length)
+}
+
+/** Segments that were moved unchanged. They are excluded from similarity matching. */
+interface Moved {
+  readonly old: ReadonlySet<number>
+  readonly other: ReadonlySet<number>
+}
+
+/**
+ * The segments that were moved unchanged. A repeated item at a new position may be a duplicate of one that was reworded in place, so
+ * it does not count as moved.
+ */
+function movedAmong(
+  old: readonly Item[],
+  other: readonly Item[],
+  same: readonly Pair[],
+  isRepeatedItem: (at: number) => boolean,
+): Moved {
+  const known = new Set(same.map(([at]) => at))
+  const otherKnown = new Set(same.map(([, at]) => at))
+  const positions = new Map<number, number[]>()
+  other.forEach(({ name }, at) => {
+    if (!otherKnown.has(at)) positions.set(name, [...(positions.get(name) ?? []), at])
+  })
+  const moved = { old: new Set<number>(), other: new Set<number>() }
+  old.forEach(({ name }, at) => {
+    const position = known.has(at) || isRepeatedItem(at) ? undefined : positions.get(name)?.shift()
+    if (position === undefined) return
+    moved.old.add(at)
+    moved.other.add(position)
+  })
+  return moved
 }

@@ -11,7 +11,7 @@ import { fileNameOf } from '../markdown/paths.ts'
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
 import { isLiteral, simplePlainText } from '../markdown/simple-text.ts'
 import { splitNoteEnding } from './file-names.ts'
-import { propertyPreview } from './property-preview.ts'
+import { textsOf } from '../markdown/front-matter.ts'
 import { titleLengthMax } from './replicated/limits.ts'
 import type { Note } from './replicated/note.ts'
 import { isInsidePair } from './replicated/splice.ts'
@@ -209,4 +209,33 @@ export function onOneLine(text: string): string {
 function cut(text: string, lengthMax: number): string {
   if (text.length <= lengthMax) return text
   return text.slice(0, isInsidePair(text, lengthMax) ? lengthMax - 1 : lengthMax).trimEnd()
+}
+
+/** The title is shown already, and the others say nothing about the note. */
+const unshownProperties = new Set(['title', 'cssclass', 'cssclasses'])
+const wikiLink = /!?\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g
+
+/**
+ * The preview of a note that has only properties: "author: Ursula Le Guin · rating: 7".
+ * Empty properties are left out, and web addresses come last. Stops soon after `length`.
+ */
+function propertyPreview(matter: FrontMatter, length: number): string {
+  const words: string[] = []
+  const addresses: string[] = []
+  let written = 0
+  for (const field of matter.fields) {
+    const { key } = field
+    if (written > length) break
+    if (unshownProperties.has(key)) continue
+    const joined = textsOf(matter, field).join(', ')
+    const value = joined
+      .slice(0, 4 * length)
+      .replace(wikiLink, '$1')
+      .trim()
+    if (value === '') continue
+    const isAddress = /^https?:\/\//.test(value)
+    ;(isAddress ? addresses : words).push(`${key}: ${value}`)
+    if (!isAddress) written += key.length + value.length
+  }
+  return [...words, ...addresses].join(' · ')
 }

@@ -12,7 +12,8 @@ import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { CandidateOption, Candidates, Row } from './candidates.ts'
 import { FileMatches, type SearchedFiles } from './file-matches.ts'
-import { type HitOrder, inOrder } from './hit-order.ts'
+import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
+import type { SearchSort } from '../../../src-shared/ipc/contract.ts'
 import { Matcher, type MatchRequest } from './matching.ts'
 import { excerptOf, excerptOfRegex, excerptOfTask } from './search-excerpts.ts'
 import { countOf, type Lookup, type NoteBitset } from './signature-lookup.ts'
@@ -186,4 +187,27 @@ function isNamed(title: string, conditions: readonly Condition[]): boolean {
     hasWords ||= each.kind === 'any' && each.options.some((option) => isNamed(title, option))
   }
   return hasWords
+}
+
+interface HitOrder {
+  /** Default: `relevance`. */
+  readonly sort?: SearchSort | undefined
+  readonly isReversed?: boolean | undefined
+}
+
+/** As the list sorts titles: "Part 2" comes before "Part 10". */
+let titles: Intl.Collator | undefined
+
+function byTitle(a: Row, b: Row): number {
+  titles ??= new Intl.Collator('en', { sensitivity: 'base', numeric: true })
+  return Number(a.title === '') - Number(b.title === '') || titles.compare(a.title, b.title)
+}
+
+/** `rows` are by relevance if that is asked for, and otherwise by the date edited, which also decides a tie. */
+function inOrder(rows: Iterable<Row>, { sort, isReversed }: HitOrder): Iterable<Row> {
+  if (sort !== 'title' && sort !== 'created') return isReversed ? [...rows].reverse() : rows
+  const sorted = [...rows].sort(
+    sort === 'title' ? byTitle : (a, b) => compareCodeUnits(b.createdAt, a.createdAt),
+  )
+  return isReversed ? sorted.reverse() : sorted
 }

@@ -6,7 +6,6 @@ import { createHash } from 'node:crypto'
 import { html, raw } from 'hono/html'
 import { chooseLanguage, type Language, loadCatalog } from '../../../src-shared/i18n/languages.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
-import { appleProfile } from './apple-profile.ts'
 import { guides, profilePath, rootPath } from './phone-setup-guides.ts'
 
 export interface Setup {
@@ -116,4 +115,32 @@ async function pageOf(setup: Setup, language: Language, agent: string): Promise<
       </main>
     </html>`
   return page.toString()
+}
+
+/**
+ * The root as a configuration profile, with nothing else in it. Some versions of Safari save a bare certificate as a file, and
+ * never offer to install it. `name` is a host name, so it needs no escaping.
+ */
+function appleProfile(rootDer: Uint8Array, name: string): string {
+  const payload = (type: string, identifier: string): string => `
+    <key>PayloadType</key><string>${type}</string>
+    <key>PayloadVersion</key><integer>1</integer>
+    <key>PayloadDisplayName</key><string>Quire ${name}</string>
+    <key>PayloadIdentifier</key><string>${identifier}</string>
+    <key>PayloadUUID</key><string>${uuidOf(rootDer, type)}</string>`
+  // A later root of this device has the same identifier, and so replaces this one.
+  const identifier = `app.quire.${name}`
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<!DOCTYPE plist PUBLIC "-//Apple//DTD PLIST 1.0//EN" "http://www.apple.com/DTDs/PropertyList-1.0.dtd">
+<plist version="1.0"><dict>${payload('Configuration', identifier)}
+  <key>PayloadContent</key><array><dict>${payload('com.apple.security.root', `${identifier}.root`)}
+    <key>PayloadContent</key><data>${Buffer.from(rootDer).toString('base64')}</data>
+  </dict></array>
+</dict></plist>
+`
+}
+
+function uuidOf(rootDer: Uint8Array, type: string): string {
+  const hash = createHash('sha256').update(rootDer).update(type).digest('hex')
+  return hash.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')
 }

@@ -8,7 +8,12 @@ import type { HttpCaller, Operation, Route } from '../operations/operation.ts'
 import { operations } from '../operations/operations.ts'
 import { unwrap } from '../operations/problem.ts'
 import { requireNote } from '../operations/within.ts'
-import { deviceFor } from './assistant-requests.ts'
+import type { HonoRequest } from 'hono'
+import { percentDecodedOrNull } from '../../../src-shared/base/utf8.ts'
+import { clientHeader, connectionHeader, connectionIdPattern } from '../../../src-shared/ipc/assistants.ts'
+import { actingFor } from '../../app/device/acting-device.ts'
+import { invalid } from '../operations/parameters.ts'
+import { ProblemError } from '../operations/problem.ts'
 import { readJson } from './body.ts'
 import { openApiRoute } from './openapi.ts'
 import { json, publicFields } from './responses.ts'
@@ -49,4 +54,22 @@ async function respond(route: Route, device: Device, http: HttpCaller['http']): 
 
 function isOutcome(result: unknown): result is Outcome<unknown, ApiError> {
   return typeof result === 'object' && result !== null && 'ok' in result
+}
+
+/** What an assistant may call. These change nothing but single notes, which can be taken back. */
+const assistantRoutes = /^GET |^\w+ \/v1\/(notes|daily|tasks|views)(\/|$)/
+
+/** The device that serves this request, which may be marked as an assistant's. Throws a `ProblemError`. */
+function deviceFor(device: Device, route: Route, request: HonoRequest): Device {
+  const id = request.header(connectionHeader)
+  if (id === undefined) return device
+  if (!connectionIdPattern.test(id)) invalid(connectionHeader, 'a UUID in lower case')
+  const client = percentDecodedOrNull(request.header(clientHeader) ?? '')
+  if (client === null) invalid(clientHeader, 'a percent-encoded name')
+  if (!assistantRoutes.test(route.name))
+    throw new ProblemError(
+      'not-now',
+      'An assistant cannot do this, because it could not be taken back.',
+    )
+  return actingFor(device, { id, client })
 }

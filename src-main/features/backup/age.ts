@@ -5,7 +5,8 @@ import { ReadableStream as NodeStream } from 'node:stream/web'
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { Decrypter, Encrypter, identityToRecipient, Stanza } from 'age-encryption'
 import { chunkBytes } from './chunks.ts'
-import { scryptInThread } from './scrypt.ts'
+import { once } from 'node:events'
+import { Worker } from 'node:worker_threads'
 import { inSlices } from './slices.ts'
 
 export { generateX25519Identity as newIdentity } from 'age-encryption'
@@ -116,4 +117,30 @@ async function wrapperOf(passphrase: string, salt: Uint8Array, workFactor: numbe
   // Systems differ in how they encode a typed accent.
   const key = await scryptInThread(passphrase.normalize('NFC'), labeled, 32, cost)
   return chacha20poly1305(key, new Uint8Array(12))
+}
+
+interface ScryptCost {
+  readonly N: number
+  readonly r: number
+  readonly p: number
+  readonly maxmem: number
+}
+
+const scryptProgram = `
+const { parentPort, workerData: { secret, salt, bytes, cost } } = require('node:worker_threads')
+parentPort.postMessage(require('node:crypto').scryptSync(secret, salt, bytes, cost))`
+
+/**
+ * Derives a key in a thread of its own. In Electron even the asynchronous `scrypt` blocks its caller for as long as the whole
+ * derivation takes, which is about a second.
+ */
+export async function scryptInThread(
+  secret: string,
+  salt: Uint8Array,
+  bytes: number,
+  cost: ScryptCost,
+): Promise<Uint8Array> {
+  const workerData = { secret, salt, bytes, cost }
+  const [key] = await once(new Worker(scryptProgram, { eval: true, execArgv: [], workerData }), 'message')
+  return key
 }

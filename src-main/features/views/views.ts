@@ -30,7 +30,7 @@ import type { Work } from '../../logic/evaluator/run.ts'
 import type { Environment } from '../../logic/evaluator/scope.ts'
 import type { DateValue, Value } from '../../logic/evaluator/values.ts'
 import { Catalog, type CatalogPorts } from './catalog.ts'
-import { limitedPorts } from './limited-ports.ts'
+import { allowsNote } from '../../core/requests/notebook-limit.ts'
 
 export interface ViewsPorts extends CatalogPorts {
   /** ISO 8601. */
@@ -236,5 +236,28 @@ export class Views {
       if (step.done === true) return step.value
       await slice()
     }
+  }
+}
+
+/**
+ * Hides the notes outside some notebooks from a catalog, so that no link, count or error of a view can reach them.
+ * Attachments are in no notebook, so only the files of canvases and bases stay.
+ */
+function limitedPorts(ports: CatalogPorts, notebooks: readonly string[]): CatalogPorts {
+  const { notes, attachments } = ports
+  const note = (id: NoteId) => {
+    const found = notes.note(id)
+    return allowsNote(notebooks, found) ? found : null
+  }
+  const ids = () => [...notes.ids()].filter((id) => note(id) !== null)
+  return {
+    ...ports,
+    isTemporary: true,
+    notes: { ...notes, note, ids },
+    attachments: {
+      names: attachments.names,
+      dataFiles: attachments.dataFiles,
+      records: () => ids().flatMap((id) => attachments.dataFiles.of(id) ?? []),
+    },
   }
 }

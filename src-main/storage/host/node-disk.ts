@@ -1,7 +1,8 @@
 import { constants, promises } from 'node:fs'
 import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
 import { retryWhileBusy } from './busy-retry.ts'
-import { diskFailure } from './disk-failure.ts'
+import { type DiskFailure } from '../disk/disk.ts'
+import { isBusy } from './busy-retry.ts'
 import * as calls from './file-calls.ts'
 import { OpenFiles, type Purpose } from './open-files.ts'
 
@@ -199,4 +200,24 @@ export async function withDisk(
 function emptyWhenMissing(cause: unknown): [] {
   if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return []
   throw cause
+}
+
+const failureByCode: Readonly<Record<string, DiskFailure>> = {
+  ENOENT: 'missing',
+  ENOSPC: 'full',
+  EDQUOT: 'full',
+  EROFS: 'read-only',
+}
+
+/** Maps an operating system error to a DiskFailed. Unknown codes become `broken`. */
+export function diskFailure(name: string, cause: unknown): DiskFailed {
+  const code = (cause as NodeJS.ErrnoException).code ?? 'unknown'
+  const syscall = (cause as NodeJS.ErrnoException).syscall ?? 'call'
+  // A file that may not be removed harms nothing, so the clean-up is put off on every system.
+  const isHeld = isBusy(cause) || (syscall === 'unlink' && (code === 'EPERM' || code === 'EACCES'))
+  return new DiskFailed(
+    isHeld ? 'busy' : (failureByCode[code] ?? 'broken'),
+    name,
+    `${syscall} failed with ${code}`,
+  )
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { expired } from '../../../src-main/features/backup/retention.ts'
+import { expired } from '../../../src-main/features/backup/folder.ts'
 
 const dayMs = 86_400_000
 const retainedOf = (all) => {

@@ -10,7 +10,7 @@ import { chunkBytes } from '../../../src-main/features/backup/chunks.ts'
 import { readState } from '../../../src-main/features/backup/read-state.ts'
 import { readIndex } from '../../../src-main/features/backup/record-index.ts'
 import type { RecordWithOffset } from '../../../src-main/features/backup/records.ts'
-import { scryptInThread } from '../../../src-main/features/backup/scrypt.ts'
+import { scryptInThread } from '../../../src-main/features/backup/age.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { unpackFixture } from './support.ts'
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { diskFailure } from '../../../src-main/storage/host/disk-failure.ts'
+import { diskFailure } from '../../../src-main/storage/host/node-disk.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { openFilesMax } from '../../../src-main/storage/host/open-files.ts'
 import { diskContract } from '../../support/contracts/disk.ts'

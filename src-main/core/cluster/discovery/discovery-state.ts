@@ -20,7 +20,6 @@ import { DiscoverySwitch } from './discovery-switch.ts'
 import type { FirewallInfo } from './doctor.ts'
 import { firewallNames, openingCommand } from './firewall-messages.ts'
 import type { DiagnosisInput } from './network-diagnosis.ts'
-import { watchNetworks } from './network-watcher.ts'
 import { UnreachedMembers } from './unreached-members.ts'
 
 /** What discovery needs of the current membership. */
@@ -222,4 +221,21 @@ export class DiscoveryState {
       changed,
     })
   }
+}
+
+/** Poll interval for network changes; Node gets no notification of them. */
+export const pollMs = 2_000
+
+/** Calls `changed` when the fingerprint of this machine's networks changes. Returns the function that stops watching. */
+export function watchNetworks(
+  clock: Clock,
+  fingerprint: () => string,
+  changed: () => void,
+): () => void {
+  let last = fingerprint()
+  return clock.every(pollMs, () => {
+    const before = last
+    last = fingerprint()
+    if (last !== before) changed()
+  })
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import {
   pollMs,
   watchNetworks,
-} from '../../../../src-main/core/cluster/discovery/network-watcher.ts'
+} from '../../../../src-main/core/cluster/discovery/discovery-state.ts'
 import { ManualClock } from '../../../network/transport/manual-clock.ts'
 
 function scene() {
