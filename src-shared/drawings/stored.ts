@@ -1,4 +1,5 @@
 /** A drawing's text as data, and back. Reading, editing and merging all go through this form. */
+import { lineBreakOrCrOf } from '../base/line-break.ts'
 import lzString from 'lz-string'
 import { pushTo } from '../base/collections.ts'
 import { isFields, jsonIn } from '../base/json.ts'
@@ -92,7 +93,7 @@ export function parseDrawing(text: string): Outcome<StoredDrawing, Unreadable> {
 /** The Markdown and the sections of `text` around a scene. */
 function withScene(text: string, scene: Scene): StoredDrawing {
   const layout = layoutOf(text)
-  const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? '\n'
+  const lineEnd = lineBreakOrCrOf(text)
   const typed = new Map(scene.elements.map((each) => [each.id, withLf(typedTextOf(each))]))
   const sections = readSections(withLf(text.slice(layout.sections.from, layout.sections.to)), typed)
   const unclaimed = (section: Section): Section => ({

@@ -1,5 +1,6 @@
 /** Reads front matter as typed properties, each with its source range, so that an edit can leave every other byte alone. */
 
+import { lineBreakOrCrOf } from '../base/line-break.ts'
 import { t } from '../i18n/translate.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
@@ -51,7 +52,7 @@ export function readProperties(text: string): Properties | null {
   if (matter === null) return null
   const { source, fields, problem } = matter
   const closing = matter.content.to
-  const lineEnd = /\r\n?|\n/.exec(source)?.[0] ?? '\n'
+  const lineEnd = lineBreakOrCrOf(source)
   const list = fields.flatMap((field) => readProperty(field) ?? [])
   const hasBraces = fields.length === 0 && /^[ \t]*[^\s#]/m.test(source.slice(3, closing))
   if (problem === null && list.length === fields.length && !hasBraces)

@@ -5,6 +5,7 @@
  * comments outside the value and the text below keep their bytes. Otherwise the change is rejected. The undo gives back the bytes.
  */
 
+import { lineBreakOf } from '../base/line-break.ts'
 import { folded } from '../base/fold.ts'
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
@@ -76,7 +77,7 @@ function propertiesIn(text: string): Outcome<Properties, PropertyError> {
   const problem = matter?.problem ?? null
   if (problem !== null)
     return fail(problem.kind === 'no-break-space' ? problem.kind : 'invalid-yaml')
-  const lineEnd = /\r?\n/.exec(text)?.[0] ?? '\n'
+  const lineEnd = lineBreakOf(text)
   const all = readProperties(matter?.source ?? `---${lineEnd}---${lineEnd}`)
   return all?.problem === null ? ok(all) : fail('braces')
 }

@@ -1,4 +1,5 @@
 /** Checks and unchecks a task, wherever that is done. A repeating one gets its done date and its next occurrence. */
+import { lineBreakOrCrOf } from '../base/line-break.ts'
 import type { Edit } from '../markdown/edits.ts'
 import type { Span } from '../markdown/span.ts'
 import { daysBetween } from '../time/local-time.ts'
@@ -87,7 +88,7 @@ function taskAbove(text: string, line: Line, box: Span) {
 }
 
 function itemAbove(text: string, line: Line, box: Span, body: string): Edit {
-  const lineEnd = /\r\n?|\n/.exec(text.slice(line.to, line.to + 2) || text)?.[0] ?? '\n'
+  const lineEnd = lineBreakOrCrOf(text.slice(line.to, line.to + 2) || text)
   const marks = text.slice(line.from, box.from)
   const lead = marks.replace(/(?:[-+*]|\d+[.)])?\s*\[$/, '')
   const indentation = lead.replace('\uFEFF', '').replace(/[^\t>]/g, ' ')

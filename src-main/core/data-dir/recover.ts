@@ -1,10 +1,11 @@
+import { copyEntries } from '../../consensus/raft/log/copy-entries.ts'
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { type Text, type Translatable, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import type { ConfState, Entry } from '../../consensus/raft/entry.ts'
+import type { ConfState } from '../../consensus/raft/entry.ts'
 import { emptyConfState, MemoryStorage } from '../../consensus/raft/log/memory-storage.ts'
 import type { Journal, Log, Recovered } from '../../consensus/replica/ports.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
@@ -185,7 +186,8 @@ async function openFiles(
     : machine.state
   storage.setHardState({ ...hardState, commit: Math.max(hardState.commit, applied) })
   storage.setInitialConfState(confState)
-  storage.append(packed(entries))
+  // As read, the payloads are views that keep the log's whole read buffers alive.
+  storage.append(copyEntries(entries))
   return ok({
     journal,
     storage,
@@ -213,20 +215,6 @@ async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<M
   const damaged = notices.filter(({ kind }) => kind === 'damaged')
   const files = damaged.map(({ quarantinedAs }) => quarantinedAs)
   return lossMessage(missing, files)
-}
-
-/** Copies the payloads into one buffer. As read, they are views that keep the log's whole read buffers alive. */
-function packed(entries: readonly Entry[]): readonly Entry[] {
-  const length = entries.reduce((sum, { data }) => sum + (data?.length ?? 0), 0)
-  const chunk = new Uint8Array(length)
-  let at = 0
-  return entries.map((entry) => {
-    if (entry.data === null) return entry
-    const from = at
-    at += entry.data.length
-    chunk.set(entry.data, from)
-    return { ...entry, data: chunk.subarray(from, at) }
-  })
 }
 
 async function closing(

@@ -1,4 +1,5 @@
 /** Replaces the faulty blocks of a merged text by both sides' versions of them, and lists each such place as a conflict. */
+import { lineBreakOf } from '../../base/line-break.ts'
 import type { Span } from '../../markdown/span.ts'
 import type { MergeConflict, MergedText } from '../merged-text.ts'
 import type { Outline } from '../outline.ts'
@@ -141,7 +142,7 @@ function replaced(
   const [one, other] = [there, here].map((blocks) =>
     spanOf(blocks.slice(start, blocks.length - end)),
   ) as [Span, Span]
-  const blank = (/\r?\n/.exec(merged.text)?.[0] ?? '\n').repeat(2)
+  const blank = (lineBreakOf(merged.text)).repeat(2)
   const joined = (...parts: readonly string[]) => parts.filter((part) => part !== '').join(blank)
   const before = slice(committed, spanOf(there.slice(0, start)))
   const both = joined(slice(committed, one), slice(ours, other))

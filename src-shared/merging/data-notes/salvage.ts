@@ -1,5 +1,6 @@
 /** Keeps the new words of an unreadable canvas or base in the readable one. */
 
+import { lineBreakOrCrOf } from '../../base/line-break.ts'
 import type { DataKind } from '../../base/data-kind.ts'
 import { emptyCanvas, readCanvas, writeCanvas } from '../../canvas/canvas.ts'
 import { freePlace } from '../../canvas/free-place.ts'
@@ -62,7 +63,7 @@ function withCard(readable: string, words: string): Salvaged | null {
 }
 
 function withComments(readable: string, lines: readonly string[]): Salvaged | null {
-  const lineEnd = /\r\n?|\n/.exec(readable)?.[0] ?? '\n'
+  const lineEnd = lineBreakOrCrOf(readable)
   const comments = lines.map((line) => `# ${line}${lineEnd}`).join('')
   if (readable.includes(comments)) return null
   const start = /[^\r\n]$/.test(readable) ? readable + lineEnd : readable

@@ -1,4 +1,5 @@
 /** Merges a drawing: its scene and sections as data, and the Markdown around them as text. */
+import { lineBreakOrCrOf } from '../../base/line-break.ts'
 import { isFields, isSameValue } from '../../base/json.ts'
 import { fileIdsIn } from '../../drawings/element.ts'
 import { layoutOf } from '../../drawings/layout.ts'
@@ -32,7 +33,7 @@ export function mergeDrawing(texts: Three<string>, mergeMarkdown: MergeMarkdown)
   const tail = mergeMarkdown(
     mapThree(parts, (each) => (data !== '' && each.data === '' ? parts[0].tail : each.tail)),
   )
-  const lineEnd = /\r\n?|\n/.exec(texts[2])?.[0] ?? '\n'
+  const lineEnd = lineBreakOrCrOf(texts[2])
   const joined = (one: string, other: string) =>
     /[^\r\n]$/.test(one) && /^[^\r\n]/.test(other) ? one + lineEnd + other : one + other
   const text = joined(joined(head.text, data), tail.text)

@@ -1,4 +1,5 @@
 /** The rule for repeating tasks [M6]: their merged lines are written into all three texts, so the merge by lines sees no check. */
+import { lineBreakOf } from '../../base/line-break.ts'
 import { pushTo } from '../../base/collections.ts'
 import { mayRepeat } from '../../tasks/fields.ts'
 import { diffLines } from '../diff.ts'
@@ -36,7 +37,7 @@ function settle(texts: Three<string>) {
   const committed = read(texts[1])
   const ours = read(texts[2])
   const tasks = base.map((old) => slotsOf(old, committed, ours))
-  const lineBreak = /\r?\n/.exec(texts.join(''))?.[0] ?? '\n'
+  const lineBreak = lineBreakOf(texts.join(''))
   const added = [[], committed.added, ours.added] as const
   return mapThree(texts, (text, side) => {
     const breakAt = (at: number) => /^\r?\n/.exec(text.slice(at, at + 2))?.[0] ?? lineBreak

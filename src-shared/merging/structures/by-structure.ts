@@ -2,6 +2,7 @@
  * Merges tables, lists and `base` fences on their own. In the three texts each is then replaced by the same single line, a placeholder, so that the
  * merge of the rest decides only where it stands.
  */
+import { lineBreakOf } from '../../base/line-break.ts'
 import type { Span } from '../../markdown/span.ts'
 import { fenceLengthMax, mergeBase } from '../bases/merge-base.ts'
 import type { MergeConflict, MergedText } from '../merged-text.ts'
@@ -130,7 +131,7 @@ function withPlaceholders(
     ),
   )
   const rest = mergeRest(mapThree(short, ({ text }) => text))
-  const lineEnd = changed(mapThree(texts, (text) => /\r?\n/.exec(text)?.[0] ?? '\n'))
+  const lineEnd = changed(mapThree(texts, lineBreakOf))
   const placed = all.map((each) => replacementIn(rest.text, each, lineEnd))
   if (!placed.every((each) => each !== null)) return mergeRest(texts)
   const whole = replaced(rest.text, placed)

@@ -1,4 +1,5 @@
 /** Gives one note the properties of another, and drops no value. Pure. */
+import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import {
   type FrontMatter,
@@ -75,7 +76,7 @@ function typeIn(matter: FrontMatter, field: Field) {
 function withLines(text: string, matter: FrontMatter, field: Field, empty?: Field): string | null {
   const hasMatter = frontMatterOf(text) !== null
   if (!hasMatter && foreignFrontMatterOf(text) !== null) return null
-  const lineBreak = /\r?\n/.exec(text)?.[0] ?? '\n'
+  const lineBreak = lineBreakOf(text)
   const before = hasMatter ? text : `---${lineBreak}---${lineBreak}${text}`
   const closing = readProperties(before)?.closing ?? 0
   const place = empty ? linesOfField(before, empty) : { from: closing, to: closing }

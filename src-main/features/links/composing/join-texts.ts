@@ -1,5 +1,6 @@
 /** Appends one note's text to another's, so that each footnote, block and heading can still be told from the others. Pure. */
 
+import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
 import { headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import { namedHeadingsOf } from '../../../../src-shared/links/heading-names.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
@@ -15,10 +16,6 @@ export interface Section {
   readonly text: string
   /** The block ids that have changed, by their folded old ones. */
   readonly blocks: ReadonlyMap<string, string>
-}
-
-export function lineBreakOf(text: string): string {
-  return /\r?\n/.exec(text)?.[0] ?? '\n'
 }
 
 /** Appends each block behind an empty line. A text that ended with a line break still does. */

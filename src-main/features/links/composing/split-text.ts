@@ -1,10 +1,11 @@
 /** Splits a text into a selection and the rest. Each part gets the footnotes and link definitions that it uses. Pure. */
+import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { lineBreakOf, withBlocks } from './join-texts.ts'
+import { withBlocks } from './join-texts.ts'
 import { definitionsFor, isWithin, labelsOf } from './labels.ts'
 
 export interface SplitText {

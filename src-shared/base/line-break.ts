@@ -1,0 +1,11 @@
+/** Detects a text's kind of line break, so that inserted lines match it. */
+
+/** The text's first LF or CRLF; LF if it has neither. */
+export function lineBreakOf(text: string): string {
+  return /\r?\n/.exec(text)?.[0] ?? '\n'
+}
+
+/** Like `lineBreakOf`, for formats in which a lone CR also ends a line. */
+export function lineBreakOrCrOf(text: string): string {
+  return /\r\n?|\n/.exec(text)?.[0] ?? '\n'
+}
