@@ -7,7 +7,7 @@ import {
   type CommandEntry,
   type CommandId,
   labelOf,
-  neededBy,
+  needsOf,
 } from '../../src-shared/ipc/commands.ts'
 import type { Notices } from '../ui/announce.ts'
 import { runWhen } from '../ui/held-keys/held-keys.ts'
@@ -68,15 +68,15 @@ export function createCommands(
     Command
   >
   const disabledReason = (id: CommandId): string | null => {
-    const needs = byId[id].needsNothing?.() ? null : neededBy(id)
+    const needs = byId[id].needsNothing?.() ? null : needsOf(id)
     return (needs && missing(needs)) ?? wrongKind?.(id) ?? byId[id].disabledReason?.() ?? null
   }
   const isEarly = (id: CommandId): boolean =>
-    (neededBy(id) === 'note' || neededBy(id) === 'text') &&
+    (needsOf(id) === 'note' || needsOf(id) === 'text') &&
     disabledReason(id) !== null &&
     isNoteComing()
   const run = (id: CommandId): void => {
-    if (neededBy(id) === 'note' && id !== 'edit.undo' && id !== 'edit.redo') commitDrafts?.()
+    if (needsOf(id) === 'note' && id !== 'edit.undo' && id !== 'edit.redo') commitDrafts?.()
     byId[id].run()
   }
   return {

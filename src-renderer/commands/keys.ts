@@ -1,5 +1,5 @@
 import { EditorView, runScopeHandlers } from '@codemirror/view'
-import { type CommandId, isCommandId, neededBy } from '../../src-shared/ipc/commands.ts'
+import { type CommandId, isCommandId, needsOf } from '../../src-shared/ipc/commands.ts'
 import type { Shell, WindowBridge } from '../bridge/bridge.ts'
 import { activeCell } from '../editor/tables/find-table.ts'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
@@ -119,7 +119,7 @@ function listenForKeys(
 
 /** Such a command has no use for the open note. */
 function leadsElsewhere(command: CommandId): boolean {
-  return neededBy(command) === null
+  return needsOf(command) === null
 }
 
 function isOfEditor({ scope }: Shortcut): boolean {

@@ -4,7 +4,7 @@ import { decodePercents } from '../../src-shared/markdown/destination.ts'
 import { decodeEntities } from '../../src-shared/markdown/entities.ts'
 import { htmlLinksIn, htmlTagsIn } from '../../src-shared/markdown/html.ts'
 import { linksOf, type MarkdownLink } from '../../src-shared/markdown/links.ts'
-import { sizedLabel } from '../../src-shared/markdown/picture-size.ts'
+import { splitLabelSize } from '../../src-shared/markdown/picture-size.ts'
 
 export interface FoundLink {
   readonly from: number
@@ -24,7 +24,7 @@ export function foundLink(link: MarkdownLink): FoundLink {
     from,
     to,
     link: isExternal ? path : kind === 'wiki' ? `[[${destination}]]` : destination,
-    ...sizedLabel(link),
+    ...splitLabelSize(link),
     isEmbedded: isEmbed,
   }
 }

@@ -5,7 +5,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../src-shared/ipc/contract.ts'
 import { inListOrder, keepBest } from '../../src-shared/notes/list-order.ts'
 import { isFound, readQuery } from '../../src-shared/notes/query.ts'
-import { folded, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
+import { foldName, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
 import { escapeBidi } from '../ui/number-format.ts'
 import { byName, orderOf, reverseNotes, type Sort, sortNotes } from './list-sort.ts'
 import { NoteMap, type NotesById } from './note-map.ts'
@@ -173,8 +173,8 @@ class Names {
   get sorted(): { readonly name: string; readonly notes: number }[] {
     const all = new Map<string, { name: string; notes: number }>()
     for (const [name, notes] of [...this.#counts].sort(([, a], [, b]) => b - a)) {
-      const known = all.get(folded(name))
-      if (known === undefined) all.set(folded(name), { name, notes })
+      const known = all.get(foldName(name))
+      if (known === undefined) all.set(foldName(name), { name, notes })
       else known.notes += notes
     }
     return [...all.values()].sort((a, b) => byName(a.name, b.name))
@@ -201,7 +201,7 @@ function withParents(tags: readonly string[]): Iterable<string> {
   const paths = tags
     .map(segmentsOf)
     .flatMap((parts) => parts.map((_, at) => parts.slice(0, at + 1).join('/')))
-  return new Map(paths.map((path) => [folded(path), path])).values()
+  return new Map(paths.map((path) => [foldName(path), path])).values()
 }
 
 /** The notebooks in tree order, including parents that have no notes of their own. */
@@ -212,8 +212,8 @@ export function notebookRows(counts: SidebarCounts, empty: readonly string[]): r
     const parts = name.split('/')
     for (let depth = 1; depth <= parts.length; depth++) {
       const notebook = parts.slice(0, depth).join('/')
-      const row = notebooks.get(folded(notebook)) ?? { path: notebook, notes: 0 }
-      notebooks.set(folded(notebook), { ...row, notes: row.notes + notes })
+      const row = notebooks.get(foldName(notebook)) ?? { path: notebook, notes: 0 }
+      notebooks.set(foldName(notebook), { ...row, notes: row.notes + notes })
     }
   }
   return treeRows([...notebooks.values()], (path) => path.split('/'))
@@ -234,7 +234,7 @@ function byParts(one: readonly string[], other: readonly string[]): number {
     const against = other[at]
     if (against === undefined) return 1
     // Names that differ only in accents are two rows, each with its own children.
-    const order = byName(part, against) || compareCodeUnits(folded(part), folded(against))
+    const order = byName(part, against) || compareCodeUnits(foldName(part), foldName(against))
     if (order !== 0) return order
   }
   return one.length - other.length

@@ -1,5 +1,5 @@
 /** Which rows of the notebook and tag trees are visible, and where a dragged notebook may go. */
-import { folded, isInNotebook, isSameName } from '../../src-shared/notes/scope.ts'
+import { foldName, isInNotebook, isSameName } from '../../src-shared/notes/scope.ts'
 
 export interface TreeRow {
   readonly path: string
@@ -25,7 +25,7 @@ export function visibleRows(
   for (const [at, row] of rows.entries()) {
     if (row.depth > hiddenBelow) continue
     const hasChildren = (rows[at + 1]?.depth ?? 0) > row.depth
-    const isOpen = hasChildren ? !isCollapsed(folded(row.path)) : null
+    const isOpen = hasChildren ? !isCollapsed(foldName(row.path)) : null
     hiddenBelow = isOpen === false ? row.depth : Number.POSITIVE_INFINITY
     visible.push({ ...row, isOpen })
   }

@@ -1,5 +1,5 @@
 import { t } from '../../src-shared/i18n/translate.ts'
-import { type CommandEntry, type CommandId, neededBy } from '../../src-shared/ipc/commands.ts'
+import { type CommandEntry, type CommandId, needsOf } from '../../src-shared/ipc/commands.ts'
 import { isLocked } from '../editor/preview/mode.ts'
 import { isDeleted } from '../session/session-ports.ts'
 import { drawingModeOf } from './drawing-mode.ts'
@@ -39,7 +39,7 @@ const readingMarkdown: ReadonlySet<CommandId> = new Set<CommandId>([
 ])
 
 export function isMarkdownOnly(command: CommandId): boolean {
-  return neededBy(command) === 'text' || readingMarkdown.has(command)
+  return needsOf(command) === 'text' || readingMarkdown.has(command)
 }
 
 /** Why the open note is of the wrong kind for the command; null if it is not. */

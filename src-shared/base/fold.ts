@@ -59,14 +59,14 @@ const runs: readonly number[] = [
 
 const plain = /^[\0-\x7f]*$/
 
-export function folded(name: string): string {
+export function foldCase(name: string): string {
   if (plain.test(name)) return name.toLowerCase()
   let after = ''
-  for (const letter of name) after += String.fromCodePoint(foldedLetter(letter.codePointAt(0) ?? 0))
+  for (const letter of name) after += String.fromCodePoint(foldLetter(letter.codePointAt(0) ?? 0))
   return after
 }
 
-function foldedLetter(letter: number): number {
+function foldLetter(letter: number): number {
   if (letter < 0x80) return letter >= 0x41 && letter <= 0x5a ? letter + 0x20 : letter
   let low = 0
   let high = runs.length / 4 - 1

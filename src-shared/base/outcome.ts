@@ -12,6 +12,6 @@ export function fail<E>(error: E): { readonly ok: false; readonly error: E } {
 }
 
 /** The failure of a decoder. */
-export function malformed(reason: string) {
+export function failMalformed(reason: string) {
   return fail({ kind: 'malformed' as const, reason })
 }

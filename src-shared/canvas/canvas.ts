@@ -24,7 +24,7 @@ export const emptyCanvas: Canvas = { nodes: [], edges: [], rest: {} }
 
 /** Null: the text is no canvas. A file without content is an empty one. */
 export function readCanvas(text: string): Canvas | null {
-  const data = parsed(text.trim() || '{}')
+  const data = parseJson(text.trim() || '{}')
   if (!isFields(data)) return null
   const { nodes: storedNodes, edges: storedEdges, ...rest } = data
   const nodes = itemsOf(storedNodes ?? [])
@@ -68,7 +68,7 @@ export function endsOf(edge: Item): readonly [from: string, to: string] {
   return [textOf(edge, 'fromNode'), textOf(edge, 'toNode')]
 }
 
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     const data: unknown = JSON.parse(text)
     JSON.stringify(data) // What is nested too deeply to be written again counts as unreadable.

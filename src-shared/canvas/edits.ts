@@ -40,7 +40,7 @@ export function placing(boxes: ReadonlyMap<string, Partial<Box>>): Change {
     ...canvas,
     nodes: canvas.nodes.map((node) => {
       const box = boxes.get(node.id)
-      return box === undefined ? node : { ...node, ...rounded(box) }
+      return box === undefined ? node : { ...node, ...roundBox(box) }
     }),
   })
 }
@@ -57,7 +57,7 @@ export function removing({ nodes, edges }: Selection): Change {
 }
 
 /** The new places of these nodes, and of all that lie in a group among them. */
-export function shifted(
+export function shiftNodes(
   { nodes }: Canvas,
   ids: ReadonlySet<string>,
   by: Point,
@@ -74,7 +74,7 @@ export function shifted(
 
 /** These nodes, all that lie in a group among them, and the edges between those. */
 export function excerptOf(canvas: Canvas, ids: ReadonlySet<string>): Canvas {
-  const taken = shifted(canvas, ids, { x: 0, y: 0 })
+  const taken = shiftNodes(canvas, ids, { x: 0, y: 0 })
   return {
     nodes: canvas.nodes.filter(({ id }) => taken.has(id)),
     edges: canvas.edges.filter((edge) => endsOf(edge).every((id) => taken.has(id))),
@@ -88,7 +88,7 @@ export function copyOf({ nodes, edges }: Canvas, by: Point, newId: () => string)
   return {
     nodes: nodes.map((node) => {
       const { x, y } = boxOf(node)
-      return { ...node, id: ids.get(node.id) ?? node.id, ...rounded({ x: x + by.x, y: y + by.y }) }
+      return { ...node, id: ids.get(node.id) ?? node.id, ...roundBox({ x: x + by.x, y: y + by.y }) }
     }),
     edges: edges.map((edge) => {
       const [fromNode, toNode] = endsOf(edge).map((id) => ids.get(id))
@@ -99,6 +99,6 @@ export function copyOf({ nodes, edges }: Canvas, by: Point, newId: () => string)
 }
 
 /** The format has only integers. */
-export function rounded(box: Partial<Box>): Fields {
+export function roundBox(box: Partial<Box>): Fields {
   return Object.fromEntries(Object.entries(box).map(([key, value]) => [key, Math.round(value)]))
 }

@@ -98,15 +98,15 @@ export function routeOf(edge: Item, from: Box, to: Box): Route {
   const end = endOf(to, from, edge.toSide, edge.toEnd !== 'none')
   const distance = Math.hypot(end.point.x - start.point.x, end.point.y - start.point.y)
   const bend = from === to ? 80 : Math.min(150, distance / 2)
-  const first = moved(start.point, start.out, bend)
-  const second = moved(end.point, end.out, bend)
+  const first = movePoint(start.point, start.out, bend)
+  const second = movePoint(end.point, end.out, bend)
   const halfway = (axis: keyof Point): number =>
     (start.point[axis] + 3 * first[axis] + 3 * second[axis] + end.point[axis]) / 8
   return {
     line: `M${pairs(start.point)}C${pairs(first, second, end.point)}`,
     heads: start.head + end.head,
     middle: { x: halfway('x'), y: halfway('y') },
-    reach: [start, end].map(({ point, out }) => moved(point, out, bend / 2)),
+    reach: [start, end].map(({ point, out }) => movePoint(point, out, bend / 2)),
   }
 }
 
@@ -115,13 +115,16 @@ function endOf(box: Box, other: Box, stored: unknown, hasArrow: boolean) {
   const out = outwards[side]
   const tip = anchorOf(box, side)
   if (!hasArrow) return { point: tip, out, head: '' }
-  const point = moved(tip, out, arrowLength)
+  const point = movePoint(tip, out, arrowLength)
   const across = { x: out.y, y: out.x }
-  const wings = [moved(point, across, arrowLength / 2), moved(point, across, -arrowLength / 2)]
+  const wings = [
+    movePoint(point, across, arrowLength / 2),
+    movePoint(point, across, -arrowLength / 2),
+  ]
   return { point, out, head: `M${pairs(tip, ...wings)}Z` }
 }
 
-function moved({ x, y }: Point, direction: Point, length: number): Point {
+function movePoint({ x, y }: Point, direction: Point, length: number): Point {
   return { x: x + direction.x * length, y: y + direction.y * length }
 }
 

@@ -128,8 +128,8 @@ function cardEdits(
       ? stringEdits(text, span, edits)
       : [valueEdit(stored, 'text', applyEdits(before, edits))]
   }
-  const was = embeddedIn(before)
-  const is = embeddedIn(applyEdits(before, edits))
+  const was = parseEmbed(before)
+  const is = parseEmbed(applyEdits(before, edits))
   if (was === null || is === null) return []
   const changes: Edit[] = []
   if (is.path !== was.path)
@@ -139,7 +139,7 @@ function cardEdits(
   return changes
 }
 
-function embeddedIn(embed: string): { readonly path: string; readonly subpath: string } | null {
+function parseEmbed(embed: string): { readonly path: string; readonly subpath: string } | null {
   const [link] = linksOf(embed)
   if (link === undefined) return null
   const part = link.block === null ? link.heading : `^${link.block}`

@@ -1,10 +1,10 @@
 /** The name of a day's or a week's note, and the way back. Dates are YYYY-MM-DD. */
 import type { Naming } from '../ipc/periodic.ts'
 import { notebookOfPath } from '../notes/file-names.ts'
-import { folded } from '../notes/scope.ts'
+import { foldName } from '../notes/scope.ts'
 import { formatToken, inLocalZone } from '../time/format-moment.ts'
 import { isDate } from '../time/local-time.ts'
-import { expandedParts, type FormatPart } from '../time/moment-tokens.ts'
+import { expandFormat, type FormatPart } from '../time/moment-tokens.ts'
 import { dayFromUnits, readUnits } from '../time/parse-moment.ts'
 import {
   isoWeeks,
@@ -21,7 +21,7 @@ export function dateAt(ms: number): string {
 
 /** A weekly format with ISO week numbers decides the rule. */
 export function needsIsoWeeks({ period, format }: Naming): boolean {
-  return period === 'week' && hasToken(expandedParts(format), /^W/)
+  return period === 'week' && hasToken(expandFormat(format), /^W/)
 }
 
 export function hasToken(parts: readonly FormatPart[], pattern: RegExp): boolean {
@@ -44,7 +44,7 @@ export class PeriodicNames {
     this.weeks = needsIsoWeeks(naming) ? isoWeeks : naming.weeks
     this.#isWeekly = naming.period === 'week'
     this.#isPlainDate = !this.#isWeekly && naming.format === 'YYYY-MM-DD'
-    const parts = expandedParts(naming.format).flatMap((part) =>
+    const parts = expandFormat(naming.format).flatMap((part) =>
       part.isToken ? part : Array.from(part.text, (text) => ({ ...part, text })),
     )
     this.#parts = parts
@@ -117,8 +117,8 @@ export function cleanPath(path: string): string {
 }
 
 function fits(name: string, expected: string): boolean {
-  const [before = '', ...others] = folded(expected).split(anyWeekday.text)
-  const found = folded(name)
+  const [before = '', ...others] = foldName(expected).split(anyWeekday.text)
+  const found = foldName(name)
   const after = others.at(-1)
   if (after === undefined) return found === before
   const weekday = found.slice(before.length, found.length - after.length)

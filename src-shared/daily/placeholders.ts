@@ -4,7 +4,7 @@ import { dayMs } from '../time/local-time.ts'
 import { type FormatPart, partsOfFormat, weekdayNames } from '../time/moment-tokens.ts'
 import { onWeekday, sundayWeeks, type WeekRule } from '../time/weeks.ts'
 import type { Value } from './substitute-values.ts'
-import { msOf, shifted, type TemplateValues } from './templater.ts'
+import { addOffset, msOf, type TemplateValues } from './templater.ts'
 
 const weekdays = weekdayNames.map((name) => name.toLowerCase())
 const names = ['title', 'date', 'time', 'yesterday', 'tomorrow', ...weekdays].join('|')
@@ -24,7 +24,7 @@ export function replacePlaceholders(
   return text.replace(placeholders, (whole, written: string, offset?: string, format?: string) => {
     const name = written.toLowerCase()
     if (name === 'title') return write({ text: values.title, isWords: true })
-    const ms = shifted(timeNamed(name, values), offset === undefined ? 0 : durationOf(offset))
+    const ms = addOffset(timeNamed(name, values), offset === undefined ? 0 : durationOf(offset))
     if (ms === null) return whole
     const tokens = format?.trim() || (name === 'time' ? 'HH:mm' : 'YYYY-MM-DD')
     // Without a format, another day is there to be linked.

@@ -5,7 +5,7 @@ import { validateNotebook } from '../notes/fields.ts'
 import { notebookOfPath } from '../notes/file-names.ts'
 import { validateTitle } from '../notes/replicated/command-check.ts'
 import { addDays } from '../time/local-time.ts'
-import { expandedParts } from '../time/moment-tokens.ts'
+import { expandFormat } from '../time/moment-tokens.ts'
 import { hasToken, PeriodicNames } from './periodic-names.ts'
 import { isTemplate } from './templates.ts'
 
@@ -14,7 +14,7 @@ export const formatLengthMax = 200
 export function settingProblem(setting: PeriodicSetting): Message | null {
   const { format, period } = setting
   if (format.length > formatLengthMax) return invalidName
-  if (hasToken(expandedParts(format), /^[HhkmsSaAXxZ]/))
+  if (hasToken(expandFormat(format), /^[HhkmsSaAXxZ]/))
     return message(
       'daily.format-time',
       'A name can’t contain the time of day. Use MM for the month, and put words in square brackets, such as [Journal].',

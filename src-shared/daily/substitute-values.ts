@@ -11,7 +11,12 @@ import { parseMarkdown } from '../markdown/parse.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import { isTooDeep } from '../markdown/yaml/depth.ts'
 import { withoutLoneCr } from '../markdown/yaml/values.ts'
-import { baseFenceEdits, escapedIn, stringLiteral, withTexts } from '../views/editing/base-texts.ts'
+import {
+  baseFenceEdits,
+  escapeInQuotes,
+  stringLiteral,
+  withTexts,
+} from '../views/editing/base-texts.ts'
 import { rewrite } from '../views/editing/rewrite.ts'
 
 export interface Value {
@@ -46,7 +51,7 @@ export function substituteValues(template: string, values: readonly Value[]): st
   return properties + body
 }
 
-function filled(text: string, values: readonly Value[]): string {
+function fillSlots(text: string, values: readonly Value[]): string {
   return text.replace(slots, (whole, index: string) => values[Number(index)]?.text ?? whole)
 }
 
@@ -61,7 +66,7 @@ function longerCodeMarks(text: string, values: readonly Value[]): readonly Edit[
       if (open === undefined) return
       const sign = text.charAt(open.from)
       const slotted = text.slice(open.to, close?.from ?? node.to)
-      const code = filled(slotted, values)
+      const code = fillSlots(slotted, values)
       const runs = code.match(new RegExp(`${sign}+`, 'g')) ?? []
       if (code.split(sign).length === slotted.split(sign).length) return
       const length = runs.reduce((most, run) => Math.max(most, run.length + 1), open.to - open.from)
@@ -80,7 +85,7 @@ function inBase(yaml: string, values: readonly Value[]): string {
     text.replace(slots, (whole, index: string) => {
       const value = values[Number(index)]
       if (!value?.isWords) return whole
-      return quote === undefined ? value.text : escapedIn(quote, value.text)
+      return quote === undefined ? value.text : escapeInQuotes(quote, value.text)
     })
   const change = (text: string, isExpression: boolean): string =>
     fill(isExpression ? text.replace(stringLiteral, (found) => fill(found, found[0])) : text)
@@ -88,7 +93,7 @@ function inBase(yaml: string, values: readonly Value[]): string {
 }
 
 function inField(field: string, values: readonly Value[]): string {
-  const fill = (text: string): string => filled(text, values)
+  const fill = (text: string): string => fillSlots(text, values)
   if (field.search(slots) < 0 || isTooDeep(withoutLoneCr(field))) return fill(field)
   let written = ''
   let done = 0

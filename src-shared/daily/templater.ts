@@ -77,7 +77,7 @@ const calls = new Map<string, Call>([
     'tp.date.now',
     ([format = dayFormat, offset = 0, ...reference], values) => {
       const start = referenceTime(reference, values)
-      return dated(start === null ? null : shifted(start, offset), format, values)
+      return formatDateResult(start === null ? null : addOffset(start, offset), format, values)
     },
   ],
   [
@@ -85,24 +85,30 @@ const calls = new Map<string, Call>([
     ([format = dayFormat, days, ...reference], values) => {
       const start = referenceTime(reference, values)
       if (start === null || typeof days !== 'number') return null
-      return dated(startOfWeek(start, values.weeks ?? sundayWeeks) + days * dayMs, format, values)
+      return formatDateResult(
+        startOfWeek(start, values.weeks ?? sundayWeeks) + days * dayMs,
+        format,
+        values,
+      )
     },
   ],
   [
     'tp.date.tomorrow',
-    ([format = dayFormat], values) => dated(msOf(values) + dayMs, format, values),
+    ([format = dayFormat], values) => formatDateResult(msOf(values) + dayMs, format, values),
   ],
   [
     'tp.date.yesterday',
-    ([format = dayFormat], values) => dated(msOf(values) - dayMs, format, values),
+    ([format = dayFormat], values) => formatDateResult(msOf(values) - dayMs, format, values),
   ],
   [
     'tp.file.creation_date',
-    ([format = minuteFormat], values) => dated(msOf(values.created ?? values), format, values),
+    ([format = minuteFormat], values) =>
+      formatDateResult(msOf(values.created ?? values), format, values),
   ],
   [
     'tp.file.last_modified_date',
-    ([format = minuteFormat], values) => dated(msOf(values.modified ?? values), format, values),
+    ([format = minuteFormat], values) =>
+      formatDateResult(msOf(values.modified ?? values), format, values),
   ],
   [
     'tp.file.folder',
@@ -134,14 +140,15 @@ function argumentsIn(list: string, { title }: TemplateValues): readonly Argument
     const found = argument.exec(list)
     if (found === null) return null
     const [, , text, number, truth] = found
-    if (text !== undefined) given.push(text.replace(/\\(.)/g, (_, sign: string) => unescaped(sign)))
+    if (text !== undefined)
+      given.push(text.replace(/\\(.)/g, (_, sign: string) => unescapeSign(sign)))
     else if (number !== undefined) given.push(Number(number))
     else given.push(truth === undefined ? title : truth === 'true')
   }
   return given
 }
 
-function unescaped(sign: string): string {
+function unescapeSign(sign: string): string {
   if (sign === 'n') return '\n'
   return sign === 't' ? '\t' : sign
 }
@@ -162,7 +169,7 @@ const duration = new RegExp(
 )
 
 /** An offset is a number of days or an ISO duration. A month after January 31 is the last of February. */
-export function shifted(ms: number, offset: Argument): number | null {
+export function addOffset(ms: number, offset: Argument): number | null {
   if (typeof offset === 'number') return ms + offset * dayMs
   if (offset === '') return ms
   const [whole, sign, ...amounts] = duration.exec(String(offset)) ?? []
@@ -176,7 +183,7 @@ export function shifted(ms: number, offset: Argument): number | null {
   return at.getTime() + (weeks * 7 + days) * dayMs + ((hours * 60 + minutes) * 60 + seconds) * 1_000
 }
 
-function dated(
+function formatDateResult(
   ms: number | null,
   format: Argument,
   { weeks }: TemplateValues,

@@ -3,7 +3,7 @@ import type { DataKind } from '../base/data-kind.ts'
 import type { Period } from '../ipc/periodic.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
-import { folded } from '../notes/scope.ts'
+import { foldName } from '../notes/scope.ts'
 import { replacePlaceholders } from './placeholders.ts'
 import { slot, substituteValues, type Value } from './substitute-values.ts'
 import { commandsIn, type TemplateValues } from './templater.ts'
@@ -18,7 +18,7 @@ interface Filed {
 export function isTemplate(note: Filed): boolean {
   return (
     isLiveMarkdown(note) &&
-    folded(note.notebook ?? '')
+    foldName(note.notebook ?? '')
       .split('/')
       .includes('templates')
   )
@@ -43,7 +43,7 @@ export const usualFormats: Readonly<Record<Period, string>> = {
 
 export function isUsualTemplate(note: Filed & { readonly title: string }, period: Period): boolean {
   const [, name = ''] = /^(\w+)(?: notes?)?(?: template)?$/i.exec(note.title) ?? []
-  return folded(name) === folded(usualNames[period]) && isTemplate(note)
+  return foldName(name) === foldName(usualNames[period]) && isTemplate(note)
 }
 
 export interface Filled {
@@ -77,11 +77,11 @@ export function fillTemplate(template: string, values: TemplateValues): Filled {
     done = to
   }
   slotted += withSlots(template.slice(done))
-  const filled = (source: string): string =>
+  const fillSlots = (source: string): string =>
     used.length === 0 ? source : substituteValues(source, used)
   // The mark would change how a value beside it is quoted, so the text is made without it.
-  const text = filled(slotted.replace(cursorMark, ''))
-  const cursor = slotted.includes(cursorMark) ? filled(slotted).indexOf(cursorMark) : -1
+  const text = fillSlots(slotted.replace(cursorMark, ''))
+  const cursor = slotted.includes(cursorMark) ? fillSlots(slotted).indexOf(cursorMark) : -1
   return {
     text,
     cursor: cursor < 0 ? null : Math.min(cursor, text.length),
@@ -106,11 +106,12 @@ export function insertTemplate(text: string, offset: number, template: string): 
   // Properties above TOML would turn it into text, so there they stay where they are inserted.
   const isForeign = existing === null && foreignFrontMatterOf(text) !== null
   const added = isForeign ? null : frontMatterOf(source)
-  const ended = (block: string): string => (block === '' || block.endsWith('\n') ? '' : lineEnd)
+  const missingLineEnd = (block: string): string =>
+    block === '' || block.endsWith('\n') ? '' : lineEnd
   let properties: Edit = { from: 0, to: 0, insert: source.slice(0, added?.end ?? 0) }
   const block = text.slice(0, existing?.end ?? 0)
   if (existing === null)
-    properties = { ...properties, insert: properties.insert + ended(properties.insert) }
+    properties = { ...properties, insert: properties.insert + missingLineEnd(properties.insert) }
   else {
     const missing = added?.fields.filter(
       ({ key }) => !existing.fields.some((each) => each.key === key),
@@ -121,7 +122,7 @@ export function insertTemplate(text: string, offset: number, template: string): 
     properties = { from: closing, to: closing, insert }
   }
   const at = Math.max(offset, block.length)
-  const body = (at === block.length ? ended(block) : '') + source.slice(added?.end ?? 0)
+  const body = (at === block.length ? missingLineEnd(block) : '') + source.slice(added?.end ?? 0)
   const edits =
     properties.from === at
       ? [{ from: at, to: at, insert: properties.insert + body }]

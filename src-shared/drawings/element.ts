@@ -15,7 +15,7 @@ export const idLength = 8
 const idLetters = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
 
 /** An id of `idLength` letters and digits that depends only on `source` (FNV-1a, 64 bits). */
-export function derivedId(source: string): string {
+export function deriveId(source: string): string {
   let hash = 0xcbf29ce484222325n
   for (let at = 0; at < source.length; at++)
     hash = BigInt.asUintN(64, (hash ^ BigInt(source.charCodeAt(at))) * 0x100000001b3n)
@@ -77,7 +77,7 @@ export function byPrecedence(one: DrawingElement, other: DrawingElement): number
 export function copyBelow(winner: DrawingElement, loser: DrawingElement): DrawingElement {
   return {
     ...loser,
-    id: derivedId(`${loser.id} ${typedTextOf(loser)}`),
+    id: deriveId(`${loser.id} ${typedTextOf(loser)}`),
     x: numberIn(winner, 'x'),
     y: numberIn(winner, 'y') + numberIn(winner, 'height') + numberIn(loser, 'fontSize') / 2,
     containerId: null,

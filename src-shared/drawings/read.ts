@@ -7,7 +7,7 @@ import {
   type Fields,
   parseDrawing,
   parseScene,
-  resolved,
+  resolveElements,
   type Scene,
   type Unreadable,
 } from './stored.ts'
@@ -27,17 +27,17 @@ export function readDrawing(text: string): Outcome<Drawing, Unreadable> {
   const stored = parseDrawing(text)
   if (!stored.ok) return stored
   const { entries } = stored.value.sections.files
-  return ok(shown(stored.value, new Map(entries.map(([id, value]) => [id, readEmbed(value)]))))
+  return ok(toDrawing(stored.value, new Map(entries.map(([id, value]) => [id, readEmbed(value)]))))
 }
 
 /** For a plain `.excalidraw` file, which is never written. */
 export function readSceneFile(json: string): Outcome<Drawing, Unreadable> {
   const scene = parseScene(json.replace(/^\uFEFF/, ''))
   if (scene === null) return fail({ kind: 'unreadable' })
-  return ok(shown({ ...scene, elements: resolved(scene.elements) }, new Map()))
+  return ok(toDrawing({ ...scene, elements: resolveElements(scene.elements) }, new Map()))
 }
 
-function shown({ elements, fields }: Scene, embeds: Drawing['embeds']): Drawing {
+function toDrawing({ elements, fields }: Scene, embeds: Drawing['embeds']): Drawing {
   return {
     elements: elements
       .filter(isLive)

@@ -1,8 +1,9 @@
 /** A drawing's text as data, and back. Reading, editing and merging all go through this form. */
-import { lineBreakOrCrOf } from '../base/line-break.ts'
+
 import lzString from 'lz-string'
 import { pushTo } from '../base/collections.ts'
 import { isFields, jsonIn } from '../base/json.ts'
+import { lineBreakOrCrOf } from '../base/line-break.ts'
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import {
   byPrecedence,
@@ -85,7 +86,7 @@ export function parseDrawing(text: string): Outcome<StoredDrawing, Unreadable> {
   const source = text.slice(data.from, data.to)
   // The property alone makes an empty drawing. With the plug-in's headings but no scene, the file is damaged.
   const isBlank = sections.from === text.length && !/^##? (?:Drawing|Excalidraw Data)\s/m.test(text)
-  const scene = isBlank ? emptyScene : parseScene(isCompressed ? decompressed(source) : source)
+  const scene = isBlank ? emptyScene : parseScene(isCompressed ? decompress(source) : source)
   if (scene === null || (span.from === text.length && !isBlank)) return unreadable
   return ok(withScene(text, scene))
 }
@@ -96,7 +97,7 @@ function withScene(text: string, scene: Scene): StoredDrawing {
   const lineEnd = lineBreakOrCrOf(text)
   const typed = new Map(scene.elements.map((each) => [each.id, withLf(typedTextOf(each))]))
   const sections = readSections(withLf(text.slice(layout.sections.from, layout.sections.to)), typed)
-  const unclaimed = (section: Section): Section => ({
+  const dropClaimed = (section: Section): Section => ({
     ...section,
     entries: section.entries.filter(([id]) => !typed.has(id)),
   })
@@ -104,9 +105,13 @@ function withScene(text: string, scene: Scene): StoredDrawing {
   const hasSections = layout.sections.from < text.length
   return {
     head: hasSections ? text.slice(0, layout.sections.from) : text + firstHeading(text, lineEnd),
-    elements: resolved(scene.elements, sections),
+    elements: resolveElements(scene.elements, sections),
     fields: scene.fields,
-    sections: { ...sections, texts: unclaimed(sections.texts), links: unclaimed(sections.links) },
+    sections: {
+      ...sections,
+      texts: dropClaimed(sections.texts),
+      links: dropClaimed(sections.links),
+    },
     listed: [...sections.texts.entries, ...sections.links.entries].map(([id]) => id),
     opening: hasScene ? withLf(text.slice(layout.scene.from, layout.fenceAt)) : '%%\n## Drawing\n',
     tail: hasScene ? text.slice(layout.scene.to) : `${lineEnd}%%${lineEnd}`,
@@ -122,7 +127,7 @@ function withLf(text: string): string {
   return text.replace(/\r\n?/g, '\n')
 }
 
-function decompressed(source: string): string {
+function decompress(source: string): string {
   try {
     return lzString.decompressFromBase64(source.replace(/\s+/g, '')) ?? ''
   } catch {
@@ -149,7 +154,7 @@ function isWithinDepth(value: unknown, depth: number): boolean {
 }
 
 /** Applies the sections, and leaves one element for each id. */
-export function resolved(
+export function resolveElements(
   elements: readonly DrawingElement[],
   sections?: Sections,
 ): readonly DrawingElement[] {
@@ -208,7 +213,7 @@ function sectionsOf({ elements, sections, listed }: StoredDrawing): Sections {
   const ids = new Set(elements.map(({ id }) => id))
   const places = new Map(listed.toReversed().map((id, at) => [id, listed.length - 1 - at]))
   const placeOf = ([id]: Entry) => places.get(id) ?? listed.length
-  const filled = (section: Section, own: readonly Entry[]): Section => {
+  const fillSection = (section: Section, own: readonly Entry[]): Section => {
     const entries = [...section.entries.filter(([id]) => !ids.has(id)), ...own]
     return { ...section, entries: entries.sort((one, other) => placeOf(one) - placeOf(other)) }
   }
@@ -218,7 +223,11 @@ function sectionsOf({ elements, sections, listed }: StoredDrawing): Sections {
   const links = live
     .map((element): Entry => [element.id, stringIn(element, 'link')])
     .filter(([id, link]) => isUsualId(id) && canListLink(link))
-  return { ...sections, texts: filled(sections.texts, texts), links: filled(sections.links, links) }
+  return {
+    ...sections,
+    texts: fillSection(sections.texts, texts),
+    links: fillSection(sections.links, links),
+  }
 }
 
 function printScene({ elements, fields }: Scene): string {

@@ -38,15 +38,15 @@ function entriesStart(text: string, { from, to }: Part): number {
 
 /** The Markdown that is searched, previewed and counted: properties, notes, texts, links and formulas. */
 export function withoutDrawingData(text: string): string {
-  return replaced(text, () => '')
+  return replaceDataParts(text, () => '')
 }
 
 /** Like `withoutDrawingData`, but every offset stays. */
 export function withBlankDrawingData(text: string): string {
-  return replaced(text, ({ from, to }) => ' '.repeat(to - from))
+  return replaceDataParts(text, ({ from, to }) => ' '.repeat(to - from))
 }
 
-function replaced(text: string, by: (part: Part) => string): string {
+function replaceDataParts(text: string, by: (part: Part) => string): string {
   let result = ''
   let at = 0
   for (const part of dataPartsOf(text)) {

@@ -5,7 +5,7 @@ import { type Outcome, ok } from '../base/outcome.ts'
 import {
   changedKeys,
   type DrawingElement,
-  derivedId,
+  deriveId,
   fileIdsIn,
   idLength,
   isLive,
@@ -44,8 +44,8 @@ export function writeDrawing(text: string, edit: DrawingEdit): Outcome<string, U
   const parsed = parseDrawing(text)
   if (!parsed.ok) return parsed
   const stored = parsed.value
-  const elements = editedElements(stored.elements, edit)
-  const files = { ...stored.sections.files, entries: editedFiles(stored, elements, edit) }
+  const elements = editElements(stored.elements, edit)
+  const files = { ...stored.sections.files, entries: editFiles(stored, elements, edit) }
   const { appState } = stored.fields
   const fields =
     Object.keys(edit.appState ?? {}).length === 0
@@ -58,13 +58,13 @@ export function writeDrawing(text: string, edit: DrawingEdit): Outcome<string, U
   return ok(isSameValue(stored, edited) ? text : printDrawing(edited))
 }
 
-function editedElements(
+function editElements(
   stored: readonly DrawingElement[],
   edit: DrawingEdit,
 ): readonly DrawingElement[] {
   const result = new Map(stored.map((element) => [element.id, element]))
   const storedIds = new Set(result.keys())
-  const idOf = (id: string) => (id.length === idLength || storedIds.has(id) ? id : derivedId(id))
+  const idOf = (id: string) => (id.length === idLength || storedIds.has(id) ? id : deriveId(id))
   const byId = (elements: readonly DrawingElement[]) =>
     new Map(elements.filter(isLive).map((each) => [idOf(each.id), withIds(each, idOf)]))
   const loaded = byId(edit.loaded)
@@ -75,7 +75,7 @@ function editedElements(
     const old = result.get(id)
     const keys = changedKeys(before ?? old ?? { id, type: '' }, element)
     if (keys.length === 0) continue
-    result.set(id, isLive(old) ? patched(old, element, keys) : withRawText(element))
+    result.set(id, isLive(old) ? patchElement(old, element, keys) : withRawText(element))
   }
   const order = orderAfter([...storedIds], [...loaded.keys()], [...now.keys()])
   return order.flatMap((id) => result.get(id) ?? [])
@@ -84,7 +84,7 @@ function editedElements(
 /** Loading may change these together, so that one of them does not fit the stored others. */
 const geometryKeys = ['x', 'y', 'width', 'height', 'points']
 
-function patched(
+function patchElement(
   stored: DrawingElement,
   element: DrawingElement,
   changed: readonly string[],
@@ -107,16 +107,16 @@ function withRawText(element: DrawingElement): DrawingElement {
 
 /** Renames the element and all that it refers to. */
 function withIds(element: DrawingElement, idOf: (id: string) => string): DrawingElement {
-  const renamed = <T>(value: T, key: string): T => {
+  const renameId = <T>(value: T, key: string): T => {
     const id = isFields(value) ? value[key] : undefined
     return typeof id === 'string' && idOf(id) !== id ? { ...value, [key]: idOf(id) } : value
   }
-  let result = ['id', 'containerId', 'frameId'].reduce(renamed, element)
+  let result = ['id', 'containerId', 'frameId'].reduce(renameId, element)
   for (const key of ['startBinding', 'endBinding'])
-    if (isFields(result[key])) result = { ...result, [key]: renamed(result[key], 'elementId') }
+    if (isFields(result[key])) result = { ...result, [key]: renameId(result[key], 'elementId') }
   const { boundElements } = result
   if (!Array.isArray(boundElements)) return result
-  return { ...result, boundElements: boundElements.map((each) => renamed(each, 'id')) }
+  return { ...result, boundElements: boundElements.map((each) => renameId(each, 'id')) }
 }
 
 /** The editor's order, if the user changed it. An element that the editor does not have stays in front of the one behind it. */
@@ -129,11 +129,11 @@ function orderAfter(
   const isLoaded = new Set(loaded)
   const kept = loaded.filter((id) => isShown.has(id))
   const isReordered = now.filter((id) => isLoaded.has(id)).some((id, at) => id !== kept[at])
-  return isReordered ? interleaved(now, stored) : interleaved(stored, now)
+  return isReordered ? interleave(now, stored) : interleave(stored, now)
 }
 
 /** `leading`, and each further id of `other` after its predecessor there. Those that end `other` come last. */
-function interleaved(leading: readonly string[], other: readonly string[]): readonly string[] {
+function interleave(leading: readonly string[], other: readonly string[]): readonly string[] {
   const isLeading = new Set(leading)
   const followers = new Map<string | null, readonly string[]>()
   let previous: string | null = null
@@ -150,7 +150,7 @@ function interleaved(leading: readonly string[], other: readonly string[]): read
 }
 
 /** An entry goes with the last element that shows its file. */
-function editedFiles(
+function editFiles(
   stored: StoredDrawing,
   elements: readonly DrawingElement[],
   { embeds = new Map() }: DrawingEdit,

@@ -19,15 +19,15 @@ export function portableFileName(name: string): string {
     .replace(/\s+/gu, ' ')
     // Windows drops spaces and dots at the end, and a dot at the start hides a file elsewhere.
     .replace(/^[ .]+|[ .]+$/g, '')
-  const { stem, ending } = parted(plain)
+  const { stem, ending } = splitName(plain)
   const short = withinBytes(stem, chosenBytesMax - utf8Length(ending)).trimEnd()
   if (short === '') return `file${ending}`
   return short.replace(deviceName, '$&_') + ending
 }
 
 /** The name, or the first of `name-2`, `name-3` and so on that is free. */
-export function numbered(name: string, isTaken: (name: string) => boolean): string {
-  const { stem, ending } = parted(name)
+export function numberUntilFree(name: string, isTaken: (name: string) => boolean): string {
+  const { stem, ending } = splitName(name)
   for (let number = 1; ; number++) {
     const tried = number === 1 ? name : `${stem}-${number}${ending}`
     if (!isTaken(tried)) return tried
@@ -35,18 +35,18 @@ export function numbered(name: string, isTaken: (name: string) => boolean): stri
 }
 
 /** Adds a hash suffix, for a device that is offline: a concurrent addition then has another name or the same content. */
-export function marked(name: string, hash: string): string {
-  const { stem, ending } = parted(name)
+export function addHashSuffix(name: string, hash: string): string {
+  const { stem, ending } = splitName(name)
   return `${stem}-${hash.slice(0, hashDigits)}${ending}`
 }
 
 /** `name (label).ext`, shortened so that a number still fits. */
-export function labeled(name: string, label: string): string {
-  const { stem, ending } = parted(name)
+export function addLabel(name: string, label: string): string {
+  const { stem, ending } = splitName(name)
   return `${withinBytes(stem, chosenBytesMax - utf8Length(ending))} (${label})${ending}`
 }
 
-function parted(name: string): { readonly stem: string; readonly ending: string } {
+function splitName(name: string): { readonly stem: string; readonly ending: string } {
   const [ending = ''] = /\.[^. ]{1,16}$/u.exec(name) ?? []
   return { stem: name.slice(0, name.length - ending.length), ending }
 }

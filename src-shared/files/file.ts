@@ -1,4 +1,4 @@
-import { folded } from '../base/fold.ts'
+import { foldCase } from '../base/fold.ts'
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import { isWellFormed, utf8Length } from '../base/utf8.ts'
 
@@ -55,7 +55,7 @@ export function addressOf({ source, path }: Pick<NamedFile, 'source' | 'path'>):
 
 /** Equal for names that differ only in upper and lower case. */
 export function fileKey(named: Pick<NamedFile, 'source' | 'path'>): string {
-  return folded(addressOf(named))
+  return foldCase(addressOf(named))
 }
 
 /** Why the metadata is invalid, or null. Part of the replicated format: every app version must give the same result. */

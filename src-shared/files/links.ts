@@ -161,7 +161,7 @@ export class FileNames {
     for (const file of files) {
       for (const path of file.formerPaths ?? []) {
         const isThere = (other: VaultPath): boolean => fileKey(other) === fileKey({ ...file, path })
-        if (!this.#index.named(fileNameOf(path)).some(isThere))
+        if (!this.#index.findByName(fileNameOf(path)).some(isThere))
           this.#add(path, { file, isFormer: true })
       }
     }
@@ -184,18 +184,18 @@ export class FileNames {
   /** Whether the link is a wiki link with a name that only one file has. Such a link works from every folder, in any app. */
   isUniqueName(link: string): boolean {
     const name = /^\[\[([^/\\]*)\]\]$/.exec(link)?.[1]
-    return name !== undefined && this.#index.named(name.trim()).length === 1
+    return name !== undefined && this.#index.findByName(name.trim()).length === 1
   }
 
   /** Whether a file in any folder has this name and other content, or such an attachment had it. */
   isNameOfOther(name: string, hash: string): boolean {
-    const all = this.#withFormer?.named(name) ?? []
+    const all = this.#withFormer?.findByName(name) ?? []
     if (all.some(({ item: { file } }) => file.hash !== hash && file.note === undefined)) return true
-    return this.#index.named(name).some(({ item }) => item.hash !== hash)
+    return this.#index.findByName(name).some(({ item }) => item.hash !== hash)
   }
 
   /** The files that a text links to. */
-  usedBy(text: string, home: LinkHome): ReadonlySet<FileRecord> {
+  filesUsedBy(text: string, home: LinkHome): ReadonlySet<FileRecord> {
     const links = this.mayBeLinkedFrom(text) ? linksIn(text) : []
     return new Set(links.flatMap((link) => this.find(link, home) ?? []))
   }
@@ -226,7 +226,9 @@ function search<T>(
   link: string,
   home: LinkHome,
 ): { readonly reading: Reading; readonly item: T } | null {
-  const readings = readingsOf(link).filter(({ path }) => index.named(fileNameOf(path)).length > 0)
+  const readings = readingsOf(link).filter(
+    ({ path }) => index.findByName(fileNameOf(path)).length > 0,
+  )
   if (readings.length === 0) return null
   const order = link.startsWith('[[') ? 'root-first' : 'folder-first'
   const paths = readings.map(({ path }) => path)
@@ -236,7 +238,7 @@ function search<T>(
     index.find(paths.map(fileNameOf), home, order)
   if (item === null) return null
   const isItsName = ({ path }: Reading): boolean =>
-    index.named(fileNameOf(path)).some((each) => each.item === item)
+    index.findByName(fileNameOf(path)).some((each) => each.item === item)
   return { reading: readings.find(isItsName) as Reading, item }
 }
 

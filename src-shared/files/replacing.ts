@@ -1,6 +1,6 @@
 /** Builds the command that replaces a file, for the current file table. Not part of the replicated format. */
 import type { DeviceId } from '../base/ids.ts'
-import { labeled, numbered } from './choosing.ts'
+import { addLabel, numberUntilFree } from './choosing.ts'
 import type { ReplaceFile } from './command.ts'
 import type { FileRecord, FileTable } from './file.ts'
 import { fileKey, type NamedFile, validatePath } from './file.ts'
@@ -58,7 +58,7 @@ export function copyKindOf(copy: string, path: string): CopyKind | null {
     []
   if (label === undefined) return null
   const at = path.lastIndexOf('/') + 1
-  const isCopy = `${start}${ending ?? ''}` === path.slice(0, at) + labeled(path.slice(at), label)
+  const isCopy = `${start}${ending ?? ''}` === path.slice(0, at) + addLabel(path.slice(at), label)
   return isCopy ? (kind as CopyKind) : null
 }
 
@@ -80,9 +80,9 @@ export function pathBeside(
   isTaken: (key: string) => boolean,
 ): string {
   const at = path.lastIndexOf('/') + 1
-  const name = labeled(path.slice(at), label)
+  const name = addLabel(path.slice(at), label)
   const within = (folder: string): string =>
-    folder + numbered(name, (tried) => isTaken(fileKey({ source, path: folder + tried })))
+    folder + numberUntilFree(name, (tried) => isTaken(fileKey({ source, path: folder + tried })))
   const beside = within(path.slice(0, at))
   return validatePath(beside) === null ? beside : within('')
 }

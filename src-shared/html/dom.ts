@@ -183,7 +183,7 @@ export function textWithLines(element: HtmlElement, keepsSpaces = true): string 
     for (let node = parent.firstChild; node; node = node.nextSibling) {
       if (node.nodeType === 3) {
         const source = node.textContent ?? ''
-        const text = keepsSpaces ? source : collapsed(source, lines.at(-1) === '')
+        const text = keepsSpaces ? source : collapseSpaces(source, lines.at(-1) === '')
         const neighbor = node.nextSibling ?? node.previousSibling
         const isBetweenBlocks = /^\s*\n\s*$/.test(source) && isLine(neighbor)
         if (!isBetweenBlocks) lines[lines.length - 1] += text
@@ -204,6 +204,6 @@ export function textWithLines(element: HtmlElement, keepsSpaces = true): string 
   return lines.join('\n').replaceAll('\u00a0', ' ').replace(/\n$/, '')
 }
 
-function collapsed(text: string, startsLine: boolean): string {
+function collapseSpaces(text: string, startsLine: boolean): string {
   return text.replace(/[ \t\r\n]+/g, (_, at: number) => (startsLine && at === 0 ? '' : ' '))
 }

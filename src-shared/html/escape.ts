@@ -51,7 +51,7 @@ export function linkLabel(markdown: string): string {
   return line.replace(tokens, (match) => (match.length === 1 ? `\\${match}` : match))
 }
 
-export function fencedCode(code: string, language = ''): string {
+export function fenceCode(code: string, language = ''): string {
   let longest = 2
   for (const [run] of code.matchAll(/`{3,}/g)) longest = Math.max(longest, run.length)
   const fence = '`'.repeat(longest + 1)

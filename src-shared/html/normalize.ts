@@ -19,7 +19,7 @@ import {
   textWithLines,
   unwrap,
 } from './dom.ts'
-import { fencedCode } from './escape.ts'
+import { fenceCode } from './escape.ts'
 import { convertFootnotes } from './footnotes.ts'
 import { convertFormulas } from './formulas.ts'
 import { inlineClassRules, keepApart, showsLineBreaks } from './spacing.ts'
@@ -69,7 +69,7 @@ function convertCode(root: HtmlElement): void {
       const lines = code.split('\n').filter((line) => line.trim() !== '')
       const spans = lines.map((line) => (line.includes('`') ? `\`\` ${line} \`\`` : `\`${line}\``))
       replaceByMarkdown(element, spans.join('\n'), 'block')
-    } else replaceByMarkdown(element, fencedCode(code, languageOf(element)), 'block')
+    } else replaceByMarkdown(element, fenceCode(code, languageOf(element)), 'block')
   }
 }
 

@@ -77,7 +77,7 @@ function image(_: string, element: HtmlElement): string {
   return source.trim() === '' ? alt : `![${alt}](${linkDestination(source)})`
 }
 
-function embedded(content: string, element: HtmlElement): string {
+function convertMedia(content: string, element: HtmlElement): string {
   const source =
     element.getAttribute('src') ?? element.querySelector('source')?.getAttribute('src') ?? ''
   if (source === '') return content
@@ -141,7 +141,7 @@ const rules: Readonly<Record<string, Replacement>> = {
   blockquote: (content) => `\n\n${withoutBreaks(content).trim().replace(/^/gm, '> ')}\n\n`,
   a: link,
   img: image,
-  'iframe video audio embed': embedded,
+  'iframe video audio embed': convertMedia,
   'td th caption': cell,
   table,
 }

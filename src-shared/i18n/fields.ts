@@ -1,6 +1,6 @@
 /** How a message travels to a window: an English field `x` keeps its text, and `xI18n` beside it has the code and parameters. */
 import { type Message, message, translate } from './message.ts'
-import { marked } from './translate.ts'
+import { markTranslated } from './translate.ts'
 
 /** A plain string has no translation: it is for scripts only, or came from the system, the disk or another device. */
 export type Text = Message | string
@@ -45,7 +45,7 @@ export function fieldText<Field extends string, From extends WithField<Field>>(
 }
 
 export function translateText(text: Text): string {
-  return typeof text === 'string' ? marked(text) : translate(text)
+  return typeof text === 'string' ? markTranslated(text) : translate(text)
 }
 
 export interface UserError<Kind extends string = string> extends Translatable<'message'> {
@@ -103,7 +103,7 @@ export function listOf(items: readonly Text[], visibleMax = items.length): Text 
   return message('text.and', '{others} and {last}', { others, last })
 }
 
-export function quoted(name: Text): Message {
+export function quoteName(name: Text): Message {
   return message('text.quoted', '“{name}”', { name })
 }
 

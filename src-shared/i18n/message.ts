@@ -1,5 +1,5 @@
 /** A text that the device makes and a window shows: it travels as a code and parameters, beside its English. */
-import { formatText, marked, translateKey } from './translate.ts'
+import { formatText, markTranslated, translateKey } from './translate.ts'
 
 export type MessageParams = Readonly<Record<string, string | number | Message>>
 
@@ -19,7 +19,7 @@ export function message(code: string, english: string, params: MessageParams = {
 
 /** The message in the language of this process; its English if the code is unknown here. */
 export function translate({ code, params, text }: Message): string {
-  return translateKey(code, mapMessages(params, translate)) ?? marked(text)
+  return translateKey(code, mapMessages(params, translate)) ?? markTranslated(text)
 }
 
 function mapMessages(

@@ -21,12 +21,15 @@ export function currentLocale(): string {
 
 /** Translates an ICU message: `t('{count, plural, one {# note} other {# notes}}', { count })`. */
 export function t(english: string, params?: TextParams): string {
-  return translateKey(english, params) ?? marked(formatText(english, 'en', params))
+  return translateKey(english, params) ?? markTranslated(formatText(english, 'en', params))
 }
 
 /** As `t`, for an English word with two meanings: `tIn('verb', 'Link')`. */
 export function tIn(context: string, english: string, params?: TextParams): string {
-  return translateKey(`${context}|${english}`, params) ?? marked(formatText(english, 'en', params))
+  return (
+    translateKey(`${context}|${english}`, params) ??
+    markTranslated(formatText(english, 'en', params))
+  )
 }
 
 /** Enters a text into the catalog without translating it yet: for tables, whose readers call `t`. */
@@ -47,7 +50,7 @@ export function translateKey(key: string, params?: TextParams): string | null {
 }
 
 /** In the pseudo-language, shows that a text has passed through the catalog. */
-export function marked(text: string): string {
+export function markTranslated(text: string): string {
   return language === pseudoLanguage ? pseudoText(text) : text
 }
 

@@ -1,7 +1,7 @@
 /** Formats an event of the activity log as a sentence. Names and titles are looked up now, because the log holds only ids. */
 
 import { type DeviceId, isPhoneId, type NoteId } from '../base/ids.ts'
-import { quoted, type Text } from '../i18n/fields.ts'
+import { quoteName, type Text } from '../i18n/fields.ts'
 import { type Message, message } from '../i18n/message.ts'
 import { type ActivityEvent, type ActivityReason, isNoteKind } from './activity.ts'
 
@@ -32,7 +32,7 @@ function isOfPhone({ device }: ActivityEvent): boolean {
 function notesOf({ count, notes: [first] }: ActivityEvent, names: ActivityNames): Message {
   const title = count === 1 && first !== undefined ? names.title(first) : null
   return title
-    ? quoted(title)
+    ? quoteName(title)
     : message('activity.notes', '{count, plural, one {# note} other {# notes}}', { count })
 }
 

@@ -6,7 +6,7 @@ import { reportLines } from './imports.ts'
 import {
   boolean,
   int,
-  named,
+  namedObject,
   object,
   type Public,
   string,
@@ -37,11 +37,11 @@ export const backupFields = {
   /** This device lacks the key, so the backup needs its passphrase. `device` is then empty, and the counts are 0. */
   isLocked: boolean,
 }
-export const backupInfo = named('Backup', () => backupFields)
+export const backupInfo = namedObject('Backup', () => backupFields)
 export type BackupInfo = Public<typeof backupInfo>
 
 export type BackupStatus = Public<typeof backupStatus>
-export const backupStatus = named('BackupStatus', () => ({
+export const backupStatus = namedObject('BackupStatus', () => ({
   /** Where the daily backup goes; null: there is none. */
   folder: stringOrNull,
   /** Where the last backup went, daily or not. */
@@ -61,7 +61,7 @@ export const backupStatus = named('BackupStatus', () => ({
 }))
 
 export type MirrorStatus = Public<typeof mirrorStatus>
-export const mirrorStatus = named('MirrorStatus', () => ({
+export const mirrorStatus = namedObject('MirrorStatus', () => ({
   folder: string,
   isUpToDate: boolean,
   /** Why the folder cannot be updated now. Quire keeps trying. */

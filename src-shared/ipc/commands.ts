@@ -255,6 +255,6 @@ export function shortcutOf(id: CommandId): {
   return { id, keys: byId.get(id)?.accelerator ?? null }
 }
 
-export function neededBy(command: CommandId): CommandEntry['needs'] {
+export function needsOf(command: CommandId): CommandEntry['needs'] {
   return byId.get(command)?.needs ?? null
 }

@@ -5,7 +5,7 @@ import { dataKindSchema } from './note-schemas.ts'
 import {
   boolean,
   int,
-  named,
+  namedObject,
   object,
   type Public,
   string,
@@ -55,7 +55,7 @@ export type JoiningProgress = Public<typeof progress>
 const progress = object(() => ({ unit: z.enum(['bytes', 'changes']), done: int, total: int }))
 
 export type PairingState = Public<typeof pairingState>
-export const pairingState = named('Pairing', () => ({
+export const pairingState = namedObject('Pairing', () => ({
   state: z.enum(['closed', 'waiting', 'asking', 'joining', 'joined', 'burnt', 'expired', 'failed']),
   /** This device is a member and shows the code for a new device. In state `asking` the user must accept or reject. */
   isHost: z.literal(true).optional(),
@@ -71,7 +71,7 @@ export type Consequences = Omit<DestructiveAction, 'confirm'>
 
 /** An irreversible action. The user must type `confirm` first. */
 export type DestructiveAction = Public<typeof destructiveAction>
-export const destructiveAction = named('Consequences', () => ({
+export const destructiveAction = namedObject('Consequences', () => ({
   allowed: boolean,
   /** Sentences for the user, in order: the effect, the data that no other device holds, the reason for a refusal. */
   lines: strings,

@@ -5,7 +5,7 @@ import type { VaultSetting } from './periodic.ts'
 import {
   boolean,
   int,
-  named,
+  namedObject,
   object,
   type Public,
   string,
@@ -22,7 +22,7 @@ const format = object(() => ({ format: string, label: string }))
 
 export type ReportLine = Public<typeof reportLines>[number]
 export const reportLines = z.array(
-  named('ReportLine', () => ({ path: string, reason: string, reasonI18n: translation })),
+  namedObject('ReportLine', () => ({ path: string, reason: string, reasonI18n: translation })),
 )
 
 /** How the names in a zip were read that are not Unicode. */

@@ -1,4 +1,4 @@
-import { listOf, quoted, sentences } from '../i18n/fields.ts'
+import { listOf, quoteName, sentences } from '../i18n/fields.ts'
 import { type Message, message } from '../i18n/message.ts'
 import type { KeptNote } from './status.ts'
 
@@ -10,7 +10,7 @@ export function keptNotesMessage(notes: readonly KeptNote[]): Message | null {
   if (notes.length === 0) return null
   const count = notes.length
   const titles = listOf(
-    notes.map(({ title }) => quoted(title || message('note.untitled', 'Untitled'))),
+    notes.map(({ title }) => quoteName(title || message('note.untitled', 'Untitled'))),
     titlesMax,
   )
   return sentences(

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import {
   boolean,
   int,
-  named,
+  namedObject,
   object,
   type Public,
   string,
@@ -39,7 +39,7 @@ const phone = object(() => ({
 }))
 
 export type PhonesState = Public<typeof phonesState>
-export const phonesState = named('Phones', () => ({
+export const phonesState = namedObject('Phones', () => ({
   /** Null: it is off, or cannot listen. */
   listener: listener.nullable(),
   /** Why the listener does not run although it is turned on. */

@@ -17,7 +17,7 @@ export function object<Shape extends z.ZodRawShape>(shape: () => Shape) {
 }
 
 /** An `object` with a name in the OpenAPI document. */
-export function named<Shape extends z.ZodRawShape>(id: string, shape: () => Shape) {
+export function namedObject<Shape extends z.ZodRawShape>(id: string, shape: () => Shape) {
   const schema = object(shape)
   z.globalRegistry.add(schema, { id })
   return schema
@@ -31,7 +31,7 @@ export const boolean = z.boolean()
 
 const params = z.custom<MessageParams>().meta({ type: 'object' })
 /** The field `xI18n` beside an English text `x`. */
-export const translation = named('Translation', () => ({
+export const translation = namedObject('Translation', () => ({
   code: string,
   params,
   text: string,

@@ -8,7 +8,7 @@ import { reportLines } from './imports.ts'
 import {
   boolean,
   int,
-  named,
+  namedObject,
   object,
   type Public,
   string,
@@ -20,7 +20,7 @@ import {
 export type DeviceRole = Public<typeof role>
 const role = z.enum(['leader', 'follower', 'candidate', 'precandidate', 'learner', 'removed'])
 
-export const memberStatus = named('Member', () => ({
+export const memberStatus = namedObject('Member', () => ({
   id: string,
   name: string,
   role: z.enum(['voter', 'learner']),
@@ -103,7 +103,7 @@ const renameProgress = object(() => ({
   percent: int,
 }))
 
-export const deviceStatus = named('Status', () => ({
+export const deviceStatus = namedObject('Status', () => ({
   device: z.object({ id: string, name: string, role }),
   cluster: z.object({
     id: string,

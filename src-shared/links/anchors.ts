@@ -5,7 +5,7 @@ import { parseMarkdown } from '../markdown/parse.ts'
 import type { Span } from '../markdown/span.ts'
 import { blockIdsOf, type Heading, headingsOf } from '../markdown/structure.ts'
 import { withSpaces } from '../markdown/wiki-spelling.ts'
-import { folded } from '../notes/scope.ts'
+import { foldName } from '../notes/scope.ts'
 
 export interface Anchor {
   readonly heading: string | null
@@ -14,7 +14,7 @@ export interface Anchor {
 
 /** Ignores case and punctuation, unless there is nothing else. */
 function headingKey(text: string): string {
-  return folded(text).replace(/[^\p{L}\p{N}\p{M}]+/gu, '') || text.trim()
+  return foldName(text).replace(/[^\p{L}\p{N}\p{M}]+/gu, '') || text.trim()
 }
 
 /** Without what would end a link, or start code or math in it. */
@@ -31,7 +31,7 @@ export function headingSlug(text: string): string {
 }
 
 function exactKey(text: string): string {
-  return folded(text).replace(/\s+/g, ' ').trim()
+  return foldName(text).replace(/\s+/g, ' ').trim()
 }
 
 /** From strict to lenient, so that `C++` finds its own heading before `C`. */
@@ -98,7 +98,7 @@ function sectionEnd(headings: Outline, index: number): number {
 
 /** The paragraph, item, list, quote or table that has this block id. */
 export function findBlock(text: string, id: string): Span | null {
-  return blockIdsOf(text).find((each) => folded(each.id) === folded(id))?.block ?? null
+  return blockIdsOf(text).find((each) => foldName(each.id) === foldName(id))?.block ?? null
 }
 
 /** What an embed or a preview shows of a text; null if the text has no such heading or block. */

@@ -20,7 +20,7 @@ export function planTagRename(text: string, from: string, to: string): readonly 
     const [, name] = before
     const isRenamed = isUnderTag(name, from)
     if (!isRenamed && !isUnderTag(name, to)) return []
-    const after = renamedTag(name, from, to)
+    const after = renameInlineTag(name, from, to)
     return { before, after: ['tag', after, null], target: null, around }
   })
 }
@@ -38,7 +38,7 @@ export function retaggingEdits(
   ]
 }
 
-export function renamedTag(tag: string, from: string, to: string): string {
+export function renameInlineTag(tag: string, from: string, to: string): string {
   const nested = tag.split('/').slice(from.split('/').length)
   return isUnderTag(tag, from) ? [to, ...nested].join('/') : tag
 }

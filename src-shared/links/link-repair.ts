@@ -6,11 +6,11 @@ import type { NoteId } from '../base/ids.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
-import { exactPath, fileNameOf, joinedPath } from '../markdown/paths.ts'
+import { exactPath, fileNameOf, joinPath } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
 import { tagsOf } from '../markdown/tags.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
-import { folded } from '../notes/scope.ts'
+import { foldName } from '../notes/scope.ts'
 import {
   attributeSource,
   destinationSource,
@@ -18,7 +18,7 @@ import {
   labelSource,
   pathLink,
   reaches,
-  spelled,
+  spellPath,
 } from './link-spelling.ts'
 import type { LinkBase, LinkName, NameTable } from './name-table.ts'
 import { linkNameOf } from './note-links.ts'
@@ -81,8 +81,8 @@ export function planRepair(
   context: RepairContext,
 ): { readonly plan: readonly LinkRewrite[]; readonly edits: readonly Edit[] } {
   const sites = sitesOf(text)
-  const preferred = matched(sites, context.preferred ?? [], 'before')
-  const earlier = matched(sites, context.earlier ?? [], 'after')
+  const preferred = matchRewrites(sites, context.preferred ?? [], 'before')
+  const earlier = matchRewrites(sites, context.earlier ?? [], 'after')
   const all = sites.map((site): LinkRewrite => {
     const { written, around } = site
     const meant = earlier.get(site)?.target ?? null
@@ -116,7 +116,7 @@ export function repairEdits(text: string, plan: readonly LinkRewrite[]): readonl
 }
 
 function editsOf(sites: readonly Site[], plan: readonly LinkRewrite[]): readonly Edit[] {
-  const rewrites = matched(sites, plan, 'before')
+  const rewrites = matchRewrites(sites, plan, 'before')
   // A link that was copied meanwhile follows the last of its kind. A further tag is the user's own.
   const links = plan.filter(({ before }) => before[0] !== 'tag')
   const last = new Map(links.map((each) => [keyOf(each.before), each]))
@@ -132,7 +132,7 @@ function editsOf(sites: readonly Site[], plan: readonly LinkRewrite[]): readonly
   })
 }
 
-export function inverted(plan: readonly LinkRewrite[]): readonly LinkRewrite[] {
+export function invertRewrites(plan: readonly LinkRewrite[]): readonly LinkRewrite[] {
   return plan.map((each) => ({ ...each, before: each.after, after: each.before }))
 }
 
@@ -159,10 +159,10 @@ function rewrite(
   const plainness = plainnessOf(before, name, old)
   const isPlain = (path: string) => plainnessOf(after, { ...name, name: path }, note) >= plainness
   if (isRight && !isRenamed && (isIndirect || isPlain(name.name))) return null
-  const quoted = (source: string) => escapeForQuote(source, link.quote)
-  const follows = isRenamed && written[2] === quoted(labelSource(name.form, old.name))
-  const label = follows ? quoted(labelSource(name.form, note.name)) : written[2]
-  const path = respelled(site, { old, note, view: after, quoted, isPlain })
+  const escapeQuotes = (source: string) => escapeForQuote(source, link.quote)
+  const follows = isRenamed && written[2] === escapeQuotes(labelSource(name.form, old.name))
+  const label = follows ? escapeQuotes(labelSource(name.form, note.name)) : written[2]
+  const path = respell(site, { old, note, view: after, quoted: escapeQuotes, isPlain })
   return { after: [name.form, path, label], target: note.id }
 }
 
@@ -170,7 +170,7 @@ function rewrite(
 function plainnessOf({ names, from }: LinkView, link: LinkName, note: NoteNames): number {
   if (!isPlainPath(names, from, link, note)) return 0
   if (!reaches(names, from, { ...link, name: exactPath(link.name) }, note)) return 0
-  const path = joinedPath(from.folder, link.name)?.normalize()
+  const path = joinPath(from.folder, link.name)?.normalize()
   return ['', note.ending].some((end) => path === (pathOf(note) + end).normalize()) ? 2 : 1
 }
 
@@ -184,7 +184,7 @@ interface Respelling {
 }
 
 /** The link's path with only its name changed, or else the note's whole path. */
-function respelled(
+function respell(
   { link, name, written }: LinkSite,
   { old, note, view, quoted, isPlain }: Respelling,
 ): string {
@@ -193,9 +193,9 @@ function respelled(
     if (link.kind === 'html') return attributeSource(path)
     return quoted(form === 'wiki' ? path : destinationSource(path, link.isAngled))
   }
-  const isBare = folded(name.name).endsWith(folded(old.name))
+  const isBare = foldName(name.name).endsWith(foldName(old.name))
   const ending = isBare ? '' : splitNoteEnding(name.name).ending
-  const file = spelled(form, note.name) + ending
+  const file = spellPath(form, note.name) + ending
   const folderOf = (path: string) => path.slice(0, path.length - fileNameOf(path).length)
   const isRight = (path: string) =>
     reaches(view.names, view.from, { form, name: path }, note) && isPlain(path)
@@ -247,7 +247,11 @@ function isChange({ before, after }: LinkRewrite): boolean {
 }
 
 /** Pairs links with the rewrites that are written like them: in order, and if their numbers differ, first by the words around. */
-function matched(sites: readonly Site[], plan: readonly LinkRewrite[], side: 'before' | 'after') {
+function matchRewrites(
+  sites: readonly Site[],
+  plan: readonly LinkRewrite[],
+  side: 'before' | 'after',
+) {
   const pairs = new Map<Site, LinkRewrite>()
   const groups = new Map<string, { sites: Site[]; rewrites: LinkRewrite[] }>()
   for (const each of plan) {

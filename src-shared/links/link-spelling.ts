@@ -13,7 +13,7 @@ export function reaches(names: NameTable, from: LinkBase, link: LinkName, note: 
 }
 
 /** A name or path as far as this form of link can hold it. */
-export function spelled(form: LinkName['form'], path: string): string {
+export function spellPath(form: LinkName['form'], path: string): string {
   return form === 'wiki' ? path.split('/').map(wikiSpelling).join('/') : path
 }
 
@@ -38,7 +38,7 @@ export function pathLink(
   const path = pathOf(note)
   const number = names.at(note, note.ending).findIndex(({ id }) => id === note.id) + 1
   const spellingsOf = (start: string) =>
-    [spelled(form, start), `${spelled(form, start)} (${number})`].flatMap((each) => [
+    [spellPath(form, start), `${spellPath(form, start)} (${number})`].flatMap((each) => [
       each + ending,
       each + note.ending,
     ])
@@ -72,8 +72,8 @@ export function destinationSource(path: string, isAngled: boolean): string {
 
 /** For an HTML attribute in either kind of quotes, or none. */
 export function attributeSource(path: string): string {
-  const encoded = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
-  return destinationSource(path, false).replace(/["'&<>=`]/g, encoded)
+  const percentEncode = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
+  return destinationSource(path, false).replace(/["'&<>=`]/g, percentEncode)
 }
 
 export function labelSource(form: LinkName['form'], label: string): string {

@@ -1,6 +1,6 @@
 /** The paths under which links find a note. */
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
-import { folded } from '../notes/scope.ts'
+import { foldName } from '../notes/scope.ts'
 import { fileSpelling, type NoteNames, type NotePath } from './note-names.ts'
 
 /** In the order in which they are tried. */
@@ -19,15 +19,15 @@ export interface Entry {
 }
 
 /** An import tidies the white space in folder names when it makes notebooks of them. */
-export function foldedFolder(folder: string): string {
-  return folded(folder)
+export function foldFolder(folder: string): string {
+  return foldName(folder)
     .replace(/\s+/g, ' ')
     .replace(/ ?\/ ?/g, '/')
 }
 
 export function fullPath({ folder, name }: NotePath, ending: string): string {
-  const file = folded(name + ending)
-  return folder === '' ? file : `${foldedFolder(folder)}/${file}`
+  const file = foldName(name + ending)
+  return folder === '' ? file : `${foldFolder(folder)}/${file}`
 }
 
 export function entriesOf(note: NoteNames): readonly Entry[] {
@@ -35,7 +35,7 @@ export function entriesOf(note: NoteNames): readonly Entry[] {
   const add = (kind: Kind, { folder, name }: NotePath, ending: string, since = note.since) => {
     const path = fullPath({ folder, name }, ending)
     if (name === '' || entries.some((entry) => entry.path === path)) return
-    entries.push({ note, kind, path, nameLength: folded(name + ending).length, since })
+    entries.push({ note, kind, path, nameLength: foldName(name + ending).length, since })
   }
   const usual = note.dataKind === undefined ? '.md' : note.ending
   const addSpellings = (kind: Kind, { folder, name }: NotePath, since?: string) => {

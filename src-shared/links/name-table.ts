@@ -5,8 +5,8 @@ import { noteInLink } from '../ipc/note-link.ts'
 import { fileNameOf, pathRanking } from '../markdown/paths.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
 import { possibleIds, presentId } from '../notes/restored-id.ts'
-import { folded } from '../notes/scope.ts'
-import { type Entry, entriesOf, foldedFolder, fullPath, type Kind, kinds } from './name-entries.ts'
+import { foldName } from '../notes/scope.ts'
+import { type Entry, entriesOf, foldFolder, fullPath, type Kind, kinds } from './name-entries.ts'
 import type { NoteNames, NotePath } from './note-names.ts'
 
 /** A link's target without heading, block and label. A Markdown link's is percent-decoded. */
@@ -31,7 +31,7 @@ const numbered = /^(.+) \(([1-9]\d{0,5})\)$/
 
 /** The key under which the index files a link: every note that it may mean has this among its `keysOf`. */
 export function linkKey(name: string): string {
-  return noteInLink(name) ?? keyOf(folded(name))
+  return noteInLink(name) ?? keyOf(foldName(name))
 }
 
 /** Like `linkKey`, with the ids that a linked note may have after a restore. */
@@ -117,7 +117,7 @@ export class NameTable {
       const note = this.get(presentId(id, (each) => this.get(each) !== undefined))
       return note === undefined ? null : { note, by: 'id' }
     }
-    const name = folded(link.name)
+    const name = foldName(link.name)
     const entry = this.#find(from, link.form, name) ?? this.#belowDestination(from, link.form, name)
     if (entry !== null)
       return { note: entry.note, by: entry.kind === 'short' ? 'former' : entry.kind }
@@ -138,7 +138,7 @@ export class NameTable {
     if (from.source === '' || from.folder === '' || !name.startsWith('/')) return null
     let root = ''
     for (const level of from.folder.split('/')) {
-      root += `/${folded(level)}`
+      root += `/${foldName(level)}`
       const entry = this.#find(from, form, root + name)
       if (entry?.note.source === from.source) return entry
     }
@@ -155,7 +155,7 @@ export class NameTable {
     const [entry] = only.entries
     const isAlone = spellings.length === 1 && only.entries.length === 1
     if (isAlone && entry?.nameLength === only.path.length && !name.includes('/')) return entry
-    const folder = foldedFolder(from.folder)
+    const folder = foldFolder(from.folder)
     for (const kind of kinds) {
       for (const isSameSource of [true, false]) {
         for (const { path, entries } of spellings) {
@@ -170,7 +170,7 @@ export class NameTable {
   }
 
   #sharing(path: string, among: readonly Kind[] = ['name']): readonly NoteNames[] {
-    const entries = this.#named(fileNameOf(path))
+    const entries = this.#lookUp(fileNameOf(path))
     return entries
       .filter((entry) => among.includes(entry.kind) && entry.path === path)
       .sort((a, b) => Number(b.note.isOriginal) - Number(a.note.isOriginal) || bySeniority(a, b))
@@ -179,13 +179,13 @@ export class NameTable {
 
   /** A link finds a data note as it finds a file, so that none changes its meaning when a file becomes a note. */
   #linkable(key: string): readonly Entry[] {
-    return dataKindOfPath(key) === null ? this.#named(key) : []
+    return dataKindOfPath(key) === null ? this.#lookUp(key) : []
   }
 
-  #named(key: string): readonly Entry[] {
+  #lookUp(key: string): readonly Entry[] {
     const entries = this.#entries.get(key) ?? this.#makeEntries(key)
     if (this.#base === null) return entries
-    return [...this.#base.#named(key).filter(({ note }) => !this.#notes.has(note.id)), ...entries]
+    return [...this.#base.#lookUp(key).filter(({ note }) => !this.#notes.has(note.id)), ...entries]
   }
 
   #makeEntries(key: string): readonly Entry[] {
@@ -193,7 +193,7 @@ export class NameTable {
       .flatMap(entriesOf)
       .filter(({ path }) => fileNameOf(path) === key)
     if (this.#entries.size >= cachedNamesMax) this.#entries.clear()
-    if (entries.length > 0) this.#entries.set(copied(key), entries)
+    if (entries.length > 0) this.#entries.set(copyKey(key), entries)
     return entries
   }
 
@@ -206,12 +206,12 @@ export class NameTable {
     const [first] = owners
     this.#entries.delete(key)
     if (first === undefined) this.#owners.delete(key)
-    else this.#owners.set(copied(key), owners.length === 1 ? first : owners)
+    else this.#owners.set(copyKey(key), owners.length === 1 ? first : owners)
   }
 }
 
 /** A slice would keep its whole source in memory. */
-function copied(key: string): string {
+function copyKey(key: string): string {
   return JSON.parse(JSON.stringify(key)) as string
 }
 
@@ -247,7 +247,7 @@ function ranking(
   form: LinkName['form'],
 ): (entry: Entry) => number | null {
   const slash = written.lastIndexOf('/') + 1
-  const path = foldedFolder(written.slice(0, slash)) + written.slice(slash)
+  const path = foldFolder(written.slice(0, slash)) + written.slice(slash)
   const rankOf = pathRanking(path, folder, form === 'wiki' ? 'root-first' : 'folder-first')
   return (entry) => (path.length < entry.nameLength && slash === 0 ? null : rankOf(entry.path))
 }

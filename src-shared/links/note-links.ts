@@ -65,8 +65,8 @@ export function textInfoOf(
   links = linksOf(text, parse),
 ): TextInfo {
   const matter = frontMatterOf(text)
-  return detached({
-    links: packedLinks(links),
+  return deepCopy({
+    links: packLinks(links),
     tags: distinctTags(tagsOf(text, parse)),
     propertyTags: propertyTagsOf(text),
     propertyNames: matter === null ? [] : namesIn(matter),
@@ -75,12 +75,12 @@ export function textInfoOf(
   })
 }
 
-export function packedLinks(links: readonly MarkdownLink[]): readonly string[] {
+export function packLinks(links: readonly MarkdownLink[]): readonly string[] {
   const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
   return [...new Set(names.map(packLink))]
 }
 
 /** A copy with newly allocated strings, because a slice would keep its whole source text in memory. */
-export function detached<T>(value: T): T {
+export function deepCopy<T>(value: T): T {
   return JSON.parse(JSON.stringify(value)) as T
 }

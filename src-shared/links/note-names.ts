@@ -14,7 +14,7 @@ import { notebookOfPath, splitNoteEnding } from '../notes/file-names.ts'
 import { type FieldMap, type FieldSetting, withField } from '../notes/replicated/field-map.ts'
 import { textHash } from '../notes/replicated/forgetting.ts'
 import type { Note } from '../notes/replicated/note.ts'
-import { folded } from '../notes/scope.ts'
+import { foldName } from '../notes/scope.ts'
 import { noTextNames, type TextNames } from './text-names.ts'
 
 /** A notebook ("" for none) and a name without its ending. */
@@ -71,7 +71,7 @@ export function namesOf(
   const { name, ending, isFileNamed } = nameParts(note, title)
   const path = { folder: fieldsWithDefaults(fields).notebook ?? '', name }
   const formerNames = formerNamesIn(fields)
-  const isCurrent = (former: NotePath) => folded(pathOf(former)) === folded(pathOf(path))
+  const isCurrent = (former: NotePath) => foldName(pathOf(former)) === foldName(pathOf(path))
   const since = formerNames.find(isCurrent)?.since ?? createdAt
   return {
     id,
@@ -144,7 +144,7 @@ export function remembering(
 }
 
 /** The fields of a note that is imported from `file`, with the record that it has its path only since then. */
-export function namedSince(fields: FieldMap, file: string, since: string): FieldMap {
+export function recordNamedSince(fields: FieldMap, file: string, since: string): FieldMap {
   const path = {
     folder: fieldsWithDefaults(fields).notebook ?? '',
     name: splitNoteEnding(fileNameOf(file)).stem,
@@ -160,7 +160,7 @@ export function nameFieldsIn(fields: FieldMap): FieldMap {
 
 /** Field names hold letters only, so the digits of the hash become capitals. */
 function formerField(path: NotePath): string {
-  const hash = textHash(folded(pathOf(path))).slice(0, 16)
+  const hash = textHash(foldName(pathOf(path))).slice(0, 16)
   return formerPrefix + hash.replace(/\d/g, (digit) => String.fromCharCode(65 + Number(digit)))
 }
 

@@ -26,12 +26,12 @@ export function footnoteKey(node: SyntaxNode, read: Read): string | number {
 const known = new WeakMap<Tree, Footnotes>()
 
 export function footnotesIn(tree: Tree, read: Read): Footnotes {
-  const footnotes = known.get(tree) ?? numbered(tree, read)
+  const footnotes = known.get(tree) ?? numberFootnotes(tree, read)
   known.set(tree, footnotes)
   return footnotes
 }
 
-function numbered(tree: Tree, read: Read): Footnotes {
+function numberFootnotes(tree: Tree, read: Read): Footnotes {
   const nodes: SyntaxNode[] = []
   tree.iterate({
     enter: (cursor) => {

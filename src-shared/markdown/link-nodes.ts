@@ -1,6 +1,6 @@
 /** Reads links from the nodes of a tree: the editor's, or one of `parseMarkdown`. */
 import type { SyntaxNode, Tree } from '@lezer/common'
-import { createLink, type MarkdownLink, type Slice, trimmed } from './link.ts'
+import { createLink, type MarkdownLink, type Slice, trimSlice } from './link.ts'
 import type { Read } from './span.ts'
 import { labelKey } from './syntax/whole-text.ts'
 
@@ -78,7 +78,7 @@ function wikiLinkAt(node: SyntaxNode, read: Read): MarkdownLink | null {
     isEmbed: node.name === 'WikiEmbed',
     isLoose: false,
     destination: slice(read, opening.to, next.from),
-    label: closing === undefined ? null : trimmed(slice(read, next.to, closing.from)),
+    label: closing === undefined ? null : trimSlice(slice(read, next.to, closing.from)),
   })
 }
 
@@ -93,7 +93,7 @@ function looseDestination(read: Read, from: number): { to: number; destination: 
   if (read(from, from + 1) !== '(') return null
   const inner = parenthesized.exec(read(from, from + looseLengthMax))?.[1]
   if (inner === undefined) return null
-  const destination = trimmed({ text: inner.replace(afterPath, ''), from: from + 1 })
+  const destination = trimSlice({ text: inner.replace(afterPath, ''), from: from + 1 })
   return { to: from + inner.length + 2, destination }
 }
 

@@ -65,11 +65,11 @@ export function createLink(source: LinkSource): MarkdownLink {
   const { from, to, kind, isEmbed, isLoose, label } = source
   const isWiki = kind === 'wiki'
   const isAngled = !isWiki && /^<.*>$/s.test(source.destination.text)
-  const destination = trimmed(isAngled ? part(source.destination, 1, -1) : source.destination)
+  const destination = trimSlice(isAngled ? part(source.destination, 1, -1) : source.destination)
   const { text } = destination
   const isExternal = isWiki ? /^https?:\/\//i.test(text) : isExternalAddress(text)
   const hash = isExternal ? -1 : isWiki ? text.indexOf('#') : fragmentStart(text)
-  const path = hash < 0 ? destination : trimmed(part(destination, 0, hash))
+  const path = hash < 0 ? destination : trimSlice(part(destination, 0, hash))
   const decode = decoders[kind]
   const fragment = hash < 0 ? '' : decode(text.slice(hash + 1).trim())
   const isBlock = fragment.startsWith('^')
@@ -112,7 +112,7 @@ function part({ text, from }: Slice, start: number, end?: number): Slice {
   return { text: text.slice(start, end), from: from + start }
 }
 
-export function trimmed({ text, from }: Slice): Slice {
+export function trimSlice({ text, from }: Slice): Slice {
   const rest = text.trimStart()
   return { text: rest.trimEnd(), from: from + text.length - rest.length }
 }

@@ -49,7 +49,7 @@ const withoutInline: MarkdownConfig = {
 }
 
 function parseWith(parser: MarkdownParser, text: string): Tree {
-  const started = parser.startParse(normalized(withInertDrawingData(text)))
+  const started = parser.startParse(normalize(withInertDrawingData(text)))
   const read: Read = (from, to) => text.slice(from, to)
   const parse = parseWhole(read, text.length, [], () => started)
   for (;;) {
@@ -68,7 +68,7 @@ export function parseOnce(): Parse {
 }
 
 /** Keeps every offset. Lezer knows only LF, and backtracks in very long runs of spaces. */
-function normalized(text: string): string {
+function normalize(text: string): string {
   const lines = text.includes('\r') ? text.replaceAll('\r\n', ' \n').replaceAll('\r', '\n') : text
   if (lines.length < leafLengthMax) return lines
   return lines.replace(

@@ -2,7 +2,7 @@
 
 import { firstWhere } from '../base/collections.ts'
 import { compareCodeUnits } from '../base/compare.ts'
-import { folded } from '../base/fold.ts'
+import { foldCase } from '../base/fold.ts'
 
 /** Where a note or a file lies. `source` is the import that it came from, or "" if it was made in Quire. */
 export interface VaultPath {
@@ -25,7 +25,7 @@ export interface ItemAtPath<T> extends VaultPath {
 
 /** Names compare in NFC and without case. Accents matter. */
 export function nameKey(name: string): string {
-  return folded(name.normalize())
+  return foldCase(name.normalize())
 }
 
 export function fileNameOf(path: string): string {
@@ -33,7 +33,7 @@ export function fileNameOf(path: string): string {
 }
 
 /** Resolves `path` against `folder`. Null if the result is empty or above the root. */
-export function joinedPath(folder: string, path: string): string | null {
+export function joinPath(folder: string, path: string): string | null {
   const names = path.startsWith('/') || folder === '' ? [] : folder.split('/')
   for (const name of path.split('/')) {
     if (name === '' || name === '.') continue
@@ -43,7 +43,7 @@ export function joinedPath(folder: string, path: string): string | null {
   return names.length === 0 ? null : names.join('/')
 }
 
-/** The way from `folder` to `path`, both from the root. The inverse of `joinedPath`. */
+/** The way from `folder` to `path`, both from the root. The inverse of `joinPath`. */
 export function pathFrom(folder: string, path: string): string {
   const from = folder === '' ? [] : folder.split('/')
   const to = path.split('/')
@@ -74,9 +74,9 @@ export function pathRanking(
   // Most links are bare names, and there may be a hundred thousand.
   const isName = !link.includes('/')
   const below = folder === '' ? '' : `${folder}/`
-  const fromFolder = isName ? below + link : joinedPath(folder, link)
+  const fromFolder = isName ? below + link : joinPath(folder, link)
   if (/^\.{0,2}\//.test(link)) return (path) => (path === fromFolder ? 0 : null)
-  const fromRoot = isName ? link : joinedPath('', link)
+  const fromRoot = isName ? link : joinPath('', link)
   const [first, second] = order === 'root-first' ? [fromRoot, fromFolder] : [fromFolder, fromRoot]
   const end = `/${link}`
   return (path) => {
@@ -109,7 +109,7 @@ export class PathIndex<T> {
   }
 
   /** Everything with this file name, shortest path first. */
-  named(fileName: string): readonly ItemAtPath<T>[] {
+  findByName(fileName: string): readonly ItemAtPath<T>[] {
     return this.#byName.get(nameKey(fileName)) ?? []
   }
 

@@ -8,7 +8,7 @@ export const iconSizeMax = 32
 const size = /(?:^|\\?\|)\s*(\d{1,5})(?:x\d{1,5})?$/
 
 /** The label without its size, and the width in CSS pixels; null: the picture's own. */
-export function sizedLabel({ kind, label }: MarkdownLink): {
+export function splitLabelSize({ kind, label }: MarkdownLink): {
   readonly alt: string
   readonly width: number | null
 } {

@@ -11,7 +11,14 @@ import {
 } from './fragments.ts'
 import { type Item, match, type Pair } from './matching.ts'
 import { isListed, keyOf, levelOf, type Segment } from './segments.ts'
-import { extended, isTicked, itemComparisonKey, textOf, tokensOf, withoutEnd } from './tokens.ts'
+import {
+  isTicked,
+  itemComparisonKey,
+  mergeExtension,
+  textOf,
+  tokensOf,
+  withoutEnd,
+} from './tokens.ts'
 
 export interface Addition {
   readonly fragments: readonly Fragment[]
@@ -50,7 +57,7 @@ export function additionOf(
   const fragment = { ...none, [side]: range, text: segment.text, isVersion }
   return {
     fragments: [fragment],
-    closes: closedBy(version, at),
+    closes: closingRankAt(version, at),
     key: keyOf(segment),
     line: lineOf(version, at),
     isLine: isListed(segment) || segment.form === 'row',
@@ -59,7 +66,7 @@ export function additionOf(
     isInside: segment.head >= 0,
     isFirst: isBreakBefore(version, at),
     isLast: isBreakBefore(version, at + 1),
-    introduces: introducedBy(version, at),
+    introduces: introducedTextAt(version, at),
     isShared: false,
   }
 }
@@ -73,7 +80,7 @@ export function lineOf(version: TextVersion, at: number): string | null {
   return segment.form === 'sentence' && isAlone ? itemComparisonKey(segment.text) : null
 }
 
-function introducedBy(version: TextVersion, from: number): string {
+function introducedTextAt(version: TextVersion, from: number): string {
   const { form, head, text } = version.segments[from] as Segment
   if (form === 'line' && /^[-*_= ]+$/.test(text)) return version.segments[from + 1]?.text ?? ''
   if (form !== 'code' || head >= 0) return ''
@@ -85,7 +92,7 @@ function introducedBy(version: TextVersion, from: number): string {
 /** The rank of sentences that begin an old line. They sort last, and so stay next to the rest of that line. */
 export const closesAll = 1000
 
-function closedBy(version: TextVersion, at: number): number {
+function closingRankAt(version: TextVersion, at: number): number {
   const segment = version.segments[at] as Segment
   if (sharesLineWith(version, at, at - 1)) return 0
   switch (segment.form) {
@@ -375,7 +382,7 @@ function extending(
   if (begun === undefined || first === undefined || fragment === undefined) return null
   const tokens = tokensOf(begun.replace(/[\s|]+$/, ''))
   const isPunctuation = tokens.length > 0 && withoutEnd(tokens).length === 0
-  const whole = isPunctuation ? null : extended(tokens, tokensOf(fragment.text))
+  const whole = isPunctuation ? null : mergeExtension(tokens, tokensOf(fragment.text))
   if (whole === null) return null
   // A sign after the last bar would be a cell of its own.
   const text = fragment.text.endsWith('|') ? fragment.text : textOf(whole)

@@ -16,7 +16,7 @@ export function align(
   other: readonly number[],
   effortMax: number,
 ): readonly Hunk[] {
-  const range = trimmed(one, other, {
+  const range = trimCommonEnds(one, other, {
     from: 0,
     to: one.length,
     otherFrom: 0,
@@ -25,12 +25,12 @@ export function align(
   const hunks = myers(one, other, range, effortMax)
   if (hunks !== null) return hunks
   return gaps(range, anchors(one, other, range)).flatMap((gap) => {
-    const within = trimmed(one, other, gap)
+    const within = trimCommonEnds(one, other, gap)
     return myers(one, other, within, effortMax) ?? [within]
   })
 }
 
-function trimmed(one: readonly number[], other: readonly number[], range: Hunk): Hunk {
+function trimCommonEnds(one: readonly number[], other: readonly number[], range: Hunk): Hunk {
   let { from, to, otherFrom, otherTo } = range
   while (from < to && otherFrom < otherTo && one[from] === other[otherFrom]) {
     from++

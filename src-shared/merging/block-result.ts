@@ -6,10 +6,10 @@ import type { Range } from './fragments.ts'
 import { type Fragment, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
 import { mergeWords } from './merge-words.ts'
 import type { MergeConflict } from './merged-text.ts'
-import { rowOf } from './structures/table-readings.ts'
-import { mergedCell } from './structures/tables.ts'
-import { mapThree, type Three } from './three.ts'
 import { isHeadOfTable, levelOf, type Segment } from './segments.ts'
+import { rowOf } from './structures/table-readings.ts'
+import { mergeCell } from './structures/tables.ts'
+import { mapThree, type Three } from './three.ts'
 
 /** Consecutive fragments of the result. `conflict` is null if they are not a conflict. */
 export interface Stretch {
@@ -123,7 +123,7 @@ function mergeRows(lines: Three<string>, isHead: boolean): string | null {
     return mergeWords(...lines) ?? (isHead ? ours : null)
   const cells = rows[2].map((cell, at) => {
     if (isHead && /^[\s:-]+$/.test(cell)) return cell
-    return mergedCell(mapThree(rows, (each) => each[at])) ?? (isHead ? cell : null)
+    return mergeCell(mapThree(rows, (each) => each[at])) ?? (isHead ? cell : null)
   })
   return cells.includes(null) ? null : `${/^\s*/.exec(ours)?.[0]}|${cells.join('|')}|`
 }

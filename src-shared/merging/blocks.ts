@@ -34,15 +34,20 @@ export function blocksOf(versions: TextVersions): readonly Block[] {
   const allOurLinks = linksTo(versions.ours, committed)
   const links = withoutMovesBetween(base, all, ours, allOurLinks)
   const ourLinks = withoutMovesBetween(base, allOurLinks, committed, all)
-  const ranges = joined(base.length, [...links, ...ourLinks])
+  const ranges = splitBetweenLinks(base.length, [...links, ...ourLinks])
   const moved = withMoves(base, committed, ranges, becameIn(ranges, links))
   const ourMoved = withMoves(base, ours, ranges, becameIn(ranges, ourLinks))
   // A side that made the other's change and moved the line has it in the other's words.
-  const became = withMoves(ours, committed, changedIn(versions, 'ours', ranges, ourMoved), moved)
+  const became = withMoves(
+    ours,
+    committed,
+    changedRangesIn(versions, 'ours', ranges, ourMoved),
+    moved,
+  )
   const ourBecame = withMoves(
     committed,
     ours,
-    changedIn(versions, 'committed', ranges, moved),
+    changedRangesIn(versions, 'committed', ranges, moved),
     ourMoved,
   )
   const blocks = ranges.map((range, at) => ({
@@ -54,7 +59,7 @@ export function blocksOf(versions: TextVersions): readonly Block[] {
 }
 
 /** For each range what the side changed it into; null if it deleted the range or left it unchanged. */
-function changedIn(
+function changedRangesIn(
   versions: TextVersions,
   side: 'committed' | 'ours',
   ranges: readonly Range[],
@@ -135,7 +140,7 @@ function withoutMovesBetween(
 }
 
 /** Splits the base into the smallest ranges that split no link. */
-function joined(length: number, links: readonly SegmentLink[]): readonly Range[] {
+function splitBetweenLinks(length: number, links: readonly SegmentLink[]): readonly Range[] {
   const isInside = new Uint8Array(length + 1)
   for (const { from, to } of links) isInside.fill(1, from + 1, to)
   const ranges: Range[] = []

@@ -1,8 +1,8 @@
 /** Finds the counterpart of each segment in a later version of the text. */
 import { countsOf } from '../base/collections.ts'
 import { repeatedTexts, type SegmentLink } from './entries.ts'
-import { itemFor, match } from './matching.ts'
 import type { Item, Pair } from './matching.ts'
+import { itemFor, match } from './matching.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'
 import { type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
@@ -30,19 +30,19 @@ export function linksBetween(
   const all = items(old)
   const others = items(other)
   const same = match(all, others)
-  const moved = movedAmong(
+  const moved = findMovedSegments(
     all,
     others,
     same,
     (at) => isListed(old[at] as Segment) && isRepeated(old[at] as Segment),
   )
   const left = new Set(moved.old.size === 0 ? [] : rival.map(({ text }) => text))
-  const changedOf = (segments: readonly Segment[], positions: ReadonlySet<number>) =>
+  const selectChanged = (segments: readonly Segment[], positions: ReadonlySet<number>) =>
     new Set([...positions].filter((position) => !left.has((segments[position] as Segment).text)))
-  const contested = { old: changedOf(old, moved.old), other: changedOf(other, moved.other) }
+  const contested = { old: selectChanged(old, moved.old), other: selectChanged(other, moved.other) }
   for (const [from, otherFrom] of [...same, [old.length, other.length] as const]) {
     const between = { from: at, to: from, otherFrom: otherAt, otherTo: otherFrom }
-    links.push(reworded(old, other, between, { moved, contested }))
+    links.push(linkReworded(old, other, between, { moved, contested }))
     if (from < old.length) {
       links.push([{ from, to: from + 1, otherFrom, otherTo: otherFrom + 1 }])
     }
@@ -64,7 +64,7 @@ interface Word {
 }
 
 /** Links between the segments of a stretch in which no two are equal: those that share enough of their letters. */
-function reworded(
+function linkReworded(
   old: readonly Segment[],
   other: readonly Segment[],
   range: SegmentLink,
@@ -275,7 +275,7 @@ interface Moved {
  * The segments that were moved unchanged. A repeated item at a new position may be a duplicate of one that was reworded in place, so
  * it does not count as moved.
  */
-function movedAmong(
+function findMovedSegments(
   old: readonly Item[],
   other: readonly Item[],
   same: readonly Pair[],

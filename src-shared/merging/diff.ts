@@ -25,7 +25,7 @@ const hunksMax = sectionsMax / 2 - 1
 export function diff(before: string, after: string): Changes {
   const lines = diffLines(before, after)
   if (lines.length > hunksMax) return toChanges([spanOf(lines)], before, after)
-  const words = lines.flatMap((hunk) => refined(before, after, hunk))
+  const words = lines.flatMap((hunk) => refineHunk(before, after, hunk))
   return toChanges(words.length > hunksMax ? lines : words, before, after)
 }
 
@@ -109,7 +109,7 @@ function wordsOf(text: string): readonly string[] {
   return text.match(wordPattern) ?? []
 }
 
-function refined(before: string, after: string, hunk: Hunk): readonly Hunk[] {
+function refineHunk(before: string, after: string, hunk: Hunk): readonly Hunk[] {
   const length = hunk.to - hunk.from
   const otherLength = hunk.otherTo - hunk.otherFrom
   if (length === 0 || otherLength === 0) return [hunk]
@@ -117,13 +117,13 @@ function refined(before: string, after: string, hunk: Hunk): readonly Hunk[] {
     const words = alignTokens(wordsOf, before, after, hunk)
     return words.flatMap((word) => lettersOf(before, after, word))
   }
-  const narrow = narrowed(before, after, hunk)
+  const narrow = narrowHunk(before, after, hunk)
   const isSame = narrow.from === hunk.from && narrow.to === hunk.to
-  return isSame ? [hunk] : refined(before, after, narrow)
+  return isSame ? [hunk] : refineHunk(before, after, narrow)
 }
 
 /** Trims the common prefix and suffix, which other devices may be editing. Linear time; splits no surrogate pair. */
-function narrowed(before: string, after: string, hunk: Hunk): Hunk {
+function narrowHunk(before: string, after: string, hunk: Hunk): Hunk {
   const one = before.slice(hunk.from, hunk.to)
   const other = after.slice(hunk.otherFrom, hunk.otherTo)
   const range = differingRange(one, other)

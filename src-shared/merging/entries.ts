@@ -25,9 +25,9 @@ export function linksByEntry(
   const isUnique = ({ text }: Segment) => counts.every((each) => (each.get(text) ?? 0) <= 1)
   const before = entriesOf(old, isUnique)
   const after = entriesOf(other, isUnique)
-  const added = confined(link(old.segments, other.segments), before, after, link)
-  const backwards: Linker = (one, another) => link(another, one).map(reversed)
-  return confined(added.map(reversed), after, before, backwards).map(reversed)
+  const added = confineLinks(link(old.segments, other.segments), before, after, link)
+  const backwards: Linker = (one, another) => link(another, one).map(reverseLink)
+  return confineLinks(added.map(reverseLink), after, before, backwards).map(reverseLink)
 }
 
 /**
@@ -64,12 +64,12 @@ function entriesOf(version: TextVersion, isUnique: (segment: Segment) => boolean
   return { segments, starts }
 }
 
-function reversed({ from, to, otherFrom, otherTo }: SegmentLink): SegmentLink {
+function reverseLink({ from, to, otherFrom, otherTo }: SegmentLink): SegmentLink {
   return { from: otherFrom, to: otherTo, otherFrom: from, otherTo: to }
 }
 
 /** Links an entry again, with its own counterpart alone, if some of its links reach into an entry that only `other` has. */
-function confined(
+function confineLinks(
   links: readonly SegmentLink[],
   one: Entries,
   other: Entries,
@@ -99,7 +99,7 @@ function confined(
     const areTwins = (each: SegmentLink) => isSameLine(each, one.segments, other.segments)
     if (strays.length === 0 || !strays.every(areTwins)) return entryLinks
     const again = link(one.segments.slice(from, to), other.segments.slice(otherFrom, otherTo)).map(
-      (each) => shifted(each, from, otherFrom),
+      (each) => shiftLink(each, from, otherFrom),
     )
     // Without twins of the strays here, a new first line was only put above them.
     const found = again.filter((each) => each.from >= (strays[0] as SegmentLink).from)
@@ -134,7 +134,7 @@ function isSameLine(
   return one.startsWith(other) || other.startsWith(one)
 }
 
-function shifted(link: SegmentLink, by: number, otherBy: number): SegmentLink {
+function shiftLink(link: SegmentLink, by: number, otherBy: number): SegmentLink {
   const { from, to, otherFrom, otherTo } = link
   return {
     from: from + by,

@@ -165,13 +165,13 @@ function widthOf(space: string): number {
 function fitting(versions: TextVersions, last: Fragment, next: Fragment, space: string): string {
   if (space.includes('\n')) return space
   // A line has the form of the side whose text stands.
-  const writtenBy = (fragment: Fragment) => {
+  const authorOf = (fragment: Fragment) => {
     const isOf = (side: Side) =>
       fragment[side] && textOfRange(versions[side], fragment[side]) === fragment.text
     return sourceRange(isOf('committed') && !isOf('ours') ? { ...fragment, ours: null } : fragment)
   }
-  const one = writtenBy(last)
-  const other = writtenBy(next)
+  const one = authorOf(last)
+  const other = authorOf(next)
   const end = one.to - 1
   const start = other.from
   const segments = [versions[one.side].segments[end], versions[other.side].segments[start]]

@@ -6,7 +6,7 @@ import type { Span } from '../markdown/span.ts'
 import { align } from './align.ts'
 import { itemFor } from './matching.ts'
 import type { MergedText } from './merged-text.ts'
-import { inOriginals, replaced } from './replacements.ts'
+import { applyReplacements, inOriginals } from './replacements.ts'
 import { type Segment, segmentsOf } from './segments.ts'
 import { mapThree, type Three } from './three.ts'
 import { endsSentence } from './tokens.ts'
@@ -46,7 +46,7 @@ export function withHalfTyped(
   })
   if (found.length === 0) return mergeRest(texts)
   const finished = mapThree(texts, (whole, side) =>
-    replaced(
+    applyReplacements(
       whole,
       found.map(({ text, spans }) => ({ ...spans[side], text })),
     ),

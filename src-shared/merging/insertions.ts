@@ -128,7 +128,7 @@ export function additionsOf(
     } else if (block[side]?.isMoved !== true) point = index + 1
     // A moved block goes to the position of its first segment. If both sides moved it, the committed move wins.
     else if (block[side].from === at && (side === 'committed' || !block.committed?.isMoved)) {
-      const moved = movedTo(versions, addition(), block, results[index] as Result)
+      const moved = placeMovedBlock(versions, addition(), block, results[index] as Result)
       const along = (followers.get(index) ?? []).flatMap(({ fragments }) => fragments)
       const other = side === 'ours' ? 'committed' : 'ours'
       const before = along.filter((each) => (each[other]?.from ?? 0) < (block[other]?.from ?? 0))
@@ -157,7 +157,7 @@ export function outdatedFields(
 }
 
 /** The merge result of a moved block, as an addition at its new position. */
-function movedTo(
+function placeMovedBlock(
   versions: TextVersions,
   position: Addition,
   block: Block,

@@ -6,7 +6,7 @@
 import type { DataKind } from '../base/data-kind.ts'
 import { isDrawing, layoutOf, type Part } from '../drawings/layout.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
-import { type Changes, insertedBy, splice } from '../notes/replicated/splice.ts'
+import { type Changes, insertedTextOf, splice } from '../notes/replicated/splice.ts'
 import { mayRepeat } from '../tasks/fields.ts'
 import { diff } from './diff.ts'
 import { merge } from './merge.ts'
@@ -57,7 +57,7 @@ export function editsOf(changes: Changes): readonly Edit[] {
   return changes.flatMap((section) => {
     const from = to
     to += typeof section === 'number' ? section : section[0]
-    return typeof section === 'number' ? [] : { from, to, insert: insertedBy(section) }
+    return typeof section === 'number' ? [] : { from, to, insert: insertedTextOf(section) }
   })
 }
 

@@ -24,12 +24,12 @@ import {
   rivalTo,
   stretchAt,
 } from './points.ts'
-import { listsOf, rewordedBy } from './repeated-lines.ts'
+import { findRewordedBy, listsOf } from './repeated-lines.ts'
 import { retainedBlocks } from './retained-blocks.ts'
 import { withRewrittenLines } from './rewritten-lines.ts'
 import { segmentsOf } from './segments.ts'
 import type { Three } from './three.ts'
-import { written } from './write-text.ts'
+import { writeText } from './write-text.ts'
 
 export function mergeLines([base, committed, ours]: Three<string>): MergedText {
   if (committed === base || committed === ours) return { text: ours, conflicts: [] }
@@ -40,7 +40,7 @@ export function mergeLines([base, committed, ours]: Three<string>): MergedText {
     committed: version(committed),
     ours: version(ours),
   }
-  return written(versions, settle(versions))
+  return writeText(versions, settle(versions))
 }
 
 function settle(given: TextVersions): readonly Stretch[] {
@@ -103,8 +103,8 @@ function settle(given: TextVersions): readonly Stretch[] {
   points.push(point)
   const lists = listsOf(versions, blocks)
   const twice = putInTwice(points, lists, {
-    committed: rewordedBy(versions, 'committed', blocks),
-    ours: rewordedBy(versions, 'ours', blocks),
+    committed: findRewordedBy(versions, 'committed', blocks),
+    ours: findRewordedBy(versions, 'ours', blocks),
   })
   const once = (all: readonly PositionedAddition[]) => all.filter((each) => !twice.has(each))
   return points.flatMap((each, at) => {

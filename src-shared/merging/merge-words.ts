@@ -6,9 +6,9 @@ import {
   begins,
   comparisonKey,
   endsSentence,
-  extended,
   isWord,
   lettersOf,
+  mergeExtension,
   runTogether,
   type Token,
   textOf,
@@ -52,8 +52,8 @@ function isDoubled(
   const [all, before, there, here] = [merged, base, committed, ours].map(wordCounts)
   return [...(all as Counts)].some(([word, count]) => {
     const known = before?.get(word) ?? 0
-    const added = (side: Counts | undefined) => Math.max(0, (side?.get(word) ?? 0) - known)
-    return count > known + added(there) + added(here)
+    const countAdded = (side: Counts | undefined) => Math.max(0, (side?.get(word) ?? 0) - known)
+    return count > known + countAdded(there) + countAdded(here)
   })
 }
 
@@ -111,7 +111,7 @@ type Stretch = Pick<Edit, 'from' | 'to' | 'put'>
 
 /** The edits between two matched words. If old and new text have the same number of words, they are paired by position. */
 function editsIn(old: readonly Token[], whole: Stretch, isCommitted: boolean): readonly Edit[] {
-  const { from, to, put } = trimmed(old, whole)
+  const { from, to, put } = trimCommonEnds(old, whole)
   if (from === to && put.length === 0) return []
   const before = old.slice(from, to)
   const words = wordPositions(before)
@@ -166,7 +166,7 @@ function wordPositions(tokens: readonly Token[]): readonly number[] {
   return tokens.flatMap((token, at) => (isWord(token) ? [at] : []))
 }
 
-function trimmed(old: readonly Token[], { from, to, put }: Stretch): Stretch {
+function trimCommonEnds(old: readonly Token[], { from, to, put }: Stretch): Stretch {
   let start = 0
   let end = 0
   const shorter = Math.min(to - from, put.length)
@@ -323,7 +323,7 @@ function withoutBoth(old: readonly Token[], { from, to, edits }: Group): readonl
 function longer(committed: readonly Token[], ours: readonly Token[]): readonly Token[] | null {
   if (begins(ours, committed) || endsWithSentences(committed, ours)) return committed
   if (endsWithSentences(ours, committed)) return ours
-  return extended(committed, ours) ?? extended(ours, committed)
+  return mergeExtension(committed, ours) ?? mergeExtension(ours, committed)
 }
 
 function endsWithSentences(all: readonly Token[], last: readonly Token[]): boolean {

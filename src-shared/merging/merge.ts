@@ -19,7 +19,7 @@ import { mergePlain } from './plain/merge-plain.ts'
 import { withProperties } from './properties.ts'
 import { withRepeatingTasks } from './repeating/merge-repeating.ts'
 import { withBases, withLists, withTables } from './structures/by-structure.ts'
-import { areAllDifferent, changed, mapThree, type Three } from './three.ts'
+import { areAllDifferent, mapThree, pickChanged, type Three } from './three.ts'
 
 type GetOutline = (text: string) => Outline
 
@@ -52,24 +52,24 @@ export function mergeCanvas(base: string, theirs: string, ours: string): string 
 }
 
 function mergeMarkdown(texts: Three<string>): MergedText {
-  if (!areAllDifferent(texts)) return { text: changed(texts), conflicts: [] }
+  if (!areAllDifferent(texts)) return { text: pickChanged(texts), conflicts: [] }
   return withRepeatingTasks(texts, mergeSettled)
 }
 
 function mergeSettled(texts: Three<string>): MergedText {
-  if (!areAllDifferent(texts)) return { text: changed(texts), conflicts: [] }
+  if (!areAllDifferent(texts)) return { text: pickChanged(texts), conflicts: [] }
   return withProperties(texts, (bodies) => withHalfTyped(bodies, mergeBody))
 }
 
 function mergeBody(texts: Three<string>): MergedText {
-  if (!areAllDifferent(texts)) return { text: changed(texts), conflicts: [] }
+  if (!areAllDifferent(texts)) return { text: pickChanged(texts), conflicts: [] }
   const known = new Map<string, Outline>()
   const outline = (text: string) => {
     if (!known.has(text)) known.set(text, outlineOf(text))
     return known.get(text) as Outline
   }
   const versions = mapThree(texts, outline)
-  const plain = checkedPlain(versions, outline)
+  const plain = mergePlainAndCheck(versions, outline)
   if (plain !== null) return plain
   const { text, conflicts } = mergeChecked(versions, outline)
   const segments = comparedSegments(outline(text), versions)
@@ -77,7 +77,7 @@ function mergeBody(texts: Three<string>): MergedText {
 }
 
 /** A plain merge cannot double or reorder anything, so only its structure is checked. */
-function checkedPlain(versions: Three<Outline>, outline: GetOutline): MergedText | null {
+function mergePlainAndCheck(versions: Three<Outline>, outline: GetOutline): MergedText | null {
   const text = mergePlain(versions)
   if (text === null || faultsIn(outline(text), versions).length > 0) return null
   return { text, conflicts: [] }
@@ -87,18 +87,20 @@ function mergeChecked(versions: Three<Outline>, outline: GetOutline): MergedText
   // Once tables, lists and views are merged, the remaining changes may lie apart.
   const byLines = (rest: Three<string>) => {
     const isReduced = rest[0] !== versions[0].text && areAllDifferent(rest)
-    return (isReduced ? checkedPlain(mapThree(rest, outline), outline) : null) ?? mergeLines(rest)
+    return (
+      (isReduced ? mergePlainAndCheck(mapThree(rest, outline), outline) : null) ?? mergeLines(rest)
+    )
   }
   const byLists = (rest: Three<string>) => withLists(mapThree(rest, outline), byLines)
   const byTables = (rest: Three<string>) => withTables(mapThree(rest, outline), byLists)
-  const checked = (sides: Three<Outline>) => {
+  const mergeAndCheck = (sides: Three<Outline>) => {
     const merged = withBases(sides, byTables)
     return { merged, faults: faultsIn(outline(merged.text), sides) }
   }
-  const { merged, faults } = checked(versions)
+  const { merged, faults } = mergeAndCheck(versions)
   if (faults.length === 0) return merged
   // Often the fault lies only in which side's addition comes first at one place.
-  const swapped = checked([versions[0], versions[2], versions[1]])
+  const swapped = mergeAndCheck([versions[0], versions[2], versions[1]])
   if (swapped.faults.length > 0)
     return withBothVersions(outline(merged.text), merged.conflicts, versions, faults)
   const { text, conflicts } = swapped.merged

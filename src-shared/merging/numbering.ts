@@ -44,7 +44,7 @@ export function withoutNumbers(segments: readonly Segment[]): readonly Segment[]
 /** Returns a function that restores the numbers. Call it for every fragment in order. `isLine`: the fragment starts a line. */
 export function numbering(): (fragment: string, isLine: boolean) => string {
   const open: Counts = []
-  const numbered = (line: string) => {
+  const numberLine = (line: string) => {
     const { indent, number } = numberIn(line)
     const last = countBefore(open, indent)
     if (number === null) return line
@@ -57,7 +57,7 @@ export function numbering(): (fragment: string, isLine: boolean) => string {
     if (!isLine) open.length = 0
     const lines = fragment.split('\n')
     return lines
-      .map((line, at) => (line.trim() === '' || (at === 0 && !isLine) ? line : numbered(line)))
+      .map((line, at) => (line.trim() === '' || (at === 0 && !isLine) ? line : numberLine(line)))
       .join('\n')
   }
 }

@@ -6,7 +6,7 @@ import type { MergeConflict, MergedText } from './merged-text.ts'
 import { mergeLists, namesIn } from './property-lists.ts'
 import { orderOf } from './structures/order.ts'
 import { sharedCount } from './structures/pairing.ts'
-import { changed, mapThree, type Three } from './three.ts'
+import { mapThree, pickChanged, type Three } from './three.ts'
 
 /** The lines of a key, or a comment. */
 interface Entry extends Span {
@@ -36,27 +36,27 @@ export function withProperties(
     )
   if (parts.every(({ end }) => end === 0) || parts.some(isInBody)) return mergeBody(texts)
   const fence = (name: 'open' | 'close') =>
-    changed(mapThree(parts, (each) => each[name])) || committed[name] || ours[name]
+    pickChanged(mapThree(parts, (each) => each[name])) || committed[name] || ours[name]
   const open = fence('open')
-  const keys = checked(mapThree(parts, ({ entries }) => entries))
+  const keys = mergeAndValidate(mapThree(parts, ({ entries }) => entries))
   const body = mergeBody(mapThree(parts, (each) => each.body))
   const isRemoved = keys.text === '' && (committed.end === 0 || ours.end === 0)
   let matter = isRemoved ? '' : open + keys.text + fence('close')
   if (body.text !== '' && /[^\r\n]$/.test(matter)) matter += open.replace(/^[^\r\n]*/, '')
   const conflicts = [
-    ...keys.conflicts.map((each) => ({ ...each, merged: shifted(each.merged, open.length) })),
+    ...keys.conflicts.map((each) => ({ ...each, merged: shiftSpan(each.merged, open.length) })),
     ...body.conflicts.map((each) => ({
-      base: shifted(each.base, base.end),
-      committed: shifted(each.committed, committed.end),
-      ours: shifted(each.ours, ours.end),
-      merged: shifted(each.merged, matter.length),
+      base: shiftSpan(each.base, base.end),
+      committed: shiftSpan(each.committed, committed.end),
+      ours: shiftSpan(each.ours, ours.end),
+      merged: shiftSpan(each.merged, matter.length),
     })),
   ]
   return { text: matter + body.text, conflicts }
 }
 
 /** The last check: if the merged keys are not valid YAML though each side's are, the later front matter stands. */
-function checked(entries: Three<readonly Entry[]>): MergedText {
+function mergeAndValidate(entries: Three<readonly Entry[]>): MergedText {
   const merged = mergeEntries(entries)
   const texts = mapThree(entries, (all) => all.map(({ text }) => text))
   const [, ...sides] = texts
@@ -70,7 +70,7 @@ function checked(entries: Three<readonly Entry[]>): MergedText {
   return { text, conflicts: [{ base, committed, ours, merged: spanOf(0, text) }] }
 }
 
-function shifted({ from, to }: Span, by: number): Span {
+function shiftSpan({ from, to }: Span, by: number): Span {
   return { from: from + by, to: to + by }
 }
 
@@ -189,7 +189,7 @@ function spanOf(from: number, text = ''): Span {
 function mergeEntry(entries: Three<Entry | undefined>): { text: string; isConflict: boolean } {
   const [base, committed, ours] = entries
   const texts = mapThree(entries, (each) => each?.text ?? '')
-  if (new Set(texts).size < 3) return { text: changed(texts), isConflict: false }
+  if (new Set(texts).size < 3) return { text: pickChanged(texts), isConflict: false }
   // An edit wins over a deletion.
   if (committed === undefined || ours === undefined)
     return { text: texts[1] + texts[2], isConflict: false }
@@ -198,10 +198,10 @@ function mergeEntry(entries: Three<Entry | undefined>): { text: string; isConfli
   const isOneSided =
     committed.text === ours.text || (base !== undefined && new Set(values).size < 3)
   const value = isOneSided
-    ? { text: changed(values), conflicts: [] }
+    ? { text: pickChanged(values), conflicts: [] }
     : (mergeLists(values, ours.key) ?? mergeMappings(values))
   const isConflict = value === null || value.conflicts.length > 0 || new Set(keys).size === 3
-  return { text: changed(keys).replace(/\n+$/, '') + (value?.text ?? values[2]), isConflict }
+  return { text: pickChanged(keys).replace(/\n+$/, '') + (value?.text ?? values[2]), isConflict }
 }
 
 function mergeMappings(values: Three<string>): MergedText | null {

@@ -6,7 +6,7 @@ import type { MergedText } from './merged-text.ts'
 import { idsOf } from './structures/ids.ts'
 import { orderOf } from './structures/order.ts'
 import { pairsOf } from './structures/pairing.ts'
-import { changed, mapThree, type Three } from './three.ts'
+import { mapThree, pickChanged, type Three } from './three.ts'
 
 interface List {
   readonly style: 'flow' | 'block' | 'commas' | 'scalar'
@@ -94,7 +94,7 @@ export function mergeLists(values: Three<string>, key: string): MergedText | nul
     const versions = mapThree(sides, (each) => each.get(name))
     return versions[0] !== undefined && versions.includes(undefined)
       ? []
-      : (changed(versions) ?? [])
+      : (pickChanged(versions) ?? [])
   })
   if (form.style === 'block') {
     const text = form.head + sources.map((each) => form.lead + each).join('') + form.tail

@@ -6,7 +6,7 @@ import { type TextVersions, textOfRange } from './fragments.ts'
 import { isListed } from './segments.ts'
 
 /** The lines that one side reworded and the other side left unchanged. Ticking a checkbox is no rewording. */
-export function rewordedBy(
+export function findRewordedBy(
   versions: TextVersions,
   side: 'committed' | 'ours',
   blocks: readonly Block[],

@@ -14,7 +14,7 @@ interface Replaced {
   backwards(span: Span): Span
 }
 
-export function replaced(text: string, replacements: readonly Replacement[]): Replaced {
+export function applyReplacements(text: string, replacements: readonly Replacement[]): Replaced {
   const sorted = replacements.toSorted((a, b) => a.from - b.from)
   const parts = sorted.map((each, at) => text.slice(sorted[at - 1]?.to ?? 0, each.from) + each.text)
   const growthOf = (each: Replacement) => each.text.length - (each.to - each.from)

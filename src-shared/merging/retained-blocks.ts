@@ -12,13 +12,13 @@ export function retainedBlocks(
   blocks: readonly Block[],
 ): ReadonlySet<number> {
   return new Set([
-    ...retainedFor('ours', 'committed', versions, blocks),
-    ...retainedFor('committed', 'ours', versions, blocks),
+    ...findBlocksToRetain('ours', 'committed', versions, blocks),
+    ...findBlocksToRetain('committed', 'ours', versions, blocks),
   ])
 }
 
 /** The blocks that `deleter` deleted and that the edits of `editor` need. */
-function retainedFor(
+function findBlocksToRetain(
   editor: Side,
   deleter: Side,
   versions: TextVersions,

@@ -36,7 +36,10 @@ export function withoutStrays(
     const matched = countsOf(group.flatMap(({ words }) => words))
     const all = group.reduce((sum, { letters }) => sum + letters, 0)
     const alone = group.map((both) => {
-      const held = heldBy(parts[side === 'segment' ? both.other : both.segment] as Segment, matched)
+      const held = matchedWordsIn(
+        parts[side === 'segment' ? both.other : both.segment] as Segment,
+        matched,
+      )
       return { ...both, ...held, isWhole: 2 * (held.letters - both.letters) > all - both.letters }
     })
     const best = alone.reduce((one, next) => (next.letters > one.letters ? next : one))
@@ -45,7 +48,7 @@ export function withoutStrays(
 }
 
 /** The matched words that the segment has, each at most as often as it was matched. */
-function heldBy(
+function matchedWordsIn(
   segment: Segment,
   matched: ReadonlyMap<string, number>,
 ): Pick<SharedWords, 'letters' | 'words'> {

@@ -15,13 +15,13 @@ export function mapThree<T, U>(
 }
 
 /** The version that differs from the base; ours if both do. */
-export function changed<T>([base, committed, ours]: Three<T>): T {
+export function pickChanged<T>([base, committed, ours]: Three<T>): T {
   return ours === base ? committed : ours
 }
 
-/** Like `changed`, but a side whose value is undefined counts as unchanged. */
-export function changedOrKept<T>([base, committed, ours]: Three<T | undefined>): T | undefined {
-  return changed([base, committed ?? base, ours ?? base])
+/** Like `pickChanged`, but a side whose value is undefined counts as unchanged. */
+export function pickChangedOrKept<T>([base, committed, ours]: Three<T | undefined>): T | undefined {
+  return pickChanged([base, committed ?? base, ours ?? base])
 }
 
 /** Whether both sides changed the value, and differently. */

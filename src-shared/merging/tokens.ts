@@ -111,7 +111,7 @@ export function endsSentence(text: string): boolean {
  * `longer`, if it begins with the words of `shorter`; else null. Final punctuation that only `shorter` has moves to its end. A
  * question or exclamation mark never gives way to another sign.
  */
-export function extended(
+export function mergeExtension(
   shorter: readonly Token[],
   longer: readonly Token[],
 ): readonly Token[] | null {

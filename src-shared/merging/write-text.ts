@@ -13,7 +13,7 @@ import type { MergeConflict, MergedText } from './merged-text.ts'
 import { numbering } from './numbering.ts'
 import type { Segment } from './segments.ts'
 
-export function written(versions: TextVersions, stretches: readonly Stretch[]): MergedText {
+export function writeText(versions: TextVersions, stretches: readonly Stretch[]): MergedText {
   const before: Fragment[] = []
   const conflicts: MergeConflict[] = []
   const numbered = numbering()

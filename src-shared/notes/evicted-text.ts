@@ -125,7 +125,7 @@ export const shared = {
 }
 
 /** The note with the evicted fields of a stored copy; null if the copy is of another version. */
-export function loadedFrom(note: EvictedNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
+export function loadFromCopy(note: EvictedNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
   const { body, recent, chain } = copy
   const isSame = chain === note.chain && recent.length === note.recent.length
   if (!isSame) return null

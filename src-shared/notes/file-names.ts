@@ -78,10 +78,10 @@ export function avoidReservedName(name: string): string {
 
 /** Changes an attachment's path as far as needed to be valid on every system. Keeps the extension. */
 export function portablePath(path: string): string {
-  const changed = (part: string) => part.split('/').map(portableName).join('/')
-  if (changed(path) === path) return path
+  const makePortable = (part: string) => part.split('/').map(portableName).join('/')
+  if (makePortable(path) === path) return path
   const [ending = ''] = /(?<=[^/])\.\w+$/.exec(path) ?? []
-  return changed(path.slice(0, path.length - ending.length)) + ending
+  return makePortable(path.slice(0, path.length - ending.length)) + ending
 }
 
 /** Changes a file or folder name as far as needed to be valid on every system. */

@@ -11,7 +11,7 @@ export const tooLong = message('import.too-long', 'It is larger than {max}.', {
 })
 
 /** Validates a path, and removes `./` and doubled slashes. */
-export function checkedName(path: string): Outcome<string, Message> {
+export function normalizePath(path: string): Outcome<string, Message> {
   const error = validatePath(path)
   if (error !== null) return fail(error)
   const names = path.split('/').filter((name) => name !== '' && name !== '.')

@@ -154,10 +154,10 @@ const wordEdge = `(?:(?<!${spacedLetter})|(?!${spacedLetter}))`
 
 /** One for each alternative in the value. A value matches by whole words, so that `done` does not find `undone`. */
 function propertyConditions(property: string, values: string): Condition[] {
-  const unquoted = (text: string): string => text.replaceAll('"', '').trim()
-  const key = unquoted(property).toLowerCase()
+  const unquote = (text: string): string => text.replaceAll('"', '').trim()
+  const key = unquote(property).toLowerCase()
   return (/^\s*"[^"]*"\s*$/.test(values) ? [values] : values.split(' OR ')).map((written) => {
-    const term = unquoted(written)
+    const term = unquote(written)
     const [, side, equals, bound] = /^([<>])(=?)\s*(-?\d[\d.-]*)$/.exec(written.trim()) ?? []
     if (written.trim() === 'null') return { isPositive: true, kind: 'empty', key }
     if (bound !== undefined)

@@ -84,14 +84,14 @@ export function isUnderTag(tag: string, parent: string): boolean {
 
 export function isInNotebook(notebook: string | null, within: string): boolean {
   if (notebook === null) return false
-  return isSameName(notebook, within) || folded(notebook).startsWith(`${folded(within)}/`)
+  return isSameName(notebook, within) || foldName(notebook).startsWith(`${foldName(within)}/`)
 }
 
 /** Ignores case and Unicode normalization. */
 export function isSameName(one: string, other: string): boolean {
-  return one === other || folded(one) === folded(other)
+  return one === other || foldName(one) === foldName(other)
 }
 
-export function folded(name: string): string {
+export function foldName(name: string): string {
   return name.normalize('NFC').toLowerCase()
 }

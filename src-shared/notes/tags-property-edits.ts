@@ -4,7 +4,7 @@
  * Invariant: afterwards the property holds exactly the wanted tags and is as valid YAML as before. Other keys, comments, line ends,
  * the items of a list that stay, and the text below keep their bytes. A text without the property does not change.
  */
-import { folded } from '../base/fold.ts'
+import { foldCase } from '../base/fold.ts'
 import type { Edit } from '../markdown/edits.ts'
 import type { Span } from '../markdown/span.ts'
 import {
@@ -24,9 +24,9 @@ export function tagsPropertyEdits(
   const taken = new Set(
     propertyTagsOf(text)
       .filter((tag) => renamed(tag) === tag)
-      .map(folded),
+      .map(foldCase),
   )
-  const isNew = (tag: string) => taken.size < taken.add(folded(tag)).size
+  const isNew = (tag: string) => taken.size < taken.add(foldCase(tag)).size
   const nameFor = ({ name }: TagItem): string | null => {
     const next = name === '' ? name : renamed(name)
     return next === name || (next !== null && isNew(next)) ? next : null

@@ -90,7 +90,7 @@ export class TextMemo {
   /** How the plain text differs from the source, packed. */
   markup(text: string, parse: Parse = parseMarkdown): string {
     this.#use(text)
-    this.#markup ??= this.#storedMarkup() ?? packed(disjointEdits(markupOf(text, parse)))
+    this.#markup ??= this.#storedMarkup() ?? packEdits(disjointEdits(markupOf(text, parse)))
     return this.#markup
   }
 
@@ -126,7 +126,7 @@ export class TextMemo {
 const unitMax = 0xffff
 
 /** A few bytes for each edit: three units for the lengths that are kept, dropped and inserted, then the insertion. */
-function packed(edits: readonly Edit[]): string {
+function packEdits(edits: readonly Edit[]): string {
   const parts: string[] = []
   let at = 0
   for (const { from, to, insert } of edits) {

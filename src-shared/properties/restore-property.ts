@@ -7,7 +7,11 @@ import type { Restore } from './property-change.ts'
  * The front matter with the property's former lines. Null: the property is no longer as the change left it, or its lines would
  * affect the others.
  */
-export function restored(source: string, name: string, { before, after }: Restore): string | null {
+export function restorePropertyLines(
+  source: string,
+  name: string,
+  { before, after }: Restore,
+): string | null {
   const whole = source === after ? before : withLinesOf(before, after, source, name)
   if (whole === null) return null
   const matter = frontMatterOf(whole)

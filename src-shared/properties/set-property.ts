@@ -5,8 +5,8 @@
  * comments outside the value and the text below keep their bytes. Otherwise the change is rejected. The undo gives back the bytes.
  */
 
+import { foldCase } from '../base/fold.ts'
 import { lineBreakOf } from '../base/line-break.ts'
-import { folded } from '../base/fold.ts'
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
 import {
@@ -33,7 +33,7 @@ import {
 } from './property-edits.ts'
 import type { PropertyError } from './property-errors.ts'
 import { type Properties, type Property, readProperties, type Scalar } from './property-model.ts'
-import { keepsOthers, restored } from './restore-property.ts'
+import { keepsOthers, restorePropertyLines } from './restore-property.ts'
 
 export interface PropertySet {
   readonly text: string
@@ -57,9 +57,9 @@ export function setProperty(
     const set = setProperty(text.slice(1), name, change)
     return set.ok ? ok({ ...set.value, text: bom + set.value.text }) : set
   }
-  const set = changed(text, name, change)
+  const set = applyChange(text, name, change)
   if (!set.ok || set.value.text === text) return set
-  const back = changed(set.value.text, name, set.value.undo)
+  const back = applyChange(set.value.text, name, set.value.undo)
   if (back.ok && back.value.text === text) return set
   const restore = { before: matterOf(text), after: matterOf(set.value.text) }
   return ok({ ...set.value, undo: { ...set.value.undo, restore } })
@@ -92,7 +92,7 @@ function propertyNamed(list: readonly Property[], name: string): Property | unde
 }
 
 /** Its undo gives back the value. */
-function changed(
+function applyChange(
   text: string,
   name: string,
   change: PropertyChange,
@@ -109,7 +109,7 @@ function changed(
   if (old?.value.kind === 'other') return fail('nested')
   let undo: PropertyChange = old ? { kind: 'set', value: valueIn(old) } : { kind: 'remove' }
   if (change.restore !== undefined) {
-    const source = restored(before, ownName, change.restore)
+    const source = restorePropertyLines(before, ownName, change.restore)
     if (source !== null && matterOf(source + body) === source)
       return ok({ text: source + body, undo })
   }
@@ -306,8 +306,8 @@ function changeItems(draft: Draft, change: ItemsChange): ItemsChange {
 function changeTags(draft: Draft, change: ItemsChange): ItemsChange | null {
   const bare = (tags: readonly string[]) => tags.map((tag) => tag.replace(/^#/, '')).filter(Boolean)
   const without = (tags: readonly string[], others: readonly string[]) => {
-    const names = new Set(others.map(folded))
-    return tags.filter((tag) => !names.has(folded(tag)))
+    const names = new Set(others.map(foldCase))
+    return tags.filter((tag) => !names.has(foldCase(tag)))
   }
   const add = bare(change.add)
   const before = propertyTagsOf(draft.source)
@@ -317,8 +317,8 @@ function changeTags(draft: Draft, change: ItemsChange): ItemsChange | null {
   const value = draft.property?.value
   // A cell shows `tags: a, b` as one item.
   const isWhole = value?.kind === 'scalar' && change.remove.includes(value.scalar.text)
-  const gone = new Set(without(isWhole ? before : bare(change.remove), add).map(folded))
-  draft.apply(tagsPropertyEdits(draft.source, (tag) => (gone.has(folded(tag)) ? null : tag), add))
+  const gone = new Set(without(isWhole ? before : bare(change.remove), add).map(foldCase))
+  draft.apply(tagsPropertyEdits(draft.source, (tag) => (gone.has(foldCase(tag)) ? null : tag), add))
   const after = propertyTagsOf(draft.source)
   if (without(add, after).length > 0) draft.error ??= 'unwritable'
   return { kind: 'items', add: without(before, after), remove: without(after, before) }

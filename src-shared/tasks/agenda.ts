@@ -2,7 +2,7 @@
 import { addDays, daysBetween } from '../time/local-time.ts'
 import { regularTimesOf, type TaskTimes } from './due.ts'
 import { fieldsIn } from './fields.ts'
-import { replanned, rescheduled, type Schedule, type ScheduleChange } from './schedule.ts'
+import { replanLine, rescheduleLine, type Schedule, type ScheduleChange } from './schedule.ts'
 
 interface AgendaTask extends TaskTimes {
   readonly scheduled: string | null
@@ -19,12 +19,12 @@ export function agendaScheduleOf(task: AgendaTask): Schedule {
   return due === null || isPostponed ? reminder : { day, time: dueTime, rule }
 }
 
-/** Like `rescheduled`, for the day of `agendaScheduleOf`. */
-export function rescheduledInAgenda(line: string, change: ScheduleChange): string {
+/** Like `rescheduleLine`, for the day of `agendaScheduleOf`. */
+export function rescheduleInAgenda(line: string, change: ScheduleChange): string {
   const fields = fieldsIn(line)
   const times = regularTimesOf(fields)
-  if (times.due === null && fields.scheduled !== null) return replanned(line, 'scheduled', change)
+  if (times.due === null && fields.scheduled !== null) return replanLine(line, 'scheduled', change)
   const { day } = agendaScheduleOf({ ...times, scheduled: null, rule: fields.rule?.text ?? null })
-  if (!change.day || day === null || times.due === null) return rescheduled(line, change)
-  return rescheduled(line, { ...change, day: addDays(times.due, daysBetween(day, change.day)) })
+  if (!change.day || day === null || times.due === null) return rescheduleLine(line, change)
+  return rescheduleLine(line, { ...change, day: addDays(times.due, daysBetween(day, change.day)) })
 }

@@ -6,7 +6,7 @@ import { daysBetween } from '../time/local-time.ts'
 import { regularTimesOf } from './due.ts'
 import { fieldsIn, referenceOf, without, wordsIn } from './fields.ts'
 import { isOpen, statusOf, taskLineOf } from './line.ts'
-import { editBetween, replaced, shifted, withField } from './writing.ts'
+import { editBetween, replaceSpan, shiftDates, withField } from './writing.ts'
 
 export interface Calendar {
   readonly today: string
@@ -49,7 +49,7 @@ export function checkEdits(text: string, box: Span, isDone: boolean, calendar: C
   if (isMoved && !isThere && onCompletion?.text.toLowerCase() === 'delete')
     return [{ ...box, insert: ' ' }, ...rewrite(blockId ? `${next} ^${blockId.text}` : next)]
   const { today } = calendar
-  const dated = done ? replaced(body, done.value, today) : withField(body, 'completion', today)
+  const dated = done ? replaceSpan(body, done.value, today) : withField(body, 'completion', today)
   return [...(isThere ? [] : [itemAbove(text, line, box, next)]), tick, ...rewrite(dated)]
 }
 
@@ -60,7 +60,7 @@ export function nextOccurrence(body: string, { today, nextDay }: Calendar): stri
   const day = fields.rule && nextDay(fields.rule.text, reference, today)
   if (day === null) return null
   const { due, scheduled, start, alarm } = fields
-  const moved = shifted(body, [due, scheduled, start, alarm], daysBetween(reference ?? day, day))
+  const moved = shiftDates(body, [due, scheduled, start, alarm], daysBetween(reference ?? day, day))
   const { snooze, created, done, cancelled, id, dependsOn, blockId } = fields
   return without(moved, [snooze, created, done, cancelled, id, dependsOn, blockId]).trimEnd()
 }

@@ -50,7 +50,7 @@ const gap = `${space}{0,4}`
 const day = String.raw`\d{4}-\d\d-\d\d(?!\d)`
 
 /** A field with a sign, as Obsidian's plug-in Tasks writes it, or with a name, as Dataview does. */
-function spelled(signs: string, name: string, value: string): RegExp {
+function fieldPattern(signs: string, name: string, value: string): RegExp {
   const lead = String.raw`[${signs}]\uFE0F?|(?<bracket>[[(])${gap}${name}::`
   return new RegExp(`(?:${lead})${gap}(?<value>${value})`, 'diu')
 }
@@ -64,22 +64,22 @@ const patterns = {
   enclosedDue: new RegExp(String.raw`(?<bracket>\()due:{0,2}${gap}(?<value>${day})`, 'diu'),
   alarm: new RegExp(String.raw`⏰\uFE0F?${gap}(?=\d)(?<value>${day}|)`, 'du'),
   snooze: new RegExp(String.raw`💤\uFE0F?${gap}(?<value>${day})(?= \d\d:\d\d)`, 'du'),
-  scheduled: spelled('⏳⌛', 'scheduled', day),
-  start: spelled('🛫', 'start', day),
-  created: spelled('➕', 'created', day),
-  done: spelled('✅', 'completion', day),
-  cancelled: spelled('❌', 'cancelled', day),
+  scheduled: fieldPattern('⏳⌛', 'scheduled', day),
+  start: fieldPattern('🛫', 'start', day),
+  created: fieldPattern('➕', 'created', day),
+  done: fieldPattern('✅', 'completion', day),
+  cancelled: fieldPattern('❌', 'cancelled', day),
   prioritySign: /(?<value>[🔺⏫🔼🔽⏬]\uFE0F?)/du,
-  priorityName: spelled('', 'priority', String.raw`(?:highest|high|medium|lowest|low)\b`),
+  priorityName: fieldPattern('', 'priority', String.raw`(?:highest|high|medium|lowest|low)\b`),
   // More than the plug-in allows, so that `every Monday & Friday` is not taken for `every Monday`.
-  rule: spelled(
+  rule: fieldPattern(
     '🔁',
     'repeat',
     String.raw`(?:(?!\bdue:|https?:)[\p{L}\p{N}\p{Zs}\t,.:;!&/+–-])+(?<=[\p{L}\p{N}])`,
   ),
-  onCompletion: spelled('🏁', 'onCompletion', String.raw`(?:keep|delete)\b`),
-  id: spelled('🆔', 'id', String.raw`[\w-]+`),
-  dependsOn: spelled('⛔', 'dependsOn', String.raw`[\w-]+(?: ?, ?[\w-]+)*`),
+  onCompletion: fieldPattern('🏁', 'onCompletion', String.raw`(?:keep|delete)\b`),
+  id: fieldPattern('🆔', 'id', String.raw`[\w-]+`),
+  dependsOn: fieldPattern('⛔', 'dependsOn', String.raw`[\w-]+(?: ?, ?[\w-]+)*`),
   blockId: /(?<=\s)\^(?<value>[a-z\d-]+)(?=\s*$)/di,
 }
 

@@ -2,7 +2,7 @@
 import { daysBetween } from '../time/local-time.ts'
 import { regularTimesOf } from './due.ts'
 import { fieldsIn, referenceOf, type TaskFields, type TimeField, without } from './fields.ts'
-import { replaced, shifted, withField, withReminder } from './writing.ts'
+import { replaceSpan, shiftDates, withField, withReminder } from './writing.ts'
 
 export interface Schedule {
   /** The due date, as YYYY-MM-DD. */
@@ -29,7 +29,7 @@ export function scheduleOf(line: string): Schedule {
 }
 
 /** A time needs a day, and goes with it. Setting either ends a snooze. */
-export function rescheduled(line: string, { day, time, rule }: ScheduleChange): string {
+export function rescheduleLine(line: string, { day, time, rule }: ScheduleChange): string {
   const keepsSnooze = day === undefined && time === undefined
   let result = keepsSnooze ? line : without(line, [fieldsIn(line).snooze])
   if (day !== undefined) result = withDay(result, day)
@@ -44,19 +44,19 @@ export function isLeading(fields: TaskFields, name: PlannedField): boolean {
   return regularTimesOf(fields).due === null && fields[name] === (fields.scheduled ?? fields.start)
 }
 
-/** Like `rescheduled`, for the scheduled or the start date. */
-export function replanned(
+/** Like `rescheduleLine`, for the scheduled or the start date. */
+export function replanLine(
   line: string,
   name: PlannedField,
   { day, ...rest }: ScheduleChange,
 ): string {
-  const result = rescheduled(line, rest)
+  const result = rescheduleLine(line, rest)
   const fields = fieldsIn(result)
   const field = fields[name]
   if (field === null || day === undefined) return result
   const snooze = isLeading(fields, name) ? fields.snooze : null
   if (day === null) return without(result, [field, snooze])
-  return without(shifted(result, [field], daysBetween(field.date, day)), [snooze])
+  return without(shiftDates(result, [field], daysBetween(field.date, day)), [snooze])
 }
 
 function withDay(line: string, day: string | null): string {
@@ -66,7 +66,7 @@ function withDay(line: string, day: string | null): string {
   if (before === null) return day === null ? line : withField(line, 'due', day)
   // A second date would count from now on.
   if (day === null) return withDay(without(line, [due, alarm]), null)
-  return shifted(line, [due, alarm], daysBetween(before, day))
+  return shiftDates(line, [due, alarm], daysBetween(before, day))
 }
 
 function withTime(line: string, time: string | null): string {
@@ -78,14 +78,18 @@ function withTime(line: string, time: string | null): string {
     // A time behind one of the plug-in's dates would hide all fields from it.
     const isOurs = due !== null && /^\(?due(?!::)/i.test(line.slice(due.from))
     return isOurs
-      ? replaced(line, due.value, `${due.date} ${time}`)
+      ? replaceSpan(line, due.value, `${due.date} ${time}`)
       : withReminder(line, `⏰ ${time}`)
   }
   if (time !== null)
-    return replaced(line, holder.value, written(holder, holder.date, rangeFrom(time, holder)))
+    return replaceSpan(
+      line,
+      holder.value,
+      formatFieldValue(holder, holder.date, rangeFrom(time, holder)),
+    )
   const holdsDay = holder === (fields.due ?? fields.alarm)
   const rest =
-    holdsDay && holder.date ? replaced(line, holder.value, holder.date) : without(line, [holder])
+    holdsDay && holder.date ? replaceSpan(line, holder.value, holder.date) : without(line, [holder])
   return withTime(rest, null)
 }
 
@@ -97,7 +101,7 @@ function rangeFrom(start: string, { time, endTime }: TimeField): string {
   return `${start}-${end.toISOString().slice(11, 16)}`
 }
 
-function written(field: TimeField, date: string | null, time: string): string {
+function formatFieldValue(field: TimeField, date: string | null, time: string): string {
   const hasT = /\dT\d/.test(field.text) && field.endTime === null
   return date === null ? time : `${date}${hasT ? 'T' : ' '}${time}`
 }
@@ -105,20 +109,20 @@ function written(field: TimeField, date: string | null, time: string): string {
 function withRule(line: string, text: string | null): string {
   const { rule } = fieldsIn(line)
   if (text === null) return without(line, [rule])
-  return rule === null ? withField(line, 'repeat', text) : replaced(line, rule.value, text)
+  return rule === null ? withField(line, 'repeat', text) : replaceSpan(line, rule.value, text)
 }
 
 /** Makes the line remind at `until`, as YYYY-MM-DDTHH:mm. A due date changes only if the time is its own. Null: it has no reminder. */
-export function postponed(line: string, until: string): string | null {
+export function postponeLine(line: string, until: string): string | null {
   const fields = fieldsIn(line)
   const field = fields.alarm ?? fields.due
   const { remindAt } = regularTimesOf(fields)
   if (field === null || remindAt === null) return null
   const [day = '', time = ''] = until.split('T')
-  if (fields.snooze !== null) return postponed(without(line, [fields.snooze]), until)
+  if (fields.snooze !== null) return postponeLine(without(line, [fields.snooze]), until)
   if (fields.rule !== null) return until > remindAt ? withReminder(line, `💤 ${day} ${time}`) : line
   // The range stays whole. Of two alarms, the first counts.
   if (field.endTime !== null) return withReminder(line, `⏰ ${day} ${time}`)
   const needsDate = field.date !== null || day !== referenceOf(fields)
-  return replaced(line, field.value, written(field, needsDate ? day : null, time))
+  return replaceSpan(line, field.value, formatFieldValue(field, needsDate ? day : null, time))
 }

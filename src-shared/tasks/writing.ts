@@ -4,11 +4,11 @@ import type { Span } from '../markdown/span.ts'
 import { addDays } from '../time/local-time.ts'
 import { fieldsIn, type TimeField } from './fields.ts'
 
-export function replaced(line: string, { from, to }: Span, insert: string): string {
+export function replaceSpan(line: string, { from, to }: Span, insert: string): string {
   return line.slice(0, from) + insert + line.slice(to)
 }
 
-function inserted(line: string, at: number, field: string): string {
+function insertField(line: string, at: number, field: string): string {
   const before = line.slice(0, at).trimEnd()
   const after = line.slice(before.length)
   return `${before}${before === '' ? '' : ' '}${field}${/^\S/.test(after) ? ' ' : ''}${after}`
@@ -24,22 +24,26 @@ export function withField(line: string, name: keyof typeof signs, value: string)
   const field = isNamed ? `[${name}:: ${value}]` : `${signs[name]} ${value}`
   const dates = name === 'repeat' ? [start, scheduled, due] : []
   const starts = [...dates, done, blockId].map((next) => next?.from ?? line.length)
-  return inserted(line, Math.min(...starts), field)
+  return insertField(line, Math.min(...starts), field)
 }
 
 /** Adds an alarm or a snooze. To the plug-in these are words, so they go before its fields. */
 export function withReminder(line: string, field: string): string {
   const starts = Object.values(fieldsIn(line)).map((next) => next?.from ?? line.length)
-  return inserted(line, Math.min(...starts), field)
+  return insertField(line, Math.min(...starts), field)
 }
 
 /** The line keeps its length, so its spans stay valid. */
-export function shifted(line: string, fields: readonly (TimeField | null)[], days: number): string {
+export function shiftDates(
+  line: string,
+  fields: readonly (TimeField | null)[],
+  days: number,
+): string {
   let result = line
   for (const field of fields) {
     if (!field?.date) continue
     const { from } = field.value
-    result = replaced(result, { from, to: from + field.date.length }, addDays(field.date, days))
+    result = replaceSpan(result, { from, to: from + field.date.length }, addDays(field.date, days))
   }
   return result
 }

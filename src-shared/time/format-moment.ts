@@ -34,8 +34,8 @@ export function formatToken(date: ZonedTime, token: string, weeks: WeekRule): st
   const { ms } = date
   const { length } = token
   const at = new Date(ms)
-  const padded = (number: number, digits = length) => String(number).padStart(digits, '0')
-  const year = (number: number) => padded(length === 2 ? number % 100 : number)
+  const pad = (number: number, digits = length) => String(number).padStart(digits, '0')
+  const year = (number: number) => pad(length === 2 ? number % 100 : number)
   const name = (whole = '') => (length === 4 ? whole : whole.slice(0, length))
   switch (token.charAt(0)) {
     case 'Y':
@@ -47,9 +47,9 @@ export function formatToken(date: ZonedTime, token: string, weeks: WeekRule): st
     case 'Q':
       return String(Math.floor(at.getUTCMonth() / 3) + 1)
     case 'M':
-      return length > 2 ? name(monthNames[at.getUTCMonth()]) : padded(at.getUTCMonth() + 1)
+      return length > 2 ? name(monthNames[at.getUTCMonth()]) : pad(at.getUTCMonth() + 1)
     case 'D':
-      return length > 2 ? padded(dayOfYear(ms), length === 3 ? 1 : 3) : padded(at.getUTCDate())
+      return length > 2 ? pad(dayOfYear(ms), length === 3 ? 1 : 3) : pad(at.getUTCDate())
     case 'd':
       return length > 1 ? name(weekdayNames[at.getUTCDay()]) : String(at.getUTCDay())
     case 'e':
@@ -57,29 +57,29 @@ export function formatToken(date: ZonedTime, token: string, weeks: WeekRule): st
     case 'E':
       return String(at.getUTCDay() || 7)
     case 'w':
-      return padded(weekOf(ms, weeks).week)
+      return pad(weekOf(ms, weeks).week)
     case 'W':
-      return padded(weekOf(ms, isoWeeks).week)
+      return pad(weekOf(ms, isoWeeks).week)
     case 'g':
       return year(weekOf(ms, weeks).year)
     case 'G':
       return year(weekOf(ms, isoWeeks).year)
     case 'H':
-      return padded(at.getUTCHours())
+      return pad(at.getUTCHours())
     case 'h':
-      return padded(at.getUTCHours() % 12 || 12)
+      return pad(at.getUTCHours() % 12 || 12)
     case 'k':
-      return padded(at.getUTCHours() || 24)
+      return pad(at.getUTCHours() || 24)
     case 'A':
       return at.getUTCHours() < 12 ? 'AM' : 'PM'
     case 'a':
       return at.getUTCHours() < 12 ? 'am' : 'pm'
     case 'm':
-      return padded(at.getUTCMinutes())
+      return pad(at.getUTCMinutes())
     case 's':
-      return padded(at.getUTCSeconds())
+      return pad(at.getUTCSeconds())
     case 'S':
-      return padded(at.getUTCMilliseconds(), 3).padEnd(length, '0').slice(0, length)
+      return pad(at.getUTCMilliseconds(), 3).padEnd(length, '0').slice(0, length)
     case 'X':
       return String(Math.floor(date.epoch() / 1_000))
     case 'x':

@@ -39,7 +39,7 @@ export function partsOfFormat(format: string): readonly FormatPart[] {
 }
 
 /** With the parts of each shorthand in its place. */
-export function expandedParts(format: string): readonly FormatPart[] {
+export function expandFormat(format: string): readonly FormatPart[] {
   return partsOfFormat(format).flatMap((each) => {
     const shorthand = each.isToken ? shorthands[each.text] : undefined
     return shorthand === undefined ? each : partsOfFormat(shorthand)

@@ -3,7 +3,7 @@
  * time in ms, as if it were UTC.
  */
 import { dayMs } from './local-time.ts'
-import { expandedParts, type FormatPart, monthNames, weekdayNames } from './moment-tokens.ts'
+import { expandFormat, type FormatPart, monthNames, weekdayNames } from './moment-tokens.ts'
 import {
   isoWeeks,
   midnightOf,
@@ -139,7 +139,7 @@ export function parseMoment(
   now: number,
   weeks: WeekRule = sundayWeeks,
 ): number | null {
-  const units = readUnits(text, expandedParts(format), weeks)
+  const units = readUnits(text, expandFormat(format), weeks)
   if (units === null) return null
   if (units.epoch !== undefined) return wallClockAt(units.epoch)
   const { hour = 0, halfDay, minute = 0, second = 0, ms = 0, offsetMinutes } = units

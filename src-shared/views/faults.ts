@@ -59,7 +59,7 @@ export function attempt<T>(run: () => T): T | Fault {
 /** How much of a user's text a message repeats. */
 const quotedLengthMax = 60
 
-export function shortened(text: string): string {
+export function shorten(text: string): string {
   return text.length > quotedLengthMax ? `${text.slice(0, quotedLengthMax)}…` : text
 }
 
@@ -80,6 +80,6 @@ export function wrongType(expected: string, actual: string): Fault {
 }
 
 export function unreadable(text: string, type: string): Fault {
-  const params = { text: shortened(text), type }
+  const params = { text: shorten(text), type }
   return new Fault('value', message('view.unreadable', '“{text}” isn’t a valid {type}.', params))
 }

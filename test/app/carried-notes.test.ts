@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterEach, expect, onTestFinished, test } from 'vitest'
 import { checkUp } from '../../src-main/app/doctor/inspect.ts'
-import { salvaged } from '../../src-main/app/doctor/salvage.ts'
+import { salvageNotes } from '../../src-main/app/doctor/salvage.ts'
 import { listTasks } from '../../src-main/features/tasks/tasks.ts'
 import { NodeDisk } from '../../src-main/storage/host/node-disk.ts'
 import { carriedPair, packed, route, saved, settledNotes } from './support/carried.ts'
@@ -63,7 +63,7 @@ test('the doctor counts carried edits and reports their loss, and a salvage expo
   onTestFinished(() => disk.close())
   const examined = async () => JSON.stringify(await checkUp(disk))
   expect(await examined()).toContain('Not synced yet: 5 edits in 2 notes.')
-  const { notes } = await salvaged(disk)
+  const { notes } = await salvageNotes(disk)
   expect(notes.map(({ body }) => body).sort()).toEqual([packed, `${route}Camp\n`])
   await rm(join(ofDesktop.dir, 'outbox'), { recursive: true })
   expect(await examined()).toMatch(/"damaged".*5 /)

@@ -74,7 +74,7 @@ async function built(count: number) {
   const ports = { notes, clock: systemClock, offload: noOffload }
   const index = new LinkIndex({ ...ports, retagged: () => undefined, failed: console.error })
   const before = heapMiB()
-  const namesCpuMs = await cpuMs(() => index.named())
+  const namesCpuMs = await cpuMs(() => index.waitForNames())
   const linksCpuMs = await cpuMs(() => index.read())
   const indexMiB = rounded(heapMiB() - before)
   index.close()

@@ -55,7 +55,7 @@ test('a guest’s edits and attachments are committed by members of 7250330', as
   context.onTestFinished(() => guest.close())
   expect(await host.guests.admit(guest.id, 'Phone')).toBe(true)
   const socketTo = (listener) => ({
-    send: (message) => setImmediate(() => listener().received(message)),
+    send: (message) => setImmediate(() => listener().receive(message)),
     close: () => setImmediate(() => listener().close()),
   })
   const hostEnd = host.guests.connect(

@@ -114,7 +114,7 @@ export class Links implements MemberNetwork {
   lost(id: DeviceId): void {
     if (!this.#lastReceivedAt.delete(id)) return
     this.#requests.get(id)?.failAll('lost')
-    this.#snapshots.lost(id)
+    this.#snapshots.onLost(id)
   }
 
   /** What was sent there is lost, or the way is. */
@@ -127,7 +127,7 @@ export class Links implements MemberNetwork {
 
   readonly incoming = null
   hint(): void {}
-  moved(): void {}
+  onNetworkChanged(): void {}
   wake(): void {}
   roundTripMs(id: DeviceId): number | null {
     return this.#options.transport.roundTripMs(this.incarnation.id, Number(id))
@@ -301,7 +301,7 @@ export class Links implements MemberNetwork {
     const acknowledged = before?.acknowledged ?? 0
     incarnations.set(hello.id, { boot: hello.boot, session: hello.session, acknowledged })
     if (before !== undefined && before.session !== hello.session) {
-      this.#snapshots.restarted(hello.id)
+      this.#snapshots.onRestarted(hello.id)
     }
     this.#welcome.set(hello.session, hello.id)
     this.#options.onConnected(hello.session)
@@ -339,18 +339,18 @@ export class Links implements MemberNetwork {
         return null
       case 'hello':
         // What was on its way over the link before may be lost.
-        this.#snapshots.relinked(id)
+        this.#snapshots.onRelinked(id)
         return null
       case 'part':
         return 'a part of a frame'
       case 'offer': {
         const message = this.#judged(id, frame.message)
         if (!message.ok) return message.error
-        this.#snapshots.offered(id, { ...frame, message: message.value })
+        this.#snapshots.onOffer(id, { ...frame, message: message.value })
         return null
       }
       default:
-        return this.#snapshots.received(id, frame)
+        return this.#snapshots.receive(id, frame)
     }
   }
 

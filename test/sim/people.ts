@@ -3,7 +3,7 @@
 import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import { asLoaded, isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import { removedBy, replacing } from '../../src-shared/notes/replicated/splice.ts'
+import { removedTextOf, replacing } from '../../src-shared/notes/replicated/splice.ts'
 import type { Word } from './history.ts'
 import type { Member } from './member.ts'
 import type { Process } from './process.ts'
@@ -59,7 +59,7 @@ function put(
   // People delete what they see, and there is more in it than the group has while something is on its way from here.
   const isSettled = !process.documents.get(note.id)?.pending.commands.length
   const changes = changeOf(world, note, text, isSettled ? world.profile.deletePercent : 0)
-  const deleted = world.history.remove(note.id, removedBy(note.body, changes))
+  const deleted = world.history.remove(note.id, removedTextOf(note.body, changes))
   const written = process.writes.changeText(note.id, { baseRev: note.rev, changes }, wait)
   trackWrite(world, member, { word, deleted, written })
   return word

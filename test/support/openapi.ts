@@ -1,6 +1,6 @@
 /** Checks responses of the local API against its OpenAPI document. */
 import { Ajv2020 } from 'ajv/dist/2020.js'
-import { boundedConnections } from '../../src-main/entry/serve/connections.ts'
+import { limitConnections } from '../../src-main/entry/serve/connections.ts'
 import { openApiDocument } from '../../src-main/entry/serve/openapi.ts'
 import { PageKeys } from '../../src-main/entry/serve/page-keys.ts'
 import { allRoutes } from '../../src-main/entry/serve/routes.ts'
@@ -15,7 +15,7 @@ export interface OpenApiDocument {
   readonly components: object
 }
 
-export const routes = allRoutes({ keys: new PageKeys(), connections: boundedConnections() })
+export const routes = allRoutes({ keys: new PageKeys(), connections: limitConnections() })
 
 /** With closed objects, so that a field that the document lacks is an error. */
 const { paths, components }: OpenApiDocument = JSON.parse(

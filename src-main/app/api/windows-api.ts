@@ -48,7 +48,7 @@ export class WindowsApi {
 
   close(id: NoteId, window: WindowId): void {
     void this.#ports.member().then(({ documents, links }) => {
-      links.titles.closed(window, id)
+      links.titles.onClosed(window, id)
       documents.closeFor(id, window)
     })
   }
@@ -69,7 +69,7 @@ export class WindowsApi {
     if (pushed.ok) {
       const after = member.documents.get(request.id)
       if (before !== undefined && after !== undefined) {
-        member.links.titles.typed(before, after, window)
+        member.links.titles.onTyped(before, after, window)
         // If this is refused, the note only keeps a tag; a failed disk shows below.
         if (droppedTags(before, after).length > 0)
           void member.links.write(request.id, (now, at) => ok(withoutDroppedTags(before, now, at)))
@@ -124,7 +124,7 @@ export class WindowsApi {
 
   windowClosed(window: WindowId): void {
     void this.#ports.member().then(({ documents, presence, links }) => {
-      links.titles.closed(window)
+      links.titles.onClosed(window)
       presence.report(window, null)
       documents.closeAllFor(window)
     })

@@ -182,8 +182,8 @@ export class DeviceParts {
         this.events.subscribe(
           ({ name, event }) => {
             if (name === 'notes')
-              mirror.changed([...event.changed.map(({ id }) => id), ...event.gone])
-            else if (name === 'files') mirror.changed(null)
+              mirror.onChanged([...event.changed.map(({ id }) => id), ...event.gone])
+            else if (name === 'files') mirror.onChanged(null)
             else mirror.reset()
           },
           ['notes', 'files', 'device'],

@@ -1,4 +1,4 @@
-import { listOf, quoted, sentences } from '../../../src-shared/i18n/fields.ts'
+import { listOf, quoteName, sentences } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 
 /** Keeps the sentence readable. */
@@ -21,7 +21,7 @@ export class LossNotice {
     this.#interrupted = message(
       'loss.attachments',
       'Quire stopped while adding {files}. Add {count, plural, one {it} other {them}} again.',
-      { files: listOf(names.map(quoted), fileNamesMax), count: names.length },
+      { files: listOf(names.map(quoteName), fileNamesMax), count: names.length },
     )
   }
 

@@ -14,12 +14,12 @@ export function membershipEvents(parts: DeviceParts): MembershipsPorts['events']
     stepped: (event, windows) => parts.events.emit({ name: 'note', event, windows }),
     applied: (...change) => parts.events.applied(...change),
     entry: (applied, index) => {
-      parts.activity.applied(applied, index)
-      parts.assistants.applied(applied)
+      parts.activity.onApplied(applied, index)
+      parts.assistants.onApplied(applied)
       parts.phones.logGrew()
     },
     snapshot: () => {
-      parts.activity.restored()
+      parts.activity.onRestored()
       parts.assistants.sweep()
       parts.drafts.check()
       parts.phones.logGrew()
@@ -27,7 +27,7 @@ export function membershipEvents(parts: DeviceParts): MembershipsPorts['events']
     arrivedDirectly: (from, notes) => {
       // A phone's edits always come this way. With a leader, they are reported in a moment as committed.
       if (parts.hostingMember()?.self.leaderId && parts.guests.isAdmitted(from)) return
-      parts.activity.arrivedDirectly(from, notes)
+      parts.activity.recordDirectArrival(from, notes)
     },
     presence: () => parts.events.presence(),
     files: () => parts.events.files(),

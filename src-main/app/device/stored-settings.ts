@@ -22,7 +22,7 @@ export class StoredSettings {
 
   save(change: Partial<DeviceSettings>): void {
     this.#current = { ...this.#current, ...change }
-    this.#file.changed()
+    this.#file.scheduleWrite()
   }
 
   /** Resolves when the last write has finished or failed. */

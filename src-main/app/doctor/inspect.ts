@@ -47,19 +47,21 @@ import { pausingFiles } from './paused-features.ts'
 export async function checkUp(disk: Disk): Promise<Examination> {
   // What cannot be read is reported by the other checks.
   const newer = (await newerFiles(disk).catch(() => [])).map(newerFinding)
-  const halfWay = await guarded(intentFile.path, () => intentFindings(disk))
+  const halfWay = await catchReadError(intentFile.path, () => intentFindings(disk))
   // A membership switch is half done, so missing directories would be false alarms.
   if (halfWay.length > 0) return examination(newer.length > 0 ? newer : halfWay, null)
   const journal = await examineJournal(disk)
   const findings = [
     ...journal.findings,
-    ...(journal.verdict === 'damaged' ? [] : await guarded('snap', () => snapshotFindings(disk))),
-    ...(await guarded('identity', () => membershipFindings(disk))),
-    ...(await guarded(settingsFile.path, () => settingsFindings(disk))),
+    ...(journal.verdict === 'damaged'
+      ? []
+      : await catchReadError('snap', () => snapshotFindings(disk))),
+    ...(await catchReadError('identity', () => membershipFindings(disk))),
+    ...(await catchReadError(settingsFile.path, () => settingsFindings(disk))),
     ...(await pausedFindings(disk)),
-    ...(await guarded(activityFile, () => activityFindings(disk))),
-    ...(await guarded(textDir, () => pdfTextFindings(disk))),
-    ...(await guarded('.', () => topFindings(disk))),
+    ...(await catchReadError(activityFile, () => activityFindings(disk))),
+    ...(await catchReadError(textDir, () => pdfTextFindings(disk))),
+    ...(await catchReadError('.', () => topFindings(disk))),
   ]
   const others = findings.filter(({ file }) => !newer.some((each) => each.file === file))
   return examination([...newer, ...others], journal.summary)
@@ -69,11 +71,11 @@ async function membershipFindings(disk: Disk): Promise<JournalFinding[]> {
   // An unreadable identity is reported below.
   if (await isFirstRelease(disk).catch(() => false)) return firstReleaseFindings(disk)
   return [
-    ...(await guarded('identity', () => identityFindings(disk))),
-    ...(await guarded('outbox', () => outboxFindings(disk))),
-    ...(await guarded('names', () => carriedFindings(disk))),
-    ...(await guarded('notes', () => notesFindings(disk))),
-    ...(await guarded('history', () => historyFindings(disk))),
+    ...(await catchReadError('identity', () => identityFindings(disk))),
+    ...(await catchReadError('outbox', () => outboxFindings(disk))),
+    ...(await catchReadError('names', () => carriedFindings(disk))),
+    ...(await catchReadError('notes', () => notesFindings(disk))),
+    ...(await catchReadError('history', () => historyFindings(disk))),
   ]
 }
 
@@ -82,13 +84,15 @@ async function firstReleaseFindings(disk: Disk): Promise<JournalFinding[]> {
   const identity = await readFirstIdentity(disk)
   if (!identity.ok) {
     const { file, message } = identity.error
-    return [damaged(file, `The device’s identity cannot be read: ${message}.`, restoreAdvice)]
+    return [damageFinding(file, `The device’s identity cannot be read: ${message}.`, restoreAdvice)]
   }
   const { pending, isDamaged } = await readOldOutbox(disk, () => null)
   const isLacking = isDamaged || (await unsentMissing(disk, pending)) > 0
   return [
     note('identity', toConvert),
-    ...(isLacking ? [damaged('outbox', 'Some pending edits cannot be read.', missingAdvice)] : []),
+    ...(isLacking
+      ? [damageFinding('outbox', 'Some pending edits cannot be read.', missingAdvice)]
+      : []),
     ...unsyncedFindings(pending),
   ]
 }
@@ -97,7 +101,7 @@ const toConvert =
   'An earlier release of Quire wrote this directory. The next start converts it, and keeps the old files in old/. The device is then a group of one.'
 
 /** Reports a read error as damage, so that an unreadable file never counts as sound. */
-async function guarded(
+async function catchReadError(
   file: string,
   inspect: () => Promise<JournalFinding[]>,
 ): Promise<JournalFinding[]> {
@@ -105,7 +109,7 @@ async function guarded(
     return await inspect()
   } catch (cause) {
     if (!(cause instanceof DiskFailed)) throw cause
-    return [damaged(cause.file || file, `It cannot be read: ${cause.message}.`, diskAdvice)]
+    return [damageFinding(cause.file || file, `It cannot be read: ${cause.message}.`, diskAdvice)]
   }
 }
 
@@ -123,31 +127,31 @@ async function identityFindings(disk: Disk): Promise<JournalFinding[]> {
     const { kind, file, message } = read.error
     if (kind === 'locked') return [note(file, `Its key was not checked: ${message}.`)]
     const text = `The device’s identity cannot be read: ${message}.`
-    return [damaged(file, text, kind === 'newer' ? updateAdvice : restoreAdvice)]
+    return [damageFinding(file, text, kind === 'newer' ? updateAdvice : restoreAdvice)]
   }
   if (read.value === null && present.has('wal')) {
-    return [damaged('identity', 'It is missing, though there is a log.', restoreAdvice)]
+    return [damageFinding('identity', 'It is missing, though there is a log.', restoreAdvice)]
   }
   if (present.has('wal')) return []
   return ['snap', 'notes', 'outbox']
     .filter((dir) => present.has(dir))
-    .map((dir) => damaged('wal', `It is missing, though ${dir} is there.`, restoreAdvice))
+    .map((dir) => damageFinding('wal', `It is missing, though ${dir} is there.`, restoreAdvice))
 }
 
 async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
   const opened = await openOutbox(disk, { dir: 'outbox' })
-  if (!opened.ok) return [unopened(opened.error, diskAdvice)]
+  if (!opened.ok) return [describeOpenError(opened.error, diskAdvice)]
   const { staleFiles } = await listLogs(disk, 'outbox')
   const { notices, pending } = opened.value
   const missing = await unsentMissing(disk, pending)
   const loss = lossMessage(missing, [])
   return [
-    ...(loss === null ? [] : [damaged('outbox', loss.text, missingAdvice)]),
+    ...(loss === null ? [] : [damageFinding('outbox', loss.text, missingAdvice)]),
     ...notices.flatMap(({ kind, file, offset, message }): JournalFinding[] => {
       if (kind === 'torn' && missing > 0) return [] // Edits are missing, so this is not a torn write.
       if (kind === 'torn') return [{ ...repairable(file, message), offset }]
       const advice = 'Start Quire: it recovers the readable edits and keeps a copy of the file.'
-      return [{ ...damaged(file, message, advice), offset }]
+      return [{ ...damageFinding(file, message, advice), offset }]
     }),
     ...staleFiles.map((file) => repairable(file, interrupted)),
     ...unsyncedFindings(pending),
@@ -170,7 +174,7 @@ async function carriedFindings(disk: Disk): Promise<JournalFinding[]> {
   for (const number of batchFiles.numbersIn(await disk.names(namesDir))) {
     const additions = await readJsonFile(disk, memberOf(batchFiles, number))
     if (additions.ok) count += additions.value?.length ?? 0
-    else findings.push(damaged(additions.error.file, carriedDamaged, carriedAdvice))
+    else findings.push(damageFinding(additions.error.file, carriedDamaged, carriedAdvice))
   }
   const what = `${count} ${count === 1 ? 'attachment' : 'attachments'}`
   return count === 0 ? findings : [...findings, note('names', `Not synced yet: ${what}.`)]
@@ -205,7 +209,7 @@ async function historyFindings(disk: Disk): Promise<JournalFinding[]> {
     } catch (cause) {
       if (!(cause instanceof NewerHistory)) throw cause
       const message = 'It was written by a newer version of Quire.'
-      findings.push(damaged(file, message, updateAdvice))
+      findings.push(damageFinding(file, message, updateAdvice))
     }
   }
   return findings
@@ -217,7 +221,7 @@ const versionsBehind =
 async function settingsFindings(disk: Disk): Promise<JournalFinding[]> {
   const read = await readSettings(disk)
   const advice = 'Fix or delete the file. If you delete it, name this device again.'
-  return read.ok ? [] : [unopened(read.error, advice)]
+  return read.ok ? [] : [describeOpenError(read.error, advice)]
 }
 
 async function snapshotFindings(disk: Disk): Promise<JournalFinding[]> {
@@ -308,19 +312,19 @@ async function hasFiles(disk: Disk, dir: string, names: readonly string[]): Prom
   return false
 }
 
-function damaged(file: string, message: string, advice: string): JournalFinding {
+function damageFinding(file: string, message: string, advice: string): JournalFinding {
   return { ...note(file, message), severity: 'damaged', advice }
 }
 
 /** For a file that is from a newer version, or cannot be read. */
-function unopened(error: OutboxError | JsonFileError, advice: string): JournalFinding {
+function describeOpenError(error: OutboxError | JsonFileError, advice: string): JournalFinding {
   if (error.kind === 'unreadable') {
-    return damaged(error.file, `It cannot be read: ${error.message}.`, advice)
+    return damageFinding(error.file, `It cannot be read: ${error.message}.`, advice)
   }
   return newerFinding(error)
 }
 
 function newerFinding({ file, version }: Newer): JournalFinding {
   const message = `It was written by a newer version of Quire (format ${version}).`
-  return damaged(file, message, updateAdvice)
+  return damageFinding(file, message, updateAdvice)
 }

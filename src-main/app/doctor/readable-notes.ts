@@ -15,7 +15,7 @@ export interface ReadableNotes {
 /** What can be read of a membership that no longer opens: a snapshot, the log after it, and the pending edits. */
 export async function readableNotes(disk: Disk): Promise<ReadableNotes> {
   const { index, records, entries } = await salvage(disk)
-  const state = index === 0 ? newState() : await restored(records)
+  const state = index === 0 ? newState() : await restoreState(records)
   for (const { type, data, term, index: at } of entries) {
     if (type !== 'EntryNormal') continue
     // An entry from a newer version cannot be applied, and later entries may depend on it.
@@ -25,7 +25,7 @@ export async function readableNotes(disk: Disk): Promise<ReadableNotes> {
   return { state, pending: outbox.ok ? outbox.value.pending : [] }
 }
 
-async function restored(records: AsyncIterable<StateRecord>): Promise<NotesState> {
+async function restoreState(records: AsyncIterable<StateRecord>): Promise<NotesState> {
   const reading = snapshotReader()
   for await (const { bytes } of records) if (bytes !== null) readRecord(reading, bytes)
   const finished = finishReading(reading)

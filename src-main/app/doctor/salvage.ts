@@ -24,7 +24,7 @@ export interface Salvaged {
  * Reads what it can from a directory that no longer opens: a snapshot, the log after it, and the pending edits. The result is
  * meant to be imported into a new directory.
  */
-export async function salvaged(disk: Disk): Promise<Salvaged> {
+export async function salvageNotes(disk: Disk): Promise<Salvaged> {
   const isOld = await isFirstRelease(disk).catch(() => false)
   const { state, pending } = await (isOld ? readOld(disk) : readableNotes(disk))
   const drafts = pending.flatMap(
@@ -37,7 +37,7 @@ export async function salvaged(disk: Disk): Promise<Salvaged> {
   const isConverted = (file: FileRecord): boolean =>
     dataKindOfPath(file.path) !== null && dataNotes.some(({ fields }) => isMarked(fields, file))
   return {
-    notes: exportedFrom(state, pending),
+    notes: collectNotes(state, pending),
     files: {
       records: shownFiles(state.files).filter((file) => !isConverted(file)),
       isHere: ({ hash }) => isSoundIn(disk, hash),
@@ -51,7 +51,7 @@ async function readOld(disk: Disk): Promise<ReadableNotes> {
   return { state: old.state, pending: pendingUnder('0', old) }
 }
 
-function exportedFrom(state: NotesState, pendings: readonly PendingNote[]): ExportedNote[] {
+function collectNotes(state: NotesState, pendings: readonly PendingNote[]): ExportedNote[] {
   const pendingOf = new Map(pendings.map((pending) => [pending.noteId, pending]))
   const ids = new Set([...state.notes.keys(), ...pendingOf.keys()])
   return [...ids].flatMap(

@@ -7,17 +7,17 @@ export class Badges {
   readonly #unsynced = new Map<NoteId, GuestBadge>()
   readonly #changed = new Set<NoteId>()
 
-  changed(ids: Iterable<NoteId>): void {
+  markChanged(ids: Iterable<NoteId>): void {
     for (const id of ids) this.#changed.add(id)
   }
 
   /** Call for each membership that becomes the current one, and when its standing with the host changes. */
   reset({ current, standing }: Pick<Guest, 'current' | 'standing'>): void {
     const { machine, documents, attachments } = current
-    if (standing.shared !== null) this.changed(machine.state.notes.keys())
-    this.changed(this.#unsynced.keys())
-    this.changed(Array.from(documents.withPending(), ({ noteId }) => noteId))
-    this.changed(attachments.links.noteIds())
+    if (standing.shared !== null) this.markChanged(machine.state.notes.keys())
+    this.markChanged(this.#unsynced.keys())
+    this.markChanged(Array.from(documents.withPending(), ({ noteId }) => noteId))
+    this.markChanged(attachments.links.noteIds())
   }
 
   of(guest: Pick<Guest, 'badge'>): Readonly<Record<NoteId, GuestBadge>> {

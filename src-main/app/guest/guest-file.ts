@@ -52,7 +52,7 @@ export async function readGuest(disk: Disk): Promise<Outcome<StoredGuest | null,
   await syncFound(disk, '')
   const read = await readJsonFile(disk, guestFile)
   if (read.ok) return read
-  return fail(read.error.kind === 'newer' ? newerFile(guestFile.path) : damaged(guestFile.path))
+  return fail(read.error.kind === 'newer' ? newerFile(guestFile.path) : damageError(guestFile.path))
 }
 
 /** As `readGuest`, but edits without a record do not pass for an empty disk [V17]. */
@@ -60,12 +60,12 @@ export async function findGuest(disk: Disk): ReturnType<typeof readGuest> {
   const found = await readGuest(disk)
   if (!found.ok || found.value !== null) return found
   for (const dir of groupDirs) {
-    if ((await disk.names(`${dir}/outbox`)).length > 0) return fail(damaged(guestFile.path))
+    if ((await disk.names(`${dir}/outbox`)).length > 0) return fail(damageError(guestFile.path))
   }
   return found
 }
 
-export function damaged(file: string): RecoverError {
+export function damageError(file: string): RecoverError {
   return userError(
     'damaged',
     message(

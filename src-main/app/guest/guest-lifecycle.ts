@@ -1,6 +1,6 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
-import { haltedBy } from '../../core/cluster/failure.ts'
+import { toHaltFailure } from '../../core/cluster/failure.ts'
 import type { FeatureParts } from '../membership/feature-parts.ts'
 import { closeFiles, replayMs, startNotes } from '../membership/stored-notes.ts'
 import { GuestTicker } from './guest-ticker.ts'
@@ -73,11 +73,11 @@ export class GuestLifecycle {
   #followSnapshot(): void {
     const { files, saver } = this.#parts
     const { index } = files.storage.snapshotMetadata()
-    if (index !== this.#snapshotIndex) saver.changed()
+    if (index !== this.#snapshotIndex) saver.scheduleSave()
     this.#snapshotIndex = index
   }
 
-  connected(): void {
+  onConnected(): void {
     const { hostId, logFetcher, carrier, attachments, options } = this.#parts
     logFetcher.onConnected(hostId)
     this.catchUp()
@@ -96,7 +96,7 @@ export class GuestLifecycle {
     logFetcher.onReport(hostId, Number.POSITIVE_INFINITY)
   }
 
-  disconnected(): void {
+  onDisconnected(): void {
     const { hostId, carrier, confirmed, self, options } = this.#parts
     if (self.isClosed) return
     carrier.onConnectionChange(hostId)
@@ -108,7 +108,7 @@ export class GuestLifecycle {
   halt(error: unknown): void {
     const { self, saver, options } = this.#parts
     if (self.failure?.kind === 'halted' || self.isClosed) return
-    const failure = haltedBy(error)
+    const failure = toHaltFailure(error)
     self.health.stop(failure)
     saver.distrust()
     options.log.error(`app: ${failure.message}`)

@@ -23,7 +23,7 @@ export function guestNetwork(
     start: nothing,
     membersChanged: nothing,
     hint: nothing,
-    moved: nothing,
+    onNetworkChanged: nothing,
     wake: nothing,
     close: async () => undefined,
     pipeFrom: async () => null,

@@ -15,7 +15,7 @@ import { diskUnder } from '../../storage/disk/disk-under.ts'
 import { makeDurableDir } from '../../storage/disk/durable.ts'
 import type { MemberEvents, MemberOptions } from '../membership/membership-options.ts'
 import { appVersion } from '../version.ts'
-import { damaged, type StoredGuest } from './guest-file.ts'
+import { damageError, type StoredGuest } from './guest-file.ts'
 import { type GuestMembership, openGuestMembership } from './guest-membership.ts'
 import { guestNetwork } from './guest-network.ts'
 
@@ -72,11 +72,11 @@ export async function openStored(
   wiring: GuestWiring,
 ): Opening {
   const wal = `${stored.dir}/wal`
-  if ((await ports.disk.names(wal)).length === 0) return fail(damaged(wal))
+  if ((await ports.disk.names(wal)).length === 0) return fail(damageError(wal))
   const opened = await openIn(ports, stored, wiring)
   if (!opened.ok || !opened.value.files.isLogTruncated) return opened
   await opened.value.files.outbox.close()
-  return fail(damaged(wal))
+  return fail(damageError(wal))
 }
 
 /** Opens a membership without a log, in place of whatever `stored.dir` holds. */

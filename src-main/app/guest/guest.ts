@@ -148,7 +148,7 @@ export class Guest {
       answer: (name, body) => this.#answer(name, body),
       closed: () => {
         this.#link = null
-        this.current.lifecycle.disconnected()
+        this.current.lifecycle.onDisconnected()
       },
     })
     this.#link = { channel, copy: null, greetedAt: 0, target: null }
@@ -215,7 +215,7 @@ export class Guest {
     link.greetedAt = this.#ports.clock.now()
     link.target ??= greeting.move
     this.#standing.set(this.#stored.copy, standingIn(greeting))
-    if (this.isFollowing && !wasFollowing) this.current.lifecycle.connected()
+    if (this.isFollowing && !wasFollowing) this.current.lifecycle.onConnected()
     if (this.#next?.stored.copy !== link.copy) await this.#dropNext()
     if (this.isFollowing) link.target = null
     if (link.target === null) return

@@ -29,7 +29,7 @@ export interface HeldNotes {
   readonly isSalvaged: boolean
 }
 
-export function heldBy(member: GuestMembership, unsentIds: readonly NoteId[]): HeldNotes {
+export function collectHeldNotes(member: GuestMembership, unsentIds: readonly NoteId[]): HeldNotes {
   const { source, attachments, hostId, selfId, clock, options } = member
   const saving = { phone: selfId, log: options.identity.clusterId, savedAt: clock.wall() }
   const capture = (id: NoteId) => {

@@ -4,7 +4,7 @@ import { newerFile, type RecoverError } from '../../core/data-dir/recover.ts'
 import { pairingSchema } from '../../features/guests/link-protocol.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { type JsonFile, readJsonFile } from '../../storage/disk/json-file.ts'
-import { damaged } from './guest-file.ts'
+import { damageError } from './guest-file.ts'
 
 const recordSchema = pairingSchema.pick({ id: true, token: true, hostName: true }).extend({
   /** "https://HOST:PORT" of the socket; see `StoredOrigins`. */
@@ -39,5 +39,7 @@ export async function readPairing(
 ): Promise<Outcome<StoredPairing | null, RecoverError>> {
   const read = await readJsonFile(disk, pairingFile)
   if (read.ok) return read
-  return fail(read.error.kind === 'newer' ? newerFile(pairingFile.path) : damaged(pairingFile.path))
+  return fail(
+    read.error.kind === 'newer' ? newerFile(pairingFile.path) : damageError(pairingFile.path),
+  )
 }

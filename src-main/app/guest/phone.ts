@@ -15,10 +15,10 @@ import { Badges } from './badges.ts'
 import { FullStorage, type FullStoragePorts } from './full-storage.ts'
 import { Guest, versionFloorStep } from './guest.ts'
 import { GuestDevice } from './guest-device.ts'
-import { damaged, readGuest } from './guest-file.ts'
+import { damageError, readGuest } from './guest-file.ts'
 import type { GuestMembership } from './guest-membership.ts'
 import type { GuestPorts } from './guest-storage.ts'
-import { type HeldNotes, heldBy, salvageHeld } from './held-notes.ts'
+import { collectHeldNotes, type HeldNotes, salvageHeld } from './held-notes.ts'
 import { KeptPairing } from './kept-pairing.ts'
 import { pairingFile, readPairing, type StoredPairing } from './pairing-file.ts'
 import { type UnsentZip, zipAll, zipUnsent } from './saved-notes.ts'
@@ -129,18 +129,18 @@ export class Phone {
 
   /** Null: nothing is unsent. */
   async unsent(): Promise<UnsentZip> {
-    return zipUnsent(await this.#held(), this.#ports)
+    return zipUnsent(await this.#readHeldNotes(), this.#ports)
   }
 
   async export(): Promise<SavedNotes | null> {
-    return zipAll(await this.#held(), this.#ports)
+    return zipAll(await this.#readHeldNotes(), this.#ports)
   }
 
-  async #held(): Promise<HeldNotes> {
+  async #readHeldNotes(): Promise<HeldNotes> {
     const member = await this.device?.member()
     const status = this.status()
     if (member === undefined || status.kind !== 'paired') return salvageHeld(this.#ports)
-    return heldBy(member, Object.keys(status.badges))
+    return collectHeldNotes(member, Object.keys(status.badges))
   }
 
   async close(): Promise<void> {
@@ -167,7 +167,7 @@ export class Phone {
     if (!pairing.ok && (found.value !== null || pairing.error.kind === 'newer'))
       return pairing.error
     const stored = pairing.ok ? pairing.value : null
-    if (found.value !== null && found.value.id !== stored?.id) return damaged(pairingFile.path)
+    if (found.value !== null && found.value.id !== stored?.id) return damageError(pairingFile.path)
     const versionFloor = (stored?.versionFloor ?? 0) + versionFloorStep
     if (found.value !== null) this.#storage.prepare(found.value)
     const opened = await Guest.open(this.#guestPorts(versionFloor))
@@ -204,7 +204,7 @@ export class Phone {
     await this.#storage.watch(guest)
     const device = new GuestDevice(guest, this.#ports, this.events)
     device.loss.reportInterrupted(await this.#contents.removeInterrupted())
-    const pairing = new KeptPairing(this.#ports, stored, guest, () => this.#changed())
+    const pairing = new KeptPairing(this.#ports, stored, guest, () => this.#onChanged())
     this.#become({ kind: 'paired', device, pairing })
     this.events.begin()
     await this.#follow(guest.current)
@@ -219,7 +219,7 @@ export class Phone {
   #resetBadges(): void {
     if (this.device === null) return
     this.#badges.reset(this.device.guest)
-    this.#changed()
+    this.#onChanged()
   }
 
   async #save(change: Partial<StoredPairing>): Promise<void> {
@@ -231,14 +231,14 @@ export class Phone {
     const notes = (changed: Iterable<NoteId>): void => {
       if (this.device === null) return
       const ids = [...changed]
-      this.#badges.changed(ids)
+      this.#badges.markChanged(ids)
       this.device.drafts.check()
-      this.#changed()
+      this.#onChanged()
       events.notes(ids)
     }
     const status = (): void => {
       // The guest runs a moment before the phone counts as paired, and a page reloads if it hears "unpaired".
-      if (this.device !== null) this.#changed()
+      if (this.device !== null) this.#onChanged()
       events.status()
     }
     return {
@@ -268,10 +268,10 @@ export class Phone {
 
   #become(state: State): void {
     this.#state = state
-    this.#changed()
+    this.#onChanged()
   }
 
-  #changed(): void {
+  #onChanged(): void {
     this.#hasChanged = true
     this.#announcing.request()
   }

@@ -47,7 +47,7 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
     notices: () => [...options.notices, ...files.notices],
     /** Reports why the disk refuses writes to the log or the outbox; null: writes work again. */
     blocked: (writer: DiskWriter, reason: TransientFailure | null): void => {
-      self.health.blocked(writer, reason)
+      self.health.markBlocked(writer, reason)
       events.status()
     },
   }

@@ -222,7 +222,7 @@ export class CurrentMembership {
     assert(identity.ok && identity.value !== null, 'the new membership brought its identity')
     const opened = await this.openOn(disk, identity.value, { kind: 'found' }, versionFloor)
     assert(opened.ok, 'what was just closed opens again')
-    if (joining === this.entering?.member) opened.value.arrivals.switched()
+    if (joining === this.entering?.member) opened.value.arrivals.onSwitched()
     this.#member = opened.value
     this.entering = null
     this.#upgrade = null
@@ -258,7 +258,7 @@ export class CurrentMembership {
       readsPdfs: true,
       isBeside: disk !== this.ports.disk,
       guests,
-      outdatedGuests: () => this.ports.guests?.outdated() ?? [],
+      outdatedGuests: () => this.ports.guests?.listOutdated() ?? [],
       network: (wiring) =>
         new PeerNetwork({ ...wiring, self, listener: memberListener, channel, clock, random, log }),
       versionFloor,

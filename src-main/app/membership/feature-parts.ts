@@ -20,7 +20,7 @@ import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
 import { BaseRenames } from '../../features/views/base-renames.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
 import { textsBefore } from '../../storage/history-files/note-history.ts'
-import { carriedOf } from '../api/status/sharing.ts'
+import { countCarried } from '../api/status/sharing.ts'
 import { catchUpTicks, type NoteParts } from './note-parts.ts'
 
 /** What is built on the notes: the list and search, versions, attachments and links. */
@@ -63,17 +63,17 @@ export function createFeatureParts(parts: NoteParts) {
     byIndex,
     applied: () => machine.index,
     pending: () => parts.proposer.pending,
-    counts: () => [parts.proposer.sizes.commands, carriedOf(parts)],
+    counts: () => [parts.proposer.sizes.commands, countCarried(parts)],
     notes: (ids) => events.notes(ids),
     status: () => events.status(),
   })
-  const failed = (error: unknown) => log.warn(`app: the search cache: ${String(error)}`)
+  const logFailure = (error: unknown) => log.warn(`app: the search cache: ${String(error)}`)
   const derived: DerivedCache = new DerivedCache({
     disk,
     clock,
     offload,
     texts,
-    failed,
+    failed: logFailure,
     progressed: () => events.status(),
     dir: `${notesDir}/derived`,
     notes: () => machine.state.notes,
@@ -86,7 +86,7 @@ export function createFeatureParts(parts: NoteParts) {
     clock,
     debounced,
     derived,
-    failed,
+    failed: logFailure,
     state: () => machine.state,
     group: () => ({ members: roster.memberIds(), applied: machine.index }),
     hasFiles: (id) => attachments.whereabouts.hasFiles(id),

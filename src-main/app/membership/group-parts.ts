@@ -66,12 +66,12 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     sessionOf: (id) => files.peerRecords.get(id)?.session,
     hasLeader: () => self.leaderId !== null,
     found: (id) => {
-      replication.found(id)
+      replication.clearLost(id)
       events.status()
     },
     lost: (id) => {
       files.peerRecords.fence(id)
-      replication.lost(id)
+      replication.markLost(id)
       events.notes(machine.state.notes.keys())
       events.status()
     },
@@ -95,7 +95,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
   const arrivals = new Arrivals({
     selfId,
     clock,
-    unfinished: () => roster.unfinished(),
+    unfinished: () => roster.listStillJoining(),
     isOnline: (id) => roster.isOnline(id) === true,
     isLed: () => self.leaderId !== null,
     changed: () => events.status(),

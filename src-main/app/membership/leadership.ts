@@ -38,7 +38,7 @@ export class Leadership {
     options.events.status()
   }
 
-  compared(verdict: HashesVerdict): void {
+  onCompared(verdict: HashesVerdict): void {
     this.#record(verdict)
     // Only after the verdict: pending edits may be based on a damaged state.
     this.#updateMayPropose()
@@ -71,7 +71,7 @@ export class Leadership {
     if (verdict.kind === 'agreed') options.log.info(line)
     else options.log.error(`${line}, others: ${verdict.others.join(', ')}`)
     const nameOf = (id: DeviceId) => machine.state.members.get(id)?.name ?? id
-    if (!self.health.judged(verdict, nameOf)) return
+    if (!self.health.recordVerdict(verdict, nameOf)) return
     if (isDifference(self.failure)) this.#parts.saver.erase()
     if (self.failure !== null) void this.handOver()
     conditions.check()

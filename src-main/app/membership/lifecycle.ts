@@ -1,7 +1,7 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { ConfState } from '../../consensus/raft/entry.ts'
 import { type Removal, removalIn } from '../../core/cluster/conf-state.ts'
-import { clone, haltedBy, logTruncated } from '../../core/cluster/failure.ts'
+import { clone, logTruncated, toHaltFailure } from '../../core/cluster/failure.ts'
 import { type FenceReason, readFenced, saveFenced } from '../../core/cluster/fenced-file.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
@@ -89,7 +89,7 @@ export class Lifecycle {
   halt(error: unknown): void {
     const { self, options } = this.#parts
     if (self.failure?.kind === 'halted' || self.isClosed) return
-    const failure = haltedBy(error)
+    const failure = toHaltFailure(error)
     self.health.stop(failure)
     this.#parts.saver.distrust()
     options.log.error(`app: ${failure.message}`)

@@ -27,11 +27,11 @@ export function machineEvents(
     settled: () => {
       member.documents.log.finishBatch()
       member.renames.lateArrivals.tick()
-      member.saver.changed()
+      member.saver.scheduleSave()
       member.conditions.check()
     },
     members: (change, confState) => {
-      member.saver.changed()
+      member.saver.scheduleSave()
       lifecycle.membersChanged(change.removed, confState)
       // Each note's badge shows the number of devices.
       if (change.added.length + change.removed.length > 0) allNotesChanged()
@@ -41,20 +41,20 @@ export function machineEvents(
       events.snapshot?.()
       member.saver.erase()
       views.reset()
-      member.history.replaced(notes)
+      member.history.onReplaced(notes)
       member.fetcher.scheduleScan(snapshotScanMs)
       member.attachments.rescueAll()
       member.renames.lateArrivals.onRestored()
       member.renames.lateTexts.check()
       member.documents.log.onRestored(isDifference(member.self.failure))
-      member.repair?.restored(metadata.index)
+      member.repair?.onRestored(metadata.index)
       member.network.membersChanged()
       member.files.store.reconcile(notes, metadata.index)
       lifecycle.membersChanged([], metadata.confState)
     },
     outdated: (version, index) => {
       log.error(`app: entry ${index} has format ${version}: an update is needed`)
-      member.self.health.outdated()
+      member.self.health.markOutdated()
       member.conditions.check() // a start waits for the replay, which ends here
       events.status()
     },
@@ -78,11 +78,11 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   member.renames.lateArrivals.onApplied(command, at.index)
   if (note === null || command.kind === 'note.forget') member.saver.erase()
   if (note === null) {
-    history.purged(noteId)
-    if (member.self.isStoreBased) store.purged(noteId, at.index)
+    history.onPurged(noteId)
+    if (member.self.isStoreBased) store.onPurged(noteId, at.index)
     views.purged(noteId)
   } else {
-    history.applied({ command, note, change }, at)
+    history.onApplied({ command, note, change }, at)
     if (member.self.isStoreBased) store.reflect(note)
     views.changed(noteId, 'applied')
   }

@@ -68,7 +68,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
   )
   const group = createGroupParts(noteParts, {
     halt,
-    compared: (verdict) => leadership.compared(verdict),
+    compared: (verdict) => leadership.onCompared(verdict),
     handOver: () => leadership.handOver(),
     left: () => lifecycle.left(),
   })

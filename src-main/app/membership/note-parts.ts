@@ -48,7 +48,7 @@ export function createNoteParts(
   const isClosed = () => self.isClosed
   const catchUp = async () => (await replica.read(catchUpTicks)).ok
   const isRemoved = (id: DeviceId) => isTombstoned(machine.state.members, id)
-  const failed = (error: unknown) => log.warn(`app: carrying edits: ${String(error)}`)
+  const logFailure = (error: unknown) => log.warn(`app: carrying edits: ${String(error)}`)
   const proposer: Proposer = new Proposer({
     outbox: files.outbox,
     clock,
@@ -74,7 +74,7 @@ export function createNoteParts(
       random,
       offload,
       history,
-      failed,
+      failed: logFailure,
       load: (id) => texts.load(id),
       longMerges: longMerges(offload),
       stepped: events.stepped,
@@ -95,9 +95,9 @@ export function createNoteParts(
     clock,
     peers: parts.carriers,
     isRemoved,
-    failed,
+    failed: logFailure,
     mayBring: (from, author) => {
-      if (author === parts.selfId) parts.guests.returned(from)
+      if (author === parts.selfId) parts.guests.onReturned(from)
       return parts.guests.mayBring(from, author)
     },
     notes: documents.carried,

@@ -33,7 +33,7 @@ export async function startNotes(parts: FeatureParts): Promise<void> {
 export async function closeFiles(parts: FeatureParts): Promise<void> {
   const { disk, log } = parts.options
   const { journal, store, outbox, peerRecords, hints, hours } = parts.files
-  const closed = (what: string, closing: Promise<void>): Promise<void> =>
+  const awaitClose = (what: string, closing: Promise<void>): Promise<void> =>
     closing.catch((error: unknown) => {
       log.error(`app: closing the ${what}: ${error instanceof Error ? error.message : error}`)
     })
@@ -43,14 +43,14 @@ export async function closeFiles(parts: FeatureParts): Promise<void> {
   await parts.files.confirmedFile.close()
   await parts.chosenVoters.close()
   await Promise.all([parts.renames.log.settled(), parts.keptNotes.settled()])
-  const history = closed('history', parts.history.close(storeCloseMs))
+  const history = awaitClose('history', parts.history.close(storeCloseMs))
   await Promise.all([
-    history.then(() => closed('state', parts.saver.close(stateCloseMs))),
-    closed('outbox', outbox.close()),
-    closed('notes', store.close(storeCloseMs)),
-    closed('search cache', parts.derived.close()),
-    closed('text of PDFs', parts.pdfs.close()),
-    closed('journal', journal.close()),
+    history.then(() => awaitClose('state', parts.saver.close(stateCloseMs))),
+    awaitClose('outbox', outbox.close()),
+    awaitClose('notes', store.close(storeCloseMs)),
+    awaitClose('search cache', parts.derived.close()),
+    awaitClose('text of PDFs', parts.pdfs.close()),
+    awaitClose('journal', journal.close()),
   ])
-  await closed('mark of the outbox', markUnsent(disk, outbox.sizes().commands))
+  await awaitClose('mark of the outbox', markUnsent(disk, outbox.sizes().commands))
 }

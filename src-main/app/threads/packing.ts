@@ -3,7 +3,7 @@
  * of 8 MB blocks the receiver for a tenth of a second, so a long insertion is sent as one string, and split on arrival.
  */
 import {
-  insertedBy,
+  insertedTextOf,
   isLongInsertion,
   splitInsertion,
 } from '../../../src-shared/notes/replicated/splice.ts'
@@ -19,7 +19,7 @@ export function packed<T>(value: T): Packed<T> {
   const joined: [number, string][] = []
   const copies = new Map<object, unknown>()
   const copyOf = (part: object): unknown => {
-    if (isLongInsertion(part)) return joined[joined.push([part[0], insertedBy(part)]) - 1]
+    if (isLongInsertion(part)) return joined[joined.push([part[0], insertedTextOf(part)]) - 1]
     if (Array.isArray(part)) return part.some(isObject) ? part.map(pack) : part
     if (Object.getPrototypeOf(part) !== Object.prototype) return part
     return Object.fromEntries(Object.entries(part).map(([key, each]) => [key, pack(each)]))

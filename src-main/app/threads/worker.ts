@@ -5,7 +5,7 @@ import { writeJson } from '../../../src-shared/base/json.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
-import { decodedMarkdown } from '../../core/note-files/markdown-file.ts'
+import { decodeMarkdown } from '../../core/note-files/markdown-file.ts'
 import { revertByMerge, revertInTurn } from '../../core/undoing/reverted-texts.ts'
 import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
 import { reinsertInCanvas } from '../../features/history/deleted/canvas-reinsertion.ts'
@@ -21,7 +21,7 @@ import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import { encodeNote } from '../../logic/replicated/snapshot-codec.ts'
 import { mentionsIn } from '../../logic/text/mentions.ts'
 import { encodeFrames } from '../../storage/history-files/frames.ts'
-import { walked } from '../../storage/history-files/walk.ts'
+import { walkFrames } from '../../storage/history-files/walk.ts'
 import { encodeRecord } from '../../storage/store/record-file.ts'
 import { type Packed, packed, unpacked } from './packing.ts'
 
@@ -33,7 +33,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   advance,
   receive,
   assemble,
-  decodedMarkdown,
+  decodeMarkdown,
   deriveText,
   encodeCommand,
   encodeFrames,
@@ -53,7 +53,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   revertByMerge,
   revertInTurn,
   textHash,
-  walked,
+  walkFrames,
   writeJson,
 ]
 

@@ -16,6 +16,6 @@ export type Stepped = Outcome<void, StepError>
 export const accepted: Stepped = ok(undefined)
 export const dropped: Stepped = fail({ kind: 'proposal-dropped' })
 
-export function malformed(claim: string): Stepped {
+export function rejectMalformed(claim: string): Stepped {
   return fail({ kind: 'malformed', claim })
 }

@@ -16,7 +16,7 @@ import {
 import type { Leader } from './role.ts'
 import { describeProgress } from './tracker/describe.ts'
 import {
-  acknowledged,
+  acknowledge,
   becomeProbe,
   becomeReplicate,
   canRaiseCommit,
@@ -113,7 +113,7 @@ function handleAppendAck(
   { from, index }: MessageOf<'MsgAppResp'>,
 ): void {
   // A repeated acknowledgement from a probed peer still shows that replication can resume.
-  const isNews = acknowledged(progress, index)
+  const isNews = acknowledge(progress, index)
   if (!isNews && !(progress.match === index && progress.state === 'probe')) return
   advanceState(raft, progress, index, from)
   const isSelf = from === raft.id

@@ -19,18 +19,22 @@ import { describeConfiguration } from './tracker/describe.ts'
  * stops the member, because all members must apply committed entries identically.
  */
 export function applyConfChange(raft: Raft, change: ConfChangeV2): ConfState {
-  return switchTo(raft, changedBy(raft, change, raft.configuration))
+  return switchTo(raft, changeMembership(raft, change, raft.configuration))
 }
 
 /** For a change that the last snapshot includes: returns the configuration at its index, and keeps the active one. */
 export function applyReplacedConfChange(raft: Raft, change: ConfChangeV2): ConfState {
   const { index, replaced } = raft.restored
-  const { configuration } = changedBy(raft, change, replaced)
+  const { configuration } = changeMembership(raft, change, replaced)
   raft.restored = { index, replaced: configuration }
   return confStateOf(configuration)
 }
 
-function changedBy(raft: Raft, change: ConfChangeV2, configuration: Configuration): Membership {
+function changeMembership(
+  raft: Raft,
+  change: ConfChangeV2,
+  configuration: Configuration,
+): Membership {
   const changed = changeOf(raft, change, configuration)
   if (!changed.ok) {
     assert(false, `a committed change can be applied: ${describeConfChangeError(changed.error)}`)

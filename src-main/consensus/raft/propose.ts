@@ -3,7 +3,7 @@ import { describeConfChangeError } from './confchange/errors.ts'
 import { asV2 } from './confchange/transition.ts'
 import { describeConfChange } from './describe.ts'
 import { type ConfChangeV2, type Entry, nobody } from './entry.ts'
-import { accepted, dropped, malformed, type Stepped } from './errors.ts'
+import { accepted, dropped, rejectMalformed, type Stepped } from './errors.ts'
 import { changeOf } from './membership.ts'
 import { hex, isMember, type Raft } from './raft.ts'
 import { appendEntries, broadcastAppends } from './replicate.ts'
@@ -27,7 +27,7 @@ export function propose(raft: Raft, leader: Leader, entries: readonly Entry[]): 
   const changes: (ConfChangeV2 | null)[] = []
   for (const entry of entries) {
     const decoded = changeIn(entry)
-    if (!decoded.ok) return malformed(decoded.error)
+    if (!decoded.ok) return rejectMalformed(decoded.error)
     changes.push(decoded.value)
   }
   const pendingBefore = leader.pendingConfIndex

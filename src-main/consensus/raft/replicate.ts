@@ -55,7 +55,7 @@ export function releaseUncommitted(leader: Leader, size: number): void {
  * together with an entry of the current term (paper §5.4.2, figure 8).
  */
 export function commitByQuorum(raft: Raft, leader: Leader): boolean {
-  return raft.log.maybeCommit({ term: raft.term, index: leader.tracker.committed() })
+  return raft.log.maybeCommit({ term: raft.term, index: leader.tracker.quorumIndex() })
 }
 
 export function broadcastAppends(raft: Raft, leader: Leader): void {

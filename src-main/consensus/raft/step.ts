@@ -15,7 +15,7 @@ import { stepFollower } from './follower.ts'
 import { stepLeader } from './leader.ts'
 import type { Message } from './message.ts'
 import { hex, type Raft, send } from './raft.ts'
-import { appendStored, applied } from './stored.ts'
+import { appendStored, onApplied } from './stored.ts'
 
 /** Handles one message: compares terms first (paper §5.1), then dispatches by role. */
 export function step(raft: Raft, message: Message): Stepped {
@@ -43,7 +43,7 @@ export function step(raft: Raft, message: Message): Stepped {
       appendStored(raft, message)
       return accepted
     case 'MsgStorageApplyResp':
-      applied(raft, message)
+      onApplied(raft, message)
       return accepted
     default:
       return stepRole(raft, message)

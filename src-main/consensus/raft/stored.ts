@@ -17,7 +17,7 @@ export function appendStored(
   if (snapshot !== null && snapshot.metadata.index !== 0) snapshotStored(raft, snapshot)
 }
 
-export function applied(raft: Raft, { entries }: MessageOf<'MsgStorageApplyResp'>): void {
+export function onApplied(raft: Raft, { entries }: MessageOf<'MsgStorageApplyResp'>): void {
   const last = entries.at(-1)
   if (last === undefined) return
   appliedTo(raft, last.index, encodedSize(entries))

@@ -4,7 +4,7 @@
  * bases that are stored as notes).
  */
 
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
@@ -285,12 +285,12 @@ export class Attachments {
 
   /** The file that this device shows at this address, with pending changes. A former path finds a renamed file. */
   at(address: string): FileRecord | null {
-    const matches = (record: FileRecord) => fileKey(record) === folded(address)
+    const matches = (record: FileRecord) => fileKey(record) === foldCase(address)
     const latest =
-      this.naming.replacements.latestAt(folded(address)) ?? this.dataFiles.at(folded(address))
+      this.naming.replacements.latestAt(foldCase(address)) ?? this.dataFiles.at(foldCase(address))
     const record =
       latest ?? this.#findCommitted(address) ?? this.naming.records.find(matches) ?? null
-    return this.renames.toVisible(record) ?? this.renames.formerlyAt(folded(address))
+    return this.renames.toVisible(record) ?? this.renames.formerlyAt(foldCase(address))
   }
 
   /** Like `at`, but without pending names and replacements. */
@@ -304,15 +304,15 @@ export class Attachments {
 
   #findCommitted(address: string): FileRecord | null {
     const { files, notes } = this.#ports.state()
-    const file = this.dataFiles.at(folded(address))
-    const record = file !== null && notes.has(file.note) ? file : files.get(folded(address))
+    const file = this.dataFiles.at(foldCase(address))
+    const record = file !== null && notes.has(file.note) ? file : files.get(foldCase(address))
     return record === undefined || record.state === 'purged' ? null : record
   }
 
   /** The newest pending content of this file, and the reason that it is not committed yet. */
   pendingReplacement(address: string): { readonly hash: string; readonly reason: Text } | null {
     const { replacements } = this.naming
-    const record = replacements.latestAt(folded(address))
+    const record = replacements.latestAt(foldCase(address))
     return record && { hash: record.hash, reason: replacements.reasonFor(record) }
   }
 

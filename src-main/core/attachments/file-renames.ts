@@ -5,7 +5,11 @@
  */
 
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import { marked, numbered, portableFileName } from '../../../src-shared/files/choosing.ts'
+import {
+  addHashSuffix,
+  numberUntilFree,
+  portableFileName,
+} from '../../../src-shared/files/choosing.ts'
 import type { FileCommand } from '../../../src-shared/files/command.ts'
 import {
   addressOf,
@@ -147,7 +151,7 @@ export class FileRenames {
     const beside = (name: string): string => joinPath(folderOf(path), name)
     const isTaken = (name: string): boolean =>
       this.#files.at(addressOf({ source, path: beside(name) })) !== null
-    return beside(numbered(marked(portableFileName(nameOf(path)), hash), isTaken))
+    return beside(numberUntilFree(addHashSuffix(portableFileName(nameOf(path)), hash), isTaken))
   }
 
   async #cleanUp(): Promise<void> {

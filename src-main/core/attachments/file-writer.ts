@@ -3,7 +3,7 @@
  * data note is durable too.
  */
 
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 import { Lock } from '../../../src-shared/base/lock.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { type FileRecord, type NamedFile, validatePath } from '../../../src-shared/files/file.ts'
@@ -73,7 +73,7 @@ export class FileWriter {
     readonly state: 'committed' | 'saved'
     readonly isMerged: boolean
   }> {
-    const known = this.#files.at(address) ?? this.#ports.state().files.get(folded(address))
+    const known = this.#files.at(address) ?? this.#ports.state().files.get(foldCase(address))
     const error = known?.note === undefined ? this.#ports.proposalBlocker?.() : null
     if (error) return fail(error)
     const { source, path } = known ?? { source: '', path: address }

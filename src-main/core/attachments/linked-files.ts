@@ -26,7 +26,7 @@ export function filesOf(
   const { names } = attachments
   const cached = pendingLinks.get(document)
   if (cached?.names === names) return cached.files
-  const files = [...names.usedBy(markdownOfDocument(document), homeOfNote(origin()))]
+  const files = [...names.filesUsedBy(markdownOfDocument(document), homeOfNote(origin()))]
   pendingLinks.set(document, { names, files })
   return files
 }

@@ -5,7 +5,7 @@
  * [E16] A name used in a text keeps finding its file: it is either committed first, or contains part of the content's hash.
  */
 
-import { marked, numbered } from '../../../src-shared/files/choosing.ts'
+import { addHashSuffix, numberUntilFree } from '../../../src-shared/files/choosing.ts'
 import type { AddFiles } from '../../../src-shared/files/command.ts'
 import {
   addressOf,
@@ -158,7 +158,7 @@ export class Naming {
       }
       if (this.#visibleRecordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
     }
-    const unique = this.#findFreeName(requested, (name) => marked(name, requested.hash))
+    const unique = this.#findFreeName(requested, (name) => addHashSuffix(name, requested.hash))
     await this.#assign([unique])
     if (timedOut !== null) {
       // The proposal that timed out may still commit. A rename marker then makes its name a former path of this file, so that the file does
@@ -247,7 +247,7 @@ export class Naming {
       const status = this.statusOf(withName(name))
       return status === 'free' ? isAvoided(name) : status !== 'has'
     }
-    return withName(numbered(adjust(requested.path.slice(at)), isTaken))
+    return withName(numberUntilFree(adjust(requested.path.slice(at)), isTaken))
   }
 
   /** What the name leads to: this content after a rename, a data note, or a committed attachment. */

@@ -9,7 +9,7 @@ import {
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
-import { numbered, portableFileName } from '../../../src-shared/files/choosing.ts'
+import { numberUntilFree, portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isBase, isCanvas, isPdf } from '../../../src-shared/files/media.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
@@ -135,7 +135,7 @@ export async function addText(
     )
     return added.ok ? ok({ path: addressOf(added.value), note: null }) : added
   }
-  const free = numbered(path, (tried) => attachments.names.isNameOfOther(tried, ''))
+  const free = numberUntilFree(path, (tried) => attachments.names.isNameOfOther(tried, ''))
   const title = titleOfName(splitDataEnding(free).stem)
   const fields = inOrder({ ...toStoredFields({ notebook }), [dataKindField]: kind })
   const created = await writes().create(

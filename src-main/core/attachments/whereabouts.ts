@@ -74,7 +74,7 @@ export class Whereabouts {
 
   /** Filters `members` to those that are known to hold every file that the text links to, pending files included. */
   withFilesOf(text: string, home: LinkHome, members: readonly DeviceId[]): DeviceId[] {
-    const files = members.length === 0 ? [] : [...this.#files.names.usedBy(text, home)]
+    const files = members.length === 0 ? [] : [...this.#files.names.filesUsedBy(text, home)]
     return members.filter((id) => files.every((file) => isDataFile(file) || this.#holds(id, file)))
   }
 

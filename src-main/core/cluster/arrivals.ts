@@ -28,7 +28,7 @@ export class Arrivals {
   }
 
   /** This device has just switched to this membership. It is joining until it hears from the leader. */
-  switched(): void {
+  onSwitched(): void {
     this.#switchedAt = this.#ports.clock.now()
   }
 

@@ -85,7 +85,7 @@ export class ChosenVoters {
     for (const [id, at] of this.#chosen) {
       if (!this.#isOver(id, at)) continue
       this.#chosen.delete(id)
-      this.#file.changed()
+      this.#file.scheduleWrite()
     }
   }
 
@@ -108,7 +108,7 @@ export class ChosenVoters {
     )
     if (news.length === 0) return
     for (const [id, at] of news) this.#chosen.set(id, at)
-    this.#file.changed()
+    this.#file.scheduleWrite()
     this.#ports.changed()
     for (const id of this.#ports.peers.online()) this.onConnected(id)
   }

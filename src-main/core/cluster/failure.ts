@@ -29,7 +29,7 @@ export function failureText(failure: DeviceFailure | null): Text | null {
   return failure === null ? null : causeOf(failure)
 }
 
-export function haltedBy(error: unknown): DeviceFailure {
+export function toHaltFailure(error: unknown): DeviceFailure {
   const advice = message(
     'trouble.halted-advice',
     'Your saved notes are safe; restart Quire to continue.',

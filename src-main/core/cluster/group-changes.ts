@@ -109,7 +109,7 @@ export class GroupChanges {
     this.#on('group/remove', removalSchema, (going, from) => this.#remove(going, from))
     this.#on('group/vote', memberSchema, ({ id }, from) => this.#letVote(id, from))
     this.#on('group/lead', memberSchema, async ({ id }) => {
-      if (await this.#handedTo(id)) return ok(null)
+      if (await this.#handOverTo(id)) return ok(null)
       return failWith(
         'not-now',
         message(
@@ -320,7 +320,7 @@ export class GroupChanges {
         'not-now',
         message('group.no-successor', 'No other device can take over as leader right now.'),
       )
-    if (await this.#handedTo(best.id)) return fail(notLeader)
+    if (await this.#handOverTo(best.id)) return fail(notLeader)
     return failWith(
       'not-now',
       message('group.successor-timeout', 'No other device took over as leader in time. Try again.'),
@@ -328,11 +328,11 @@ export class GroupChanges {
   }
 
   /** Retries, because Raft aborts a transfer after an election timeout and a new voter may not know its role yet. */
-  async #handedTo(id: DeviceId): Promise<boolean> {
-    const moved = () => this.#ports.leaderId() !== this.#ports.selfId
+  async #handOverTo(id: DeviceId): Promise<boolean> {
+    const hasMoved = () => this.#ports.leaderId() !== this.#ports.selfId
     for (let tries = 0; tries < transferTries; tries++) {
       this.#ports.transferTo(id)
-      if (await this.#ports.conditions.until(moved, transferTryMs)) return true
+      if (await this.#ports.conditions.until(hasMoved, transferTryMs)) return true
     }
     return false
   }

@@ -12,7 +12,7 @@ export interface GuestPeers extends PeersPorts {
   /** Whether a device may bring that author's edits and files. A guest may bring only its own. */
   mayBring(from: DeviceId, author: DeviceId): boolean
   /** This peer has sent a parcel of this device's own, which this device has lost. */
-  returned(from: DeviceId): void
+  onReturned(from: DeviceId): void
   hasAny(): boolean
 }
 
@@ -21,6 +21,6 @@ export const noGuests: GuestPeers = {
   request: async () => fail({ kind: 'unreachable' }),
   isAdmitted: () => false,
   mayBring: () => true,
-  returned: () => undefined,
+  onReturned: () => undefined,
   hasAny: () => false,
 }

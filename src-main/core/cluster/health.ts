@@ -42,17 +42,17 @@ export class Health {
   }
 
   /** The log has an entry in a newer format. */
-  outdated(): void {
+  markOutdated(): void {
     this.#isOutdated = true
   }
 
   /** The outbox may have space where the log, which needs more, has none. */
-  blocked(writer: DiskWriter, failure: DiskWriteFailure): void {
+  markBlocked(writer: DiskWriter, failure: DiskWriteFailure): void {
     this.#diskFailures[writer] = failure
   }
 
   /** Takes the result of a state comparison. False: the failure is unchanged. */
-  judged(
+  recordVerdict(
     verdict: Exclude<HashesVerdict, { kind: 'alone' }>,
     nameOf: (id: DeviceId) => string,
   ): boolean {

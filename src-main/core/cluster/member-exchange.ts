@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { type MemberRecord, serializeMember } from '../../../src-shared/members/member.ts'
 import { membersSchema } from '../../network/identity/schemas.ts'
-import { introduced } from '../../network/transport/hello.ts'
+import { selectForHello } from '../../network/transport/hello.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
 import { commitRepeatTicks, commitRequestTimeoutMs } from './commit-exchange.ts'
 
@@ -26,7 +26,7 @@ export class MemberExchange {
   constructor(ports: MemberExchangePorts) {
     this.#ports = ports
     ports.peers.on(membersRequest, z.null(), () =>
-      ok(introduced(ports.addressBook()).map(serializeMember)),
+      ok(selectForHello(ports.addressBook()).map(serializeMember)),
     )
   }
 

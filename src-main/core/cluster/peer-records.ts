@@ -94,7 +94,7 @@ export class PeerRecords {
 
   #write(): void {
     this.#isChanged = false
-    this.#file.changed()
+    this.#file.scheduleWrite()
   }
 }
 

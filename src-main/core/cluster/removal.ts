@@ -1,13 +1,19 @@
 /** Whether a device can be removed, and what that would mean for the user. */
-import { englishOf, listOf, quoted, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
+import {
+  englishOf,
+  listOf,
+  quoteName,
+  sentences,
+  type Text,
+} from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { Consequences } from '../../../src-shared/ipc/devices.ts'
 import {
   type MemberView,
   majority,
-  named,
   nameList,
   offlineSentence,
+  subjectParameters,
   unsyncedSentence,
 } from './status-sentence.ts'
 
@@ -51,7 +57,7 @@ export function removalConsequences(view: RemovalView): Consequences {
   const replacement = message(
     'removal.replacement',
     '{count, plural, one {{names}} other {One of {names}}} will vote in its place.',
-    named(learners),
+    subjectParameters(learners),
   )
   const oneRemains = message('removal.one-remains', 'Your notes will then be on one device only.')
   return consequences(true, [
@@ -77,7 +83,7 @@ function lostFilesLine(names: readonly string[]): Message | null {
   return message(
     'removal.lost-files',
     'No other device is known to have {files}, so {count, plural, one {it} other {they}} would be lost.',
-    { files: listOf(names.map(quoted), filesNamedMax), count: names.length },
+    { files: listOf(names.map(quoteName), filesNamedMax), count: names.length },
   )
 }
 

@@ -71,20 +71,20 @@ export class Roster {
     return this.#joining.has(id)
   }
 
-  joined(id: DeviceId): RoleView['joined'] {
+  joinStageOf(id: DeviceId): RoleView['joined'] {
     if (!hasSpoken(this.#ports.table().get(id))) return 'silent'
     return this.#joining.has(id) ? 'announced' : 'complete'
   }
 
   /** The other members that have not finished joining, as the log, their hellos or the leader say. */
-  unfinished(): readonly DeviceId[] {
+  listStillJoining(): readonly DeviceId[] {
     const { selfId, confState, row, isLinked } = this.#ports
     // The last hello of a member without a link may be older than the leader's report.
     const isJoining = (id: DeviceId): boolean =>
       row(id)?.isJoining === true || (this.isJoining(id) && (isLinked(id) || row(id) === null))
     return confState()
       .learners.map(String)
-      .filter((id) => id !== selfId && (this.joined(id) === 'silent' || isJoining(id)))
+      .filter((id) => id !== selfId && (this.joinStageOf(id) === 'silent' || isJoining(id)))
   }
 
   /** Merges a peer's member table. True if the address book changed. */
@@ -97,7 +97,7 @@ export class Roster {
 
   /** All members, including removed ones and this device. The network layer relies on this list. */
   addressBook(): readonly MemberRecord[] {
-    return this.#known().map((known) => {
+    return this.#listKnown().map((known) => {
       const { id, removedAt } = known
       if (removedAt !== null && !this.#isNeeded(id)) return known
       const addresses = [...new Set([...this.#ports.hints(id), ...known.addresses])]
@@ -118,7 +118,7 @@ export class Roster {
     return this.addressBook().find((record) => record.id === id)?.addresses ?? []
   }
 
-  #known(): readonly MemberRecord[] {
+  #listKnown(): readonly MemberRecord[] {
     const members = sortedMembers(this.#ports.table())
     if (this.#reported.length === 0) return members
     // The log wins for the members that it knows. Peers' reports only add joiners and tombstones.
@@ -170,7 +170,14 @@ export class Roster {
       const isHere = recentActive && this.#ports.isLinked(id)
       const addedAt = table.get(id)?.addedAt ?? Number.POSITIVE_INFINITY
       const role: 'learner' | 'voter' = isLearner ? 'learner' : 'voter'
-      const info = { id, role, match, active: isSelf || isHere, addedAt, joined: this.joined(id) }
+      const info = {
+        id,
+        role,
+        match,
+        active: isSelf || isHere,
+        addedAt,
+        joined: this.joinStageOf(id),
+      }
       const uptime = { hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
       return { ...info, ...uptime, chosenAt: this.#ports.chosenAt(id) }
     })

@@ -70,14 +70,14 @@ export function sentence(group: GroupView): Text {
       : message(
           'status.others-joining',
           '{names} {count, plural, one {is} other {are}} joining…',
-          named(joining),
+          subjectParameters(joining),
         ),
     offline.length === 0
       ? null
       : message(
           'status.will-sync',
           '{names} {count, plural, one {is} other {are}} offline and will sync later.',
-          named(offline),
+          subjectParameters(offline),
         ),
     firewallSentence(away),
   )
@@ -139,7 +139,7 @@ function safetySentence(group: GroupView): Message {
   return message(
     'status.catching-up',
     'All notes are saved here. {names} {count, plural, one {is} other {are}} catching up.',
-    named(behind),
+    subjectParameters(behind),
   )
 }
 
@@ -255,12 +255,12 @@ export function offlineSentence(members: readonly { readonly name: string }[]): 
   return message(
     'status.offline',
     '{names} {count, plural, one {is} other {are}} offline.',
-    named(members),
+    subjectParameters(members),
   )
 }
 
 /** The message parameters for a sentence whose subject is these members. */
-export function named(members: readonly { readonly name: string }[]) {
+export function subjectParameters(members: readonly { readonly name: string }[]) {
   return { names: nameList(members), count: members.length }
 }
 

@@ -106,7 +106,7 @@ export class Uptime {
     }
     if (JSON.stringify(next) === JSON.stringify(this.#counted)) return
     this.#counted = next
-    this.#file.changed()
+    this.#file.scheduleWrite()
   }
 
   get local(): HoursOn {

@@ -4,7 +4,7 @@ import type { Voting } from '../../../src-shared/ipc/status.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
 import type { HoursOn } from '../../network/transport/member-messages.ts'
 import { dayHours } from './roles.ts'
-import { type MemberView, majority, named, nameList } from './status-sentence.ts'
+import { type MemberView, majority, nameList, subjectParameters } from './status-sentence.ts'
 import { isAlwaysOn } from './uptime.ts'
 
 type Voter = Pick<MemberView, 'name' | 'role'> & {
@@ -36,7 +36,7 @@ function votingSentence(members: readonly Voter[]): Message {
     message(
       'voting.chosen',
       '{names} {count, plural, one {votes because you chose it} other {vote because you chose them}}.',
-      named(chosen),
+      subjectParameters(chosen),
     ),
     automatic.length === 0 ? null : uptimeSentence(automatic, copies, true),
   )
@@ -55,7 +55,7 @@ function uptimeSentence(
     ? message(
         'voting.online-most',
         '{names} {count, plural, one {votes because it is} other {vote because they are}} online most often.',
-        named(others),
+        subjectParameters(others),
       )
     : followsChosen
       ? message('voting.automatic', 'Quire picked {names} to vote as well.', {
@@ -64,14 +64,14 @@ function uptimeSentence(
       : message(
           'voting.voters',
           '{names} {count, plural, one {votes} other {vote}}.',
-          named(others),
+          subjectParameters(others),
         )
   if (always.length === 0) return rest
   return sentences(
     message(
       'voting.always-online',
       '{names} {count, plural, one {votes because it is} other {vote because they are}} always online.',
-      named(always),
+      subjectParameters(always),
     ),
     others.length === 0 ? null : rest,
   )

@@ -3,7 +3,7 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { deviceNameSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import {
-  indented,
+  formatIndented,
   type JsonFile,
   type JsonFileError,
   readJsonFile,
@@ -43,7 +43,7 @@ export const settingsFile: JsonFile<DeviceSettings> = {
   path: 'settings.json',
   version: 1,
   schema,
-  stringify: indented,
+  stringify: formatIndented,
 }
 
 /** Null if there is no file yet. Unknown keys are dropped. */

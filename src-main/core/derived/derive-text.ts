@@ -3,8 +3,8 @@
 import { utf8Length } from '../../../src-shared/base/utf8.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import {
-  detached,
-  packedLinks,
+  deepCopy,
+  packLinks,
   type TextInfo,
   textInfoOf,
 } from '../../../src-shared/links/note-links.ts'
@@ -74,10 +74,10 @@ export function deriveText(text: string): ParsedText {
   const isSigned = searched.length <= signedLengthMax
   const facts = {
     ...info,
-    ...detached({
+    ...deepCopy({
       ...textNamesOf(text),
       frontMatter: text.slice(0, frontMatterOf(text)?.end ?? 0),
-      embeds: packedLinks(links.filter(({ isEmbed }) => isEmbed)),
+      embeds: packLinks(links.filter(({ isEmbed }) => isEmbed)),
       extraBytes: utf8Length(text) - text.length,
       tasks: !info.hasOpenTasks ? [] : isSigned ? openTasksOf(text, parse) : null,
       allTasks: isSigned ? allTasksOf(text, parse) : null,

@@ -108,7 +108,7 @@ export class DerivedCache {
     // What a start replays is mostly in the files.
     if (this.#isStarted || this.#isBacklogKnown) this.backlog.set(id, true)
     this.#unchecked++
-    this.#timer.changed()
+    this.#timer.onChanged()
     const start = this.#ports.notes().get(id)?.historyStart?.rev
     if (start === undefined || start === this.#historyStarts.get(id)) return
     this.#historyStarts.set(id, start)
@@ -124,7 +124,7 @@ export class DerivedCache {
   /** The whole state was replaced. */
   reset(): void {
     this.#isBacklogKnown = false
-    this.#timer.changed()
+    this.#timer.onChanged()
     this.#eraseSoon()
   }
 
@@ -135,21 +135,21 @@ export class DerivedCache {
   }
 
   /** Of the note's present text. Null: they are not derived yet, or not loaded. */
-  known(id: NoteId): TextFacts | null {
+  peekFacts(id: NoteId): TextFacts | null {
     const key = this.texts.keyOf(id)
     const found = slotAt(this.segments.lanes, this.segments.docNumberOf(id, key))
     return found?.segment.facts(found.slot) ?? this.#fresh.at(id, key)?.facts ?? null
   }
 
-  /** Like `known`, but derives them if necessary. A promise only if that takes a disk or a thread. Null: no such note. */
+  /** Like `peekFacts`, but derives them if necessary. A promise only if that takes a disk or a thread. Null: no such note. */
   facts(id: NoteId): TextFacts | null | Promise<TextFacts | null> {
     const loading = this.load()
     if (loading !== null) return loading.then(() => this.facts(id))
-    const known = this.known(id)
+    const known = this.peekFacts(id)
     if (known !== null) return known
     const text = this.texts.inMemory(id)
     if (text !== null) return this.#derive(text)
-    return this.texts.read(id).then((read) => read && (this.known(id) ?? this.#derive(read)))
+    return this.texts.read(id).then((read) => read && (this.peekFacts(id) ?? this.#derive(read)))
   }
 
   /** For a `TextMemo`. */
@@ -268,7 +268,7 @@ export class DerivedCache {
         await (this.segments.isStale(segment) ? this.#merge([segment], []) : slice())
       }
     }
-    const { notes, bytes, isFull } = this.#fresh.committed((id) => this.#has(id))
+    const { notes, bytes, isFull } = this.#fresh.collectCommitted((id) => this.#has(id))
     if (notes.length === 0) return
     await this.#merge(this.segments.mergeable(notes.length, bytes), notes)
     for (const { id, chain } of notes)
@@ -278,7 +278,7 @@ export class DerivedCache {
 
   async #merge(old: readonly Segment[], notes: readonly DerivedNote[]): Promise<void> {
     const building = buildSegment(
-      old.map((segment) => this.segments.kept(segment)),
+      old.map((segment) => this.segments.liveSlotsOf(segment)),
       notes,
     )
     const slice = this.#slices()

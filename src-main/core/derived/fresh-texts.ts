@@ -72,7 +72,7 @@ export class FreshTexts {
   }
 
   /** As many as one segment takes. Drops those that are outdated. `isDerived`: the note's present version is. */
-  committed(isDerived: (id: NoteId) => boolean): Committed {
+  collectCommitted(isDerived: (id: NoteId) => boolean): Committed {
     const notes: DerivedNote[] = []
     let bytes = 0
     for (const [id, fresh] of this.#byId) {

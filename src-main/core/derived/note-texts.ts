@@ -60,29 +60,30 @@ export class NoteTexts {
         dataKind: this.#ports.dataKind(id),
       }
     const note = this.#ports.notes().get(id)
-    return note !== undefined && isLoaded(note) ? keyed(note) : null
+    return note !== undefined && isLoaded(note) ? toKeyedText(note) : null
   }
 
   /** Null: there is no such note any more. */
   async read(id: NoteId): Promise<KeyedText | null> {
     const { notes, texts } = this.#ports
     for (;;) {
-      const note = this.#evicted(id)
+      const note = this.#findEvicted(id)
       if (note === null) return this.inMemory(id)
       const whole = await texts.wholeIfReadable(note)
       // The disk need not have a version that was replaced or purged meanwhile.
-      if (notes().get(id) === note && this.#evicted(id) !== null)
-        return keyed(whole ?? (await texts.whole(note)))
+      if (notes().get(id) === note && this.#findEvicted(id) !== null)
+        return toKeyedText(whole ?? (await texts.whole(note)))
     }
   }
 
   /** The texts of those notes that still exist, each once, in any order. */
   async *each(ids: readonly NoteId[]): AsyncIterable<KeyedText> {
     const left = new Set(ids)
-    const evicted = ids.length < manyTextsMin ? [] : ids.flatMap((id) => this.#evicted(id) ?? [])
+    const evicted =
+      ids.length < manyTextsMin ? [] : ids.flatMap((id) => this.#findEvicted(id) ?? [])
     if (evicted.length >= manyTextsMin) {
       for await (const note of this.#ports.texts.wholeEach(evicted)) {
-        if (this.keyOf(note.id) === note.chain && left.delete(note.id)) yield keyed(note)
+        if (this.keyOf(note.id) === note.chain && left.delete(note.id)) yield toKeyedText(note)
       }
     }
     const rest = [...left]
@@ -93,12 +94,12 @@ export class NoteTexts {
     }
   }
 
-  #evicted(id: NoteId): EvictedNote | null {
+  #findEvicted(id: NoteId): EvictedNote | null {
     const note = this.#ports.notes().get(id)
     return note === undefined || isLoaded(note) || this.#ports.pending(id) !== null ? null : note
   }
 }
 
-function keyed({ id, chain, body, fields }: Note): KeyedText {
+function toKeyedText({ id, chain, body, fields }: Note): KeyedText {
   return { id, key: chain, text: body, dataKind: dataKindOf(fields) }
 }

@@ -44,15 +44,15 @@ export class SegmentFiles {
   async keepOnly(segments: readonly Segment[]): Promise<void> {
     if (!this.#isListed) await this.#list()
     const failures: DiskFailed[] = []
-    const failed = (cause: unknown): void => void failures.push(asDiskFailure(cause))
+    const recordFailure = (cause: unknown): void => void failures.push(asDiskFailure(cause))
     const stored = new Set(this.#files.values())
-    await this.#write(segments.filter((segment) => !stored.has(segment))).catch(failed)
+    await this.#write(segments.filter((segment) => !stored.has(segment))).catch(recordFailure)
     for (const [name, segment] of this.#files) {
       if (segment !== null && segments.includes(segment)) continue
       this.#files.set(name, null)
       await removeIfThere(this.#disk, `${this.#dir}/${name}`).then(
         () => this.#files.delete(name),
-        failed,
+        recordFailure,
       )
     }
     if (failures.length > 0) throw failures[0]

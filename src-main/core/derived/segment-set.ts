@@ -66,7 +66,7 @@ export class SegmentSet {
   }
 
   /** The slots that still count. */
-  kept(segment: Segment): KeptSlots {
+  liveSlotsOf(segment: Segment): KeptSlots {
     const first = this.lanes.indexOf(segment) * segmentNotesMax
     const slots: number[] = []
     segment.parts.ids.forEach((id, slot) => {
@@ -82,7 +82,7 @@ export class SegmentSet {
       const note = this.#notes().get(id)
       return note === undefined || (note.historyStart !== undefined && note.chain !== chains[slot])
     }
-    return ids.some(mustGo) || 2 * this.kept(segment).slots.length < ids.length
+    return ids.some(mustGo) || 2 * this.liveSlotsOf(segment).slots.length < ids.length
   }
 
   /** The segments to merge with so many new notes: none much larger than what it joins, so that a note is rewritten seldom. */

@@ -183,7 +183,11 @@ export class WordTableBuilder {
       yield
     }
     // Through bytes, so that V8 keeps one byte for each letter, and none of the strings that the words were cut from.
-    const joined = (some: readonly string[]) => Buffer.from([...some, ''].join('\n')).toString()
-    return new WordTable({ ascii: joined(ascii), other: joined(other), lists: lists.finish() })
+    const joinWords = (some: readonly string[]) => Buffer.from([...some, ''].join('\n')).toString()
+    return new WordTable({
+      ascii: joinWords(ascii),
+      other: joinWords(other),
+      lists: lists.finish(),
+    })
   }
 }

@@ -9,7 +9,7 @@ import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { keysOf, linkKey, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'
-import { detached, type TextInfo } from '../../../src-shared/links/note-links.ts'
+import { deepCopy, type TextInfo } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, type TextNames } from '../../../src-shared/links/text-names.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
@@ -53,7 +53,7 @@ export interface IndexedNote {
 const none: readonly never[] = []
 
 export class LinkIndex implements NoteObserver {
-  /** The notes outside the trash. Current after `named`. */
+  /** The notes outside the trash. Current after `waitForNames`. */
   readonly names = new NameTable()
   readonly dataLinks: DataLinks
   readonly #ports: LinkIndexPorts
@@ -102,7 +102,7 @@ export class LinkIndex implements NoteObserver {
     for (const listener of this.#listeners) listener(id)
     if (this.#emit !== null) this.#event.notes.add(id)
     if (this.#isFilled) this.#mark(id)
-    this.#timer.changed()
+    this.#timer.onChanged()
   }
 
   purged(id: NoteId): void {
@@ -118,11 +118,11 @@ export class LinkIndex implements NoteObserver {
       note.aliasStamp = note.textStamp = null
       this.#event.notes.add(id)
     }
-    this.#timer.changed()
+    this.#timer.onChanged()
   }
 
   /** Resolves when names and aliases are current. */
-  named(): Promise<void> {
+  waitForNames(): Promise<void> {
     return this.#drain([this.#unnamed], () => this.#ports.offload.pause())
   }
 
@@ -160,7 +160,7 @@ export class LinkIndex implements NoteObserver {
   /** Keeps the note under this name until it is released with null. */
   hold(id: NoteId, name: string | null): void {
     if (name === null) this.#held.delete(id)
-    else this.#held.set(id, detached(name))
+    else this.#held.set(id, deepCopy(name))
     this.changed(id)
   }
 
@@ -217,11 +217,11 @@ export class LinkIndex implements NoteObserver {
 
   #setNames(note: ReadNote, { aliases, shortNames }: TextNames): null {
     const { id, tags, trashed, updatedAt, stamp } = note
-    const title = note.text === null ? note.title : detached(note.title)
+    const title = note.text === null ? note.title : deepCopy(note.title)
     const hasNames = aliases.length + shortNames.length > 0
     const derived = namesOf(
       { ...note, title },
-      hasNames ? detached({ aliases, shortNames }) : noTextNames,
+      hasNames ? deepCopy({ aliases, shortNames }) : noTextNames,
     )
     const name = this.#held.get(id)
     const names = name === undefined ? derived : { ...derived, name }

@@ -15,7 +15,7 @@ import type { LinkBase, LinkName } from '../../../src-shared/links/name-table.ts
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
 import { keepBest } from '../../../src-shared/notes/list-order.ts'
-import { folded } from '../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../src-shared/notes/scope.ts'
 import { allowsNotebook, type NotebookLimit } from '../requests/notebook-limit.ts'
 import type { IndexedNote, LinkIndex } from './link-index.ts'
 
@@ -34,7 +34,7 @@ export async function resolveLinks(
   from: NoteId | LinkBase | null,
   links: readonly LinkName[],
 ): Promise<readonly (LinkedNote | null)[]> {
-  await index.named()
+  await index.waitForNames()
   const base = from === null || typeof from === 'string' ? baseOf(index, from) : from
   return links.map((link) => {
     const note = index.names.resolve(base, link)?.note
@@ -143,7 +143,7 @@ export async function matchNames(
     readonly from?: NoteId | undefined
   },
 ): Promise<readonly NameMatch[]> {
-  await index.named()
+  await index.waitForNames()
   const query = request.query.trim()
   const rankOf = nameRanker(query)
   const path = query.includes('/') ? searchForm(query) : null
@@ -212,7 +212,7 @@ export async function tagCounts(
       const parts = whole.split('/')
       for (let length = 1; length <= parts.length; length++) {
         const tag = parts.slice(0, length).join('/')
-        const key = folded(tag)
+        const key = foldName(tag)
         if (tag === '') continue
         if (!counts.has(key)) counts.set(key, { tag, own: 0, count: 0 })
         isExactByKey.set(key, isExactByKey.get(key) === true || length === parts.length)
@@ -233,7 +233,7 @@ export async function otherNames(
   index: LinkIndex,
   option: DataNotesOption | null,
 ): Promise<readonly { readonly id: NoteId; readonly names: readonly string[] }[]> {
-  await index.named()
+  await index.waitForNames()
   return [...index.all()].flatMap(({ trashed, names: { id, title, name, aliases, dataKind } }) => {
     const names = name === title || title === '' ? aliases : [name, ...aliases]
     return trashed || names.length === 0 || !isIncluded(dataKind, option) ? [] : { id, names }

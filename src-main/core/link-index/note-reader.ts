@@ -55,7 +55,7 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
     if (held !== null) return held.dataKind === null ? textNamesOf(held.text) : noTextNames
     return (
       derived.load()?.then(() => textNames(id)) ??
-      derived.known(id) ??
+      derived.peekFacts(id) ??
       markdown(id).then((text) => textNamesOf(text ?? ''))
     )
   }

@@ -1,10 +1,10 @@
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
 import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { markdownOf } from '../../../src-shared/canvas/cards.ts'
 import { addressOf, type FileRecord, sourceOf } from '../../../src-shared/files/file.ts'
 import { type FileMatch, FileNames, linksIn } from '../../../src-shared/files/links.ts'
-import { joinedPath } from '../../../src-shared/markdown/paths.ts'
+import { joinPath } from '../../../src-shared/markdown/paths.ts'
 import { manifestName, portablePath } from '../../../src-shared/notes/file-names.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import { homeOfNote } from '../notes/note-home.ts'
@@ -65,7 +65,7 @@ export function* exportFilesInSteps(
       const isFound = names.isUniqueName(link) || isWikiPathTo(file.path, link)
       if (isFormer || file.hasOwnPlace || hasOriginalPaths(path, note, file)) continue
       if (isFound && (isImported(file) || kept.has(file))) continue
-      const location = joinedPath(folderOf(path), written.normalize())
+      const location = joinPath(folderOf(path), written.normalize())
       if (location !== null) locations.put(location, file)
     }
     yield
@@ -136,14 +136,14 @@ function linksOfText({ body, dataKind }: Linking, names: FileNames): readonly st
 
 /** The paths assigned so far in the export. */
 class AssignedPaths {
-  readonly #used = new Set([folded(manifestName)])
+  readonly #used = new Set([foldCase(manifestName)])
   readonly #folders = new Set<string>()
   readonly #files = new Map<string, ExportedFile>()
   readonly #placed = new Set<FileRecord>()
 
   /** For a note. */
   reserve(path: string): void {
-    const key = folded(path)
+    const key = foldCase(path)
     this.#used.add(key)
     for (const folder of foldersOf(key)) this.#folders.add(folder)
   }
@@ -162,7 +162,7 @@ class AssignedPaths {
   }
 
   claim(path: string, file: FileRecord): boolean {
-    const key = folded(path)
+    const key = foldCase(path)
     const there = this.#files.get(key)
     if (this.#used.has(key) || (there !== undefined && there.file !== file)) return false
     const folders = foldersOf(key)

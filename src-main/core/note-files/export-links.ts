@@ -19,7 +19,7 @@ import {
   exactPath,
   fileNameOf,
   isDotted,
-  joinedPath,
+  joinPath,
   pathFrom,
 } from '../../../src-shared/markdown/paths.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
@@ -168,7 +168,7 @@ export class ExportLinks {
       if (this.#inExport.isUniqueName(fileLinkOf(link))) return null
       // Other programs need the exact path, unless the link works as it did before the import.
       const isAsBefore = found.path === file.path && hasOriginalPaths(path, note, file)
-      const written = joinedPath(home.folder, match.path)?.normalize()
+      const written = joinPath(home.folder, match.path)?.normalize()
       if (isAsBefore || found.path.normalize() === written) return null
       if (isWikiPathTo(found.path, fileLinkOf(link))) return null
     }

@@ -19,15 +19,15 @@ import {
   portablePath,
   splitNoteEnding,
 } from '../../../src-shared/notes/file-names.ts'
-import { checkedName } from '../../../src-shared/notes/file-path.ts'
+import { normalizePath } from '../../../src-shared/notes/file-path.ts'
 import { type FieldMap, withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { folded } from '../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { draftOf } from '../../logic/edits/draft.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Lineage } from './copies/lineage.ts'
-import { checkedPath } from './markdown-file.ts'
+import { checkNotePath } from './markdown-file.ts'
 
 /** The fields of a note needed for export. `body` may be the committed text or include pending edits. */
 export type ExportedNote = Pick<
@@ -123,7 +123,7 @@ export function* exportPathsInSteps<N extends NamedNote>(
   for (const note of notes) {
     const preferred = preferredPath(note)
     claims.push({ note, since: sinceOf(note), preferred })
-    for (const folder of foldersOf(preferred)) folders.add(folded(folder))
+    for (const folder of foldersOf(preferred)) folders.add(foldName(folder))
     yield
   }
   claims.sort(
@@ -135,14 +135,14 @@ export function* exportPathsInSteps<N extends NamedNote>(
   const late: typeof claims = []
   for (const claim of claims) {
     const { note, preferred } = claim
-    const isOriginal = preferred === originalPath(note) && !folders.has(folded(preferred))
+    const isOriginal = preferred === originalPath(note) && !folders.has(foldName(preferred))
     if (isOriginal && used.add(preferred)) paths.push({ path: preferred, note })
     else late.push(claim)
     yield
   }
   for (const folder of folders) used.add(folder)
   for (const { preferred, note } of late) {
-    paths.push({ path: used.numbered(preferred), note })
+    paths.push({ path: used.addNumbered(preferred), note })
     yield
   }
   return paths.sort((a, b) => compareCodeUnits(a.path, b.path))
@@ -181,7 +181,7 @@ export function portableFile(name: string): string {
 
 /** A folder at the top cannot have the name of the export's own file. */
 function avoidManifestName(folder: string, depth: number): string {
-  return depth === 0 && folded(folder) === manifestName ? `${folder}_` : folder
+  return depth === 0 && foldName(folder) === manifestName ? `${folder}_` : folder
 }
 
 /** Null if the note was written in Quire, or if its path (which may come from another device) fails validation. */
@@ -191,7 +191,7 @@ export function originPath({
 }: Pick<ExportedNote, 'origin' | 'dataKind'>): string | null {
   if (origin === null) return null
   if (dataKindOfPath(origin.path) !== (dataKind ?? null)) return null
-  const checked = dataKind === undefined ? checkedPath(origin.path) : checkedName(origin.path)
+  const checked = dataKind === undefined ? checkNotePath(origin.path) : normalizePath(origin.path)
   return checked.ok && checked.value === origin.path ? origin.path : null
 }
 
@@ -225,12 +225,12 @@ class UsedPaths {
   /** False if the path was already taken. */
   add(path: string): boolean {
     const { size } = this.#folded
-    return this.#folded.add(folded(path)).size > size
+    return this.#folded.add(foldName(path)).size > size
   }
 
-  numbered(preferred: string): string {
+  addNumbered(preferred: string): string {
     const { stem, ending } = splitEnding(preferred)
-    const key = folded(preferred)
+    const key = foldName(preferred)
     for (let number = this.#numbers.get(key) ?? 1; ; number++) {
       const path = number === 1 ? preferred : `${stem} (${number})${ending}`
       if (!this.add(path)) continue

@@ -3,7 +3,7 @@ import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { noteEndings } from '../../../src-shared/markdown/paths.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
-import { checkedName, tooLong } from '../../../src-shared/notes/file-path.ts'
+import { normalizePath, tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 
 /*
@@ -17,9 +17,9 @@ export interface MarkdownText {
   readonly bom: boolean
 }
 
-/** Like `checkedName`, and also requires the extension of a note. */
-export function checkedPath(path: string): Outcome<string, Message> {
-  const checked = checkedName(path)
+/** Like `normalizePath`, and also requires the extension of a note. */
+export function checkNotePath(path: string): Outcome<string, Message> {
+  const checked = normalizePath(path)
   return checked.ok && !isNoteFile(checked.value) ? fail(noText) : checked
 }
 
@@ -40,7 +40,7 @@ const noText = message('import.not-markdown', 'It is not Markdown or plain text 
   endings: noteEndings.join(', '),
 })
 
-export function decodedMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Message> {
+export function decodeMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Message> {
   const bom = isPrefix([0xef, 0xbb, 0xbf], bytes)
   const body = bom ? bytes.subarray(3) : bytes
   if (body.length > mergedBodyBytesMax) return fail(tooLong)
@@ -55,8 +55,8 @@ export function decodedMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Messag
   )
 }
 
-/** The inverse of `decodedMarkdown`. */
-export function encodedMarkdown(text: string, bom: boolean): Uint8Array {
+/** The inverse of `decodeMarkdown`. */
+export function encodeMarkdown(text: string, bom: boolean): Uint8Array {
   return toUtf8(bom ? `\ufeff${text}` : text)
 }
 

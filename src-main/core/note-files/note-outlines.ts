@@ -66,7 +66,7 @@ export async function outlinesOf(
   const captured = new Map(source.ids().map((id) => [id, capture(source, id)]))
   const outlines: ExportedNote[] = []
   const slice = timeSlices(clock, sliceMs, () => sleep(clock))
-  const parsed = async (note: ExportedNote): Promise<ExportedNote> =>
+  const parseLongNote = async (note: ExportedNote): Promise<ExportedNote> =>
     note.body.length <= parsedHereLengthMax
       ? note
       : { ...note, parsedLinks: await offload.run(linksOf, note.body) }
@@ -74,11 +74,12 @@ export async function outlinesOf(
     const note = await read()
     if (note !== null && note.dataKind === undefined) {
       const mayLink = names.mayBeLinkedFrom(note.body)
-      outlines.push(outlineOf(mayLink ? await parsed(note) : note, mayLink))
+      outlines.push(outlineOf(mayLink ? await parseLongNote(note) : note, mayLink))
     }
     await slice()
   }
-  const whole = async ({ id }: ExportedNote) => parsed((await captured.get(id)?.()) as ExportedNote)
+  const whole = async ({ id }: ExportedNote) =>
+    parseLongNote((await captured.get(id)?.()) as ExportedNote)
   return { outlines, whole }
 }
 

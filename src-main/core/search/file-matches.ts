@@ -110,7 +110,7 @@ export class FileMatches {
   }
 
   /** The files that meet the query alone, by text or name, and that no note links to, not even one in the trash. By path. */
-  async unlinked(limit: number): Promise<readonly FileHit[]> {
+  async findUnlinked(limit: number): Promise<readonly FileHit[]> {
     const linked = new Set([...this.#linking.values()].flatMap(({ paths }) => paths))
     const hits: FileHit[] = []
     for (const path of [...this.#found.keys()].filter((each) => !linked.has(each)).sort()) {

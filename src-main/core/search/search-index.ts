@@ -93,7 +93,7 @@ export class SearchIndex {
     const from = after === null ? 0 : positionAfter(candidates.order, after)
     const rows = candidates.rows(await matcher.lookup.passing(conditions), from)
     const ages: Age[] = []
-    await matcher.run(filtered(rows, accepts), {
+    await matcher.run(filterRows(rows, accepts), {
       wanted: () => limit - ages.length,
       found: ({ id, position }) =>
         ages.push({ id, updatedAt: candidates.order.times[position] as string }),
@@ -131,7 +131,7 @@ export class SearchIndex {
       const found = slotAt(lanes, docNumber)
       added.push({ id, updatedAt, docNumber: found?.segment.isSigned(found.slot) ? docNumber : -1 })
     }
-    this.#order = merged(this.#order, changed ?? new Set(), added.sort(byAge))
+    this.#order = updateOrder(this.#order, changed ?? new Set(), added.sort(byAge))
     return { ...this.#order, lanes }
   }
 
@@ -148,7 +148,7 @@ export class SearchIndex {
   }
 }
 
-function* filtered(rows: Iterable<Row>, accepts: (row: Row) => boolean): Iterable<Row> {
+function* filterRows(rows: Iterable<Row>, accepts: (row: Row) => boolean): Iterable<Row> {
   for (const row of rows) if (accepts(row)) yield row
 }
 
@@ -166,7 +166,11 @@ function positionAfter({ ids, times }: Order, age: Age): number {
 }
 
 /** The order without `removed` and with `added`, which is sorted. One pass, which compares no two old notes. */
-function merged(old: Order, removed: ReadonlySet<NoteId>, added: readonly NumberedAge[]): Order {
+function updateOrder(
+  old: Order,
+  removed: ReadonlySet<NoteId>,
+  added: readonly NumberedAge[],
+): Order {
   const room = old.ids.length + added.length
   const ids = new Array<NoteId>(room)
   const times = new Array<string>(room)

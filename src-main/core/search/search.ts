@@ -1,6 +1,8 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import type { SearchSort } from '../../../src-shared/ipc/contract.ts'
 import {
   type SearchHit,
   type SearchResult,
@@ -12,8 +14,6 @@ import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { CandidateOption, Candidates, Row } from './candidates.ts'
 import { FileMatches, type SearchedFiles } from './file-matches.ts'
-import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
-import type { SearchSort } from '../../../src-shared/ipc/contract.ts'
 import { Matcher, type MatchRequest } from './matching.ts'
 import { excerptOf, excerptOfRegex, excerptOfTask } from './search-excerpts.ts'
 import { countOf, type Lookup, type NoteBitset } from './signature-lookup.ts'
@@ -58,7 +58,7 @@ export async function search(
   const { lookup, slice } = matcher
   await lookup.prepare(conditions)
   const passing = await lookup.passing(conditions)
-  const named = regex === null ? await lookup.named(conditions) : passing
+  const named = regex === null ? await lookup.findByTitle(conditions) : passing
   const sets = { passing, named: sort === 'relevance' ? named : null }
   const isInTitle = regex?.test ?? ((title: string) => isNamed(title, conditions))
   const budgetMs = regex !== null && isCounted ? regexCountBudgetMs : searchBudgetMs
@@ -141,7 +141,7 @@ async function withFiles(
       hits.push({ id: row.id, excerpt: files[0]?.excerpt ?? '', files, isOnlyInFiles: true })
     }
   }
-  const unlinkedFiles = within.kind === 'all' ? await matches.unlinked(limit) : []
+  const unlinkedFiles = within.kind === 'all' ? await matches.findUnlinked(limit) : []
   return { hits, total, elsewhere, isComplete, unlinkedFiles }
 }
 

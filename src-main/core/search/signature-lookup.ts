@@ -62,7 +62,7 @@ export class Lookup {
     for (const each of conditions) {
       if (each.kind === 'any') await this.prepare(each.options.flat())
       if (each.kind === 'is' && each.what === 'open-task')
-        this.openTasks ??= await this.#marked(marks.openTask)
+        this.openTasks ??= await this.#findByMark(marks.openTask)
       if (each.kind !== 'words' || this.terms.has(each.term.text)) continue
       const term = each.term.text
       this.terms.set(term, {
@@ -85,25 +85,25 @@ export class Lookup {
           return this.term('title', each.term.text)
         case 'tag':
         case 'notebook':
-          return this.#marked(marks[each.kind], (mark) => each.name.test(mark.slice(1)))
+          return this.#findByMark(marks[each.kind], (mark) => each.name.test(mark.slice(1)))
         case 'is':
           return each.what === 'open-task' ? this.openTasks : null
         case 'any': {
           // Within a part, only words are known to be in the whole text too.
-          const known = (option: readonly Condition[]) =>
+          const selectUsable = (option: readonly Condition[]) =>
             each.within === undefined ? option : option.filter(({ kind }) => kind === 'words')
-          return this.#meetingAny(each.options.map(known), (option) => this.passing(option))
+          return this.#meetingAny(each.options.map(selectUsable), (option) => this.passing(option))
         }
         default:
           return 'key' in each
-            ? this.#marked(marks.property, (mark) => mark === markOf('property', each.key))
+            ? this.#findByMark(marks.property, (mark) => mark === markOf('property', each.key))
             : null
       }
     })
   }
 
   /** The notes whose title may have all wanted words; null if none are wanted. */
-  async named(conditions: readonly Condition[]): Promise<NoteBitset | null> {
+  async findByTitle(conditions: readonly Condition[]): Promise<NoteBitset | null> {
     const words = conditions.filter(({ isPositive, kind }) => isPositive && kind === 'words')
     if (words.length > 0)
       return this.#meetingAll(words, async (each) =>
@@ -114,7 +114,7 @@ export class Lookup {
     )
     let found: NoteBitset | null = null
     for (const option of options) {
-      const set = await this.named(option)
+      const set = await this.findByTitle(option)
       if (set !== null) found = union(found ?? set, set)
     }
     return found
@@ -141,7 +141,7 @@ export class Lookup {
     return set
   }
 
-  #marked(start: string, accepts: (mark: string) => boolean = () => true): Promise<NoteBitset> {
+  #findByMark(start: string, accepts: (mark: string) => boolean = () => true): Promise<NoteBitset> {
     return this.#find(
       'marks',
       new SoughtWord(start),

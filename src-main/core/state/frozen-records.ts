@@ -48,12 +48,12 @@ function* recordsSince(
     if (touchedAt(note) <= since) continue
     yield isLoaded(note) ? encode(note) : whole(note).then(encode)
   }
-  if (since > 0) yield* removedSince(frozen, seriesSeen, since)
+  if (since > 0) yield* removalsSince(frozen, seriesSeen, since)
   for (const series of frozen.series) yield encodeSeries(series)
   yield* encodeFiles(frozen.files, since)
 }
 
-function* removedSince(
+function* removalsSince(
   { purged, series }: FrozenNotesState,
   seriesSeen: ReadonlySet<DeviceId>,
   since: number,

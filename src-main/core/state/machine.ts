@@ -253,7 +253,7 @@ export class StateMachine implements Machine {
 
   #moveTo({ index, term }: LogPosition): void {
     assert(index > this.index, 'entries are applied in order, each once')
-    this.#hashes.passed(this.index, this.state.digest)
+    this.#hashes.recordDigest(this.index, this.state.digest)
     this.state.index = index
     this.state.term = term
   }

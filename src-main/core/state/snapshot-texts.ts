@@ -1,4 +1,4 @@
-import { type EvictedNote, loadedFrom } from '../../../src-shared/notes/evicted-text.ts'
+import { type EvictedNote, loadFromCopy } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Journal, Log, SnapshotReader } from '../../consensus/replica/ports.ts'
 import { noteIn, noteKey } from '../../logic/replicated/snapshot-codec.ts'
@@ -53,6 +53,6 @@ export class SnapshotTexts {
 
 function inRecord(note: EvictedNote, bytes: Uint8Array | null): readonly Note[] {
   const copy = bytes === null ? null : noteIn(bytes)
-  const found = copy === null ? null : loadedFrom(note, copy)
+  const found = copy === null ? null : loadFromCopy(note, copy)
   return found === null ? [] : [found]
 }

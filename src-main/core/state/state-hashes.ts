@@ -30,7 +30,7 @@ export class StateHashes {
   #newest: DigestAtIndex[] = []
 
   /** Records the digest after the entry at `index`; idempotent. Copies the digest, because the state mutates it. */
-  passed(index: number, digest: Digest): void {
+  recordDigest(index: number, digest: Digest): void {
     if (index === 0 || this.#newest.at(-1)?.index === index) return
     const entry = { index, digest: digest.slice() }
     this.#newest.push(entry)

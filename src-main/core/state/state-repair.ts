@@ -79,7 +79,7 @@ export class StateRepair {
   }
 
   /** The whole state was replaced by another member's. */
-  restored(index: number): void {
+  onRestored(index: number): void {
     this.#restoredTo = index
     this.#ports.conditions.check()
   }

@@ -37,15 +37,15 @@ export class StateSaver {
   /** Call once the log is replayed. */
   start(): void {
     this.#isStarted = true
-    this.changed()
+    this.scheduleSave()
   }
 
-  changed(): void {
+  scheduleSave(): void {
     if (this.#stopClock !== null || this.#isStopped) return
     const { clock, afterMs = saveAfterMs } = this.#ports
     this.#stopClock = clock.after(afterMs, () => {
       this.#stopClock = null
-      if (this.#isWriting) this.changed()
+      if (this.#isWriting) this.scheduleSave()
       else this.#save()
     })
   }
@@ -83,7 +83,7 @@ export class StateSaver {
     if (this.#mustRemove) return this.#remove()
     if (!this.#isStarted || this.#isStopped || machine.isWaiting) return
     if (machine.index === 0 || file.holds(machine.index)) return
-    if (needsReplay()) return this.changed()
+    if (needsReplay()) return this.scheduleSave()
     this.#isWriting = true
     this.#track(
       machine.db.write().finally(() => {
@@ -93,7 +93,7 @@ export class StateSaver {
   }
 
   #remove(): void {
-    this.changed()
+    this.scheduleSave()
     this.#track(
       this.#ports.file.remove().then(() => {
         this.#mustRemove = false
@@ -102,12 +102,12 @@ export class StateSaver {
   }
 
   #track(work: Promise<void>): void {
-    const failed = (cause: unknown): void => {
-      if (isTransient(cause)) return this.changed()
+    const onFailure = (cause: unknown): void => {
+      if (isTransient(cause)) return this.scheduleSave()
       this.#isStopped = true
       const reason = cause instanceof DiskFailed ? cause.message : String(cause)
       this.#ports.log.error(`store: ${reason}; the next start replays more of the log`)
     }
-    this.#work = Promise.all([this.#work, work.catch(failed)])
+    this.#work = Promise.all([this.#work, work.catch(onFailure)])
   }
 }

@@ -6,7 +6,7 @@ import {
   type EvictedNote,
   type HeldNote,
   isLoaded,
-  loadedFrom,
+  loadFromCopy,
 } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Journal, Log } from '../../consensus/replica/ports.ts'
@@ -121,7 +121,7 @@ export class TextEviction implements TextLoader {
   }
 
   async whole(note: EvictedNote): Promise<Note> {
-    return (await this.wholeIfReadable(note)) ?? this.#lost(note)
+    return (await this.wholeIfReadable(note)) ?? this.#failUnreadable(note)
   }
 
   /**
@@ -135,7 +135,7 @@ export class TextEviction implements TextLoader {
     }
     const read = async (note: EvictedNote) =>
       (await this.wholeIfReadable(note)) ??
-      (this.#notes.get(note.id) === note ? this.#lost(note) : [])
+      (this.#notes.get(note.id) === note ? this.#failUnreadable(note) : [])
     const rest = [...left.values()]
     for (let at = 0; at < rest.length; at += readersMax) {
       yield* (await Promise.all(rest.slice(at, at + readersMax).map(read))).flat()
@@ -194,7 +194,7 @@ export class TextEviction implements TextLoader {
     const found = await this.#read(note)
     // Meanwhile the state may have been replaced, or another caller may have loaded the text.
     if (this.#notes.get(note.id) !== note) return
-    this.#restoreText(note, found ?? this.#lost(note))
+    this.#restoreText(note, found ?? this.#failUnreadable(note))
   }
 
   #restoreText(note: EvictedNote, found: Note): void {
@@ -206,7 +206,7 @@ export class TextEviction implements TextLoader {
   async #read(note: EvictedNote): Promise<Note | null> {
     const { store, log } = this.#ports
     const stored = await store.read(note.id)
-    const inFile = stored === null ? null : loadedFrom(note, stored.note)
+    const inFile = stored === null ? null : loadFromCopy(note, stored.note)
     if (inFile !== null) return inFile
     const found = await this.#snapshot.one(note)
     if (found === null) return null
@@ -217,7 +217,7 @@ export class TextEviction implements TextLoader {
     return found
   }
 
-  #lost(note: EvictedNote): never {
+  #failUnreadable(note: EvictedNote): never {
     const { id } = note
     const reason = 'it cannot be read, and neither can the snapshot that has the same text'
     const failure = new DiskFailed('broken', `notes/${id}.json`, reason)

@@ -1,7 +1,7 @@
 import type { BackupInfo } from '../../../src-shared/ipc/backups.ts'
 import { askPassphrase, type PassphraseFlags, scriptedPassphrase } from './backup-passphrase.ts'
 import { CommandError, type Context } from './command.ts'
-import { counted, formatTime, quoted } from './printable.ts'
+import { formatCount, formatTime, quoteTitle } from './printable.ts'
 import { ask, canAsk } from './prompt.ts'
 
 /** The only candidate, or the one that the user picks; null without any. */
@@ -12,7 +12,9 @@ export async function chooseBackup(
   if (choices.length <= 1) return choices[0] ?? null
   const lines = choices.map(({ device, createdAt, notes, path, isLocked }, at) => {
     const time = formatTime(createdAt)
-    const about = isLocked ? ['Encrypted', time] : [quoted(device), time, counted(notes, 'note')]
+    const about = isLocked
+      ? ['Encrypted', time]
+      : [quoteTitle(device), time, formatCount(notes, 'note')]
     return `${at + 1}. ${about.join(', ')}: ${path}`
   })
   const list = ['This folder has backups of several groups:', ...lines].join('\n')

@@ -9,7 +9,7 @@ import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import type { ApiClient } from '../serve/api-client.ts'
 import { CommandError, type Context } from './command.ts'
 import { findNote, readNote } from './notes.ts'
-import { counted, printableField, quoted } from './printable.ts'
+import { formatCount, printableField, quoteTitle } from './printable.ts'
 
 interface FoundBase {
   readonly source: string
@@ -28,7 +28,7 @@ export async function findBase(api: ApiClient, name: string): Promise<FoundBase>
   const embed = firstEmbed(body.slice(0, fence?.from))
   if (embed !== undefined)
     return { source: await readAttachment(api, embed.path, id), view: embed.view, this: id }
-  if (fence === undefined) throw new CommandError(`${quoted(title)} has no view.`)
+  if (fence === undefined) throw new CommandError(`${quoteTitle(title)} has no view.`)
   return { source: fence.yaml, this: id }
 }
 
@@ -41,7 +41,7 @@ export async function findQuery(
   const { id, title, body } = await readNote(api, (await findNote(api, name)).id)
   const fence = viewFencesIn(body).find((each) => each.language === language)
   const kind = language === 'tasks' ? 'tasks' : 'Dataview'
-  if (fence === undefined) throw new CommandError(`${quoted(title)} has no ${kind} query.`)
+  if (fence === undefined) throw new CommandError(`${quoteTitle(title)} has no ${kind} query.`)
   return { source: fence.yaml, this: id }
 }
 
@@ -57,8 +57,9 @@ export async function readLocal(context: Context, file: string): Promise<string 
   if (file === '-') return readBase(context.stdin(), 'The input')
   const path = resolve(context.cwd, file)
   const found = statSync(path, { throwIfNoEntry: false })
-  if (found?.isDirectory()) throw new CommandError(`${quoted(file)} is a folder, not a .base file.`)
-  return found === undefined ? null : readBase(createReadStream(path), quoted(file))
+  if (found?.isDirectory())
+    throw new CommandError(`${quoteTitle(file)} is a folder, not a .base file.`)
+  return found === undefined ? null : readBase(createReadStream(path), quoteTitle(file))
 }
 
 /** With a `note`, only the files that it links to count. */
@@ -68,14 +69,17 @@ async function readAttachment(api: ApiClient, name: string, note?: string): Prom
   const found = files.filter(({ path, trashed }) => !trashed && fold(path).endsWith(fold(name)))
   const exact = found.filter(({ path }) => fold(path) === fold(name))
   const [file, other] = exact.length > 0 ? exact : found
-  if (file === undefined) throw new CommandError(`There is no file or attachment ${quoted(name)}.`)
+  if (file === undefined)
+    throw new CommandError(`There is no file or attachment ${quoteTitle(name)}.`)
   if (other !== undefined) {
     const paths = found.slice(0, 10).map(({ path }) => `\n  ${printableField(path)}`)
-    throw new CommandError(`${found.length} attachments match ${quoted(name)}:${paths.join('')}`)
+    throw new CommandError(
+      `${found.length} attachments match ${quoteTitle(name)}:${paths.join('')}`,
+    )
   }
   return readBase(
     await api.stream('GET', `/v1/files/${encodeURIComponent(file.path)}`),
-    quoted(name),
+    quoteTitle(name),
   )
 }
 
@@ -86,7 +90,7 @@ async function readBase(bytes: AsyncIterable<Uint8Array>, name: string): Promise
     size += chunk.length
     // No text within the limit has more bytes.
     if (size > 3 * baseLengthMax)
-      throw new CommandError(`${name} has more than ${counted(baseLengthMax, 'character')}.`)
+      throw new CommandError(`${name} has more than ${formatCount(baseLengthMax, 'character')}.`)
     chunks.push(chunk)
   }
   const text = fromUtf8(Buffer.concat(chunks))

@@ -10,7 +10,7 @@ import {
   recoveredLines,
   statusLines,
 } from './device-lines.ts'
-import { quoted } from './printable.ts'
+import { quoteTitle } from './printable.ts'
 
 export interface Options extends ImportOptions {
   readonly wait?: boolean
@@ -78,7 +78,7 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
   // The device is added, also if its name cannot be had.
   const status = await api.call('GET /v1/status').catch(() => null)
   const name = status?.members.find(({ id }) => id === added.deviceId)?.name
-  const device = name === undefined ? 'the device' : `the device ${quoted(name)}`
+  const device = name === undefined ? 'the device' : `the device ${quoteTitle(name)}`
   context.out.result(added, [`Added ${device} as ${added.deviceId}.`])
 }
 
@@ -122,7 +122,7 @@ export async function importFile({ api, context, args, options }: Request): Prom
 }
 
 /** Without `confirm`, only explains the consequences. */
-export async function confirmed(
+export async function runIfConfirmed(
   verb: 'recover' | 'erase',
   api: ApiClient,
   { out }: Context,
@@ -142,10 +142,12 @@ export async function idOf(api: ApiClient, named = ''): Promise<string> {
     .map(({ id }) => id)
   const [id] = ids
   if (id === undefined) {
-    throw new CommandError(`There is no device ${quoted(named)}. Run quire status to see them all.`)
+    throw new CommandError(
+      `There is no device ${quoteTitle(named)}. Run quire status to see them all.`,
+    )
   }
   if (ids.length === 1) return id
   throw new CommandError(
-    `${ids.length} devices are named ${quoted(named)}. Use an id: ${ids.join(', ')}`,
+    `${ids.length} devices are named ${quoteTitle(named)}. Use an id: ${ids.join(', ')}`,
   )
 }

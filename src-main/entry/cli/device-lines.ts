@@ -2,7 +2,7 @@
 
 import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
 import type { ApiResult } from '../serve/api-client.ts'
-import { counted, formatBytes, printableField, shellWord } from './printable.ts'
+import { formatBytes, formatCount, printableField, shellWord } from './printable.ts'
 
 type Status = ApiResult<'GET /v1/status'>
 type MemberStatus = Status['members'][number]
@@ -15,9 +15,13 @@ export function statusLines(status: Status): readonly string[] {
       .filter(({ removed }) => !removed)
       .map((member) => memberLine(member, status.notes.total)),
     voting.sentence,
-    outbox.pending === 0 ? null : `Saved here, not synced yet: ${counted(outbox.pending, 'edit')}`,
+    outbox.pending === 0
+      ? null
+      : `Saved here, not synced yet: ${formatCount(outbox.pending, 'edit')}`,
     outbox.carried ? `Of these, also on another device: ${outbox.carried}` : null,
-    outbox.files ? `Changed here, not synced yet: ${counted(outbox.files, 'attachment')}` : null,
+    outbox.files
+      ? `Changed here, not synced yet: ${formatCount(outbox.files, 'attachment')}`
+      : null,
     trouble === sentence ? null : trouble,
     loss,
     upgrade,
@@ -50,7 +54,7 @@ function memberLine(member: MemberStatus, total: number): string {
     ...(member.isLeader ? ['leader'] : []),
     ...(member.isSelf ? ['this device'] : []),
     ...(member.isSharing ? ['sharing edits'] : []),
-    ...(notes === null ? [] : [counted(notes, 'note')]),
+    ...(notes === null ? [] : [formatCount(notes, 'note')]),
     ...(member.online || member.isJoining || member.lastSeen === null
       ? []
       : [`last seen ${member.lastSeen}`]),
@@ -77,7 +81,7 @@ export function joiningLines({
   const { unit, done, total } = progress
   return unit === 'bytes'
     ? [`${text} ${formatBytes(done)} of ${formatBytes(total)}.`]
-    : [`${text} ${done} of ${counted(total, 'change')}.`]
+    : [`${text} ${done} of ${formatCount(total, 'change')}.`]
 }
 
 export function nearbyLines({ devices }: ApiResult<'GET /v1/discovery'>): string[] {
@@ -100,7 +104,7 @@ export function outboxLines({ notes }: ApiResult<'GET /v1/outbox'>): readonly st
   if (notes.length === 0) return ['All edits have synced.']
   return notes.map(({ id, title, pending, alsoOn }) => {
     const others = alsoOn ? `, saved here and on ${alsoOn.map(printableField).join(', ')}` : ''
-    return `${printableField(title)} (${id}): ${counted(pending, 'edit')}${others}`
+    return `${printableField(title)} (${id}): ${formatCount(pending, 'edit')}${others}`
   })
 }
 

@@ -44,7 +44,7 @@ const gap = '  '
 const columnWidthMin = 8
 
 /** One line for each row. The widest columns shrink until a line fits. Numbers are aligned to the right, and never cut. */
-export function alignedLines(rows: readonly (readonly GridCell[])[], lineWidth: number): string[] {
+export function alignGrid(rows: readonly (readonly GridCell[])[], lineWidth: number): string[] {
   const texts = rows.map((row) => row.map((cell) => printableField(String(cell))))
   const widest = (at: number, isCounted: (cell: GridCell | undefined) => boolean): number =>
     texts.reduce(

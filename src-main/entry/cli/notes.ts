@@ -2,7 +2,7 @@
 import type { ApiClient, ApiParams, ApiResult } from '../serve/api-client.ts'
 import { CommandError, type Context, usageError } from './command.ts'
 import type { Connection } from './connection.ts'
-import { formatTime, printableField, quoted } from './printable.ts'
+import { formatTime, printableField, quoteTitle } from './printable.ts'
 
 export type ListedNote = Pick<Note, 'id' | 'title' | 'updatedAt'> &
   Partial<Pick<Note, 'notebook' | 'trashed' | 'dataKind'>>
@@ -60,7 +60,7 @@ export async function findNote(
   const [note] = notes
   if (note === undefined) {
     const hint = similar.length === 0 ? '' : ` Similar titles:\n${candidateLines(similar)}`
-    throw new CommandError(`No note has the title or id ${quoted(name)}.${hint}`)
+    throw new CommandError(`No note has the title or id ${quoteTitle(name)}.${hint}`)
   }
   if (notes.length > 1) throw ambiguous(name, notes)
   return note
@@ -69,11 +69,11 @@ export async function findNote(
 export async function findWritableNote(api: ApiClient, name: string): Promise<ListedNote> {
   const note = await findNote(api, name)
   if (!note.trashed) return note
-  throw new CommandError(`${quoted(note.title)} is in the Trash. Restore it in the app first.`)
+  throw new CommandError(`${quoteTitle(note.title)} is in the Trash. Restore it in the app first.`)
 }
 
 export function ambiguous(name: string, notes: readonly ListedNote[]): CommandError {
-  const head = `${notes.length} notes match ${quoted(name)}. Use one of these ids:`
+  const head = `${notes.length} notes match ${quoteTitle(name)}. Use one of these ids:`
   return new CommandError(`${head}\n${candidateLines(notes)}`)
 }
 

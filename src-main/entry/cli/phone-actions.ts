@@ -8,7 +8,7 @@ import type {
 } from '../../../src-shared/ipc/phones.ts'
 import { CommandError, type Context, usageError } from './command.ts'
 import { type Options, pollMs, type Request } from './device-actions.ts'
-import { formatTime, printableField, quoted } from './printable.ts'
+import { formatTime, printableField, quoteTitle } from './printable.ts'
 import { ask, canAsk } from './prompt.ts'
 
 /** A terminal is led through all steps. A script gets one step for each call. */
@@ -53,7 +53,7 @@ async function letIn({ api, context }: Request): Promise<void> {
     state = await api.call('GET /v1/phones')
   }
   if (state.asking !== null) {
-    const question = `Let ${quoted(state.asking.name)} in? It will get a copy of all your notes.`
+    const question = `Let ${quoteTitle(state.asking.name)} in? It will get a copy of all your notes.`
     const accept = await agrees(context, question)
     state = await api.call('POST /v1/phones/answer', {}, { accept })
   }
@@ -122,7 +122,7 @@ export async function listPhones({ api, context: { out } }: Request): Promise<vo
   for (const address of listener?.uncoveredAddresses ?? []) {
     out.notice(`For ${address}, phones need a new certificate. See quire device phone-certificate`)
   }
-  if (asking !== null) out.notice(`${quoted(asking.name)} is waiting to be let in.`)
+  if (asking !== null) out.notice(`${quoteTitle(asking.name)} is waiting to be let in.`)
 }
 
 export async function replaceCertificate({
@@ -157,15 +157,15 @@ export async function revokePhone({ api, context, args: [named = ''] }: Request)
   const [phone, ...others] = phones.filter(({ id, name }) => id === named || name === named)
   if (phone === undefined) {
     throw new CommandError(
-      `There is no phone ${quoted(named)}. Run quire device phones to see all.`,
+      `There is no phone ${quoteTitle(named)}. Run quire device phones to see all.`,
     )
   }
   if (others.length > 0) {
     const ids = [phone, ...others].map(({ id }) => id).join(', ')
-    throw new CommandError(`Several phones are named ${quoted(named)}. Use an id: ${ids}`)
+    throw new CommandError(`Several phones are named ${quoteTitle(named)}. Use an id: ${ids}`)
   }
   const state = await api.call('DELETE /v1/phones/{id}', { id: phone.id })
   context.out.result(state, [
-    `Revoked ${quoted(phone.name)}. It no longer syncs, but keeps the notes that it has.`,
+    `Revoked ${quoteTitle(phone.name)}. It no longer syncs, but keeps the notes that it has.`,
   ])
 }

@@ -22,12 +22,12 @@ export function printableJson(value: unknown): string {
   )
 }
 
-export function quoted(title: string): string {
+export function quoteTitle(title: string): string {
   return `“${printableField(title) || 'Untitled'}”`
 }
 
 /** "1 note", "1,200 notes". Not `Intl`, which takes as long to load as a search takes. */
-export function counted(count: number, noun: string): string {
+export function formatCount(count: number, noun: string): string {
   return `${String(count).replace(/\B(?=(\d{3})+$)/g, ',')} ${noun}${count === 1 ? '' : 's'}`
 }
 

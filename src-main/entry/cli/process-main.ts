@@ -16,15 +16,15 @@ export async function main(
   stderr.on('error', () => undefined)
   const streams = { stdout, stderr, isStdoutFile: () => fstatSync(stdout.fd).isFile() }
   const exitCode = await runCli(args, { ...host, env, stdin: () => process.stdin }, streams)
-  await flushed(stdout)
+  await flush(stdout)
   const [failure] = failures
   if (failure !== undefined) stderr.write(`Couldn’t write the output: ${failure.message}\n`)
-  await flushed(stderr)
+  await flush(stderr)
   // A device that was opened for the command may have left timers and threads.
   process.exit(failure === undefined ? exitCode : exitCode || exitCodes.failed)
 }
 
 /** Also waits for the `error` event of a write that failed. */
-function flushed(stream: NodeJS.WriteStream): Promise<unknown> {
+function flush(stream: NodeJS.WriteStream): Promise<unknown> {
   return new Promise((resolve) => stream.write('', () => setImmediate(resolve)))
 }

@@ -66,7 +66,7 @@ function createProgram({ stdout, stderr }: Streams): Parser {
     })
     .configureOutput({
       writeOut: (text) => stdout.write(text),
-      writeErr: (text) => stderr.write(printableText(unmarked(text))),
+      writeErr: (text) => stderr.write(printableText(removeLiteralMarks(text))),
     })
     .addHelpText('after', examplesText(['', 'add "Call the plumber"', 'search plumber']))
     .exitOverride()
@@ -92,7 +92,7 @@ function addCommand(parent: Parser, command: Command): Parser {
   for (const [flags, description] of Object.entries(options)) {
     const option = new Option(flags, description)
     if (repeatable.includes(option.name())) {
-      option.argParser((value, earlier: string[] = []) => [...earlier, unmarked(value)])
+      option.argParser((value, earlier: string[] = []) => [...earlier, removeLiteralMarks(value)])
     }
     parser.addOption(option)
   }
@@ -112,7 +112,7 @@ async function invoke(
     if ([value].flat().some(isOption) || (name === 'dataDir' && value === '')) {
       throw usageError(`--${name.replace(/[A-Z]/g, '-$&').toLowerCase()} needs a value.`)
     }
-    if (typeof value === 'string') options[name] = unmarked(value)
+    if (typeof value === 'string') options[name] = removeLiteralMarks(value)
   }
   const isDataDirGiven = options.dataDir !== undefined
   const dataDir = isDataDirGiven
@@ -120,7 +120,7 @@ async function invoke(
     : platformDataDir(process.platform, host.env)
   const out = new Output(streams, options.json === true)
   const context = { ...host, dataDir, isDataDirGiven, out }
-  const result = await command.run?.(context, parser.args.map(unmarked), options as never)
+  const result = await command.run?.(context, parser.args.map(removeLiteralMarks), options as never)
   return typeof result === 'number' ? result : exitCodes.done
 }
 
@@ -128,7 +128,7 @@ function nameOf({ usage }: Command): string | undefined {
   return usage.split(' ')[0]
 }
 
-function unmarked(text: string): string {
+function removeLiteralMarks(text: string): string {
   return text.replaceAll(literalMark, '')
 }
 

@@ -56,7 +56,7 @@ export class DeviceAccess {
   }
 
   /** The answer to a write. */
-  saved(
+  describeWrite(
     written: { readonly id: string; readonly state?: string | undefined },
     details: object = {},
   ): string {

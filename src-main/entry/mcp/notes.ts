@@ -1,5 +1,5 @@
 /** How tools name, fetch and describe notes. */
-import { folded, isSameName, tagsOf } from '../../../src-shared/notes/scope.ts'
+import { foldName, isSameName, tagsOf } from '../../../src-shared/notes/scope.ts'
 import type { ApiParams, ApiResult } from '../serve/api-client.ts'
 import type { DeviceAccess } from './device-access.ts'
 import { choicesMax } from './limits.ts'
@@ -79,7 +79,7 @@ async function checkNotebook(device: DeviceAccess, notebook: string): Promise<vo
   const names = notebooks.map(({ name }) => name)
   if (names.some((name) => isSameName(name, notebook))) return
   const similar = names
-    .filter((name) => folded(name).includes(folded(notebook)))
+    .filter((name) => foldName(name).includes(foldName(notebook)))
     .slice(0, choicesMax)
   const hint = similar.length === 0 ? 'See list_notebooks.' : `Similar: ${JSON.stringify(similar)}`
   throw new Error(`No note is in a notebook of that name, which must be its whole path. ${hint}`)

@@ -40,7 +40,7 @@ export function fileName<Value>(
   return { schema: { type: 'string' }, read }
 }
 
-export function required<Value>(optional: Parameter<Value>): Parameter<Value> {
+export function makeRequired<Value>(optional: Parameter<Value>): Parameter<Value> {
   return { ...optional, isRequired: true }
 }
 

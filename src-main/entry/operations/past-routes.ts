@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { historyMarks } from '../../../src-shared/ipc/past.ts'
-import { int, named, stringOrNull } from '../../../src-shared/ipc/public-schema.ts'
+import { int, namedObject, stringOrNull } from '../../../src-shared/ipc/public-schema.ts'
 import { timeSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { ListNotes } from '../../core/notes/reading/note-list.ts'
@@ -27,7 +27,7 @@ export const momentParams = {
   ),
 }
 
-export const moment = named('Moment', () => ({ index: int, at: stringOrNull })).optional()
+export const moment = namedObject('Moment', () => ({ index: int, at: stringOrNull })).optional()
 export const historyMark = z.enum(historyMarks).optional()
 
 /** Null: the present. */

@@ -1,10 +1,10 @@
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { int, named, type Public, string } from '../../../src-shared/ipc/public-schema.ts'
+import { int, namedObject, type Public, string } from '../../../src-shared/ipc/public-schema.ts'
 import type { ApiError, ApiErrorKind } from '../../core/requests/errors.ts'
 
 /** RFC 9457. `type` is stable: scripts may switch on it. */
 export type Problem = Public<typeof problemSchema>
-export const problemSchema = named('Problem', () => ({
+export const problemSchema = namedObject('Problem', () => ({
   type: string,
   title: string,
   status: int,

@@ -3,7 +3,13 @@
 import { z } from 'zod'
 import { fileBytesMax, filePathLengthMax } from '../../../src-shared/files/file.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { boolean, int, named, type Public, string } from '../../../src-shared/ipc/public-schema.ts'
+import {
+  boolean,
+  int,
+  namedObject,
+  type Public,
+  string,
+} from '../../../src-shared/ipc/public-schema.ts'
 import { authorLengthMax, noteIdSchema } from '../../../src-shared/ipc/schemas.ts'
 
 export const oneNote = z.strictObject({ id: noteIdSchema })
@@ -46,8 +52,8 @@ export const isPending = (value: object): boolean => 'state' in value && value.s
 /** The response to a write of a note. */
 export const written = {
   output: z.union([
-    named('SavedWrite', () => ({ id: string, rev: int, state: saved.unwrap() })),
-    named('CommittedWrite', () => ({ id: string, rev: int, index: int })),
+    namedObject('SavedWrite', () => ({ id: string, rev: int, state: saved.unwrap() })),
+    namedObject('CommittedWrite', () => ({ id: string, rev: int, index: int })),
   ]),
   isPending,
 }
@@ -62,7 +68,7 @@ export const fileFields = {
   here: boolean,
   trashed: boolean,
 }
-export const file = named('File', () => fileFields)
+export const file = namedObject('File', () => fileFields)
 
 export function publicFile(info: FileInfo): Public<typeof file> {
   return { ...info, here: info.isHere, trashed: info.isTrashed }

@@ -108,7 +108,7 @@ export class ApiClient {
         ? request(address.api + path, options)
         : request({ ...options, socketPath: address.socket, path, host: 'localhost', port: 1 })
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      sent.on('response', resolve).on('error', () => reject(disconnected()))
+      sent.on('response', resolve).on('error', () => reject(disconnectionError()))
       if (body === undefined || typeof body === 'string') sent.end(body)
       else body.on('error', (error) => sent.destroy(void reject(error))).pipe(sent)
     })
@@ -125,11 +125,11 @@ async function readJson<T>(response: IncomingMessage): Promise<T> {
     for await (const chunk of response) chunks.push(chunk)
     return JSON.parse(Buffer.concat(chunks).toString())
   } catch {
-    throw disconnected()
+    throw disconnectionError()
   }
 }
 
-function disconnected(): ApiError {
+function disconnectionError(): ApiError {
   return new ApiError('disconnected', 'Quire stopped responding. Check that it’s still running.')
 }
 

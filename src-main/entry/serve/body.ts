@@ -26,8 +26,8 @@ export async function readJson<T>(request: IncomingMessage, schema: z.ZodType<T>
   if (bytes === null) {
     throw new ProblemError('too-large', `a request body has at most ${jsonBytesMax} bytes`)
   }
-  await gathered()
-  const value = await parsed(bytes)
+  await waitForReadySockets()
+  const value = await parseJson(bytes)
   if (!value.ok) throw new ProblemError('malformed', value.error)
   const result = schema.safeParse(value.value)
   if (!result.success) throw new ProblemError('malformed', describeIssues(result.error))
@@ -59,7 +59,7 @@ let gathering: Promise<void> | null = null
  * Resolves when all sockets that are ready have been read. Requests that arrived together then go on together, and share one
  * write of the outbox and of the log. Otherwise the first would start a batch of its own.
  */
-function gathered(): Promise<void> {
+function waitForReadySockets(): Promise<void> {
   gathering ??= endOfTurn().then(() => {
     gathering = null
   })
@@ -69,7 +69,7 @@ function gathered(): Promise<void> {
 const decoder = new TextDecoder('utf-8', { fatal: true })
 
 /** Other calls get a turn between the steps of a long body. */
-async function parsed(bytes: Uint8Array): Promise<Outcome<unknown, string>> {
+async function parseJson(bytes: Uint8Array): Promise<Outcome<unknown, string>> {
   const isLong = bytes.length >= offloadLengthMin
   try {
     if (isLong) await pause(1)

@@ -27,7 +27,7 @@ export const pipelinedMax = 4
 
 export interface Connections {
   /** Registers a connection. Over the limit, answers 503 on the oldest unauthenticated one. */
-  opened(socket: Duplex): void
+  onOpened(socket: Duplex): void
   /** Registers a request. False: it is one too many, and its connection is closed. */
   admitRequest(socket: Duplex, response: ServerResponse): boolean
   /** Marks a connection as authenticated, which protects it from eviction. */
@@ -38,7 +38,7 @@ export interface Connections {
  * Limits the connections of the local API. Any local program can open connections and hold them. Evicting the oldest
  * unauthenticated one ensures that the token's owner can still connect.
  */
-export function boundedConnections(): Connections {
+export function limitConnections(): Connections {
   const open = new Set<Duplex>()
   /** Oldest first. */
   const unproven = new Set<Duplex>()
@@ -65,7 +65,7 @@ export function boundedConnections(): Connections {
     oldest.destroy()
   }
   return {
-    opened(socket) {
+    onOpened(socket) {
       // Permanent listener: an upgrade removes Node's own, and an unhandled error would end the process.
       socket.on('error', () => socket.destroy())
       socket.once('close', () => forget(socket))

@@ -1,7 +1,7 @@
 import { inlineHeaders, rangeOf } from '../../../src-shared/files/serving.ts'
 import type { FileApi, OpenedFile } from '../../features/files/file-api.ts'
 import { problemResponse } from '../operations/problem.ts'
-import { streamed } from './responses.ts'
+import { toBodyStream } from './responses.ts'
 
 /** The last path segment for a web picture, whose URL is in the query. */
 const webName = 'web'
@@ -20,7 +20,7 @@ export async function serveInlineFile(
     const picture = await files.fromWeb(address)
     if (!picture.ok) return problemResponse(picture.error.kind, picture.error.message)
     const { type, bytes } = picture.value
-    return new Response(streamed(bytes), { headers: inlineHeaders(type) })
+    return new Response(toBodyStream(bytes), { headers: inlineHeaders(type) })
   }
   const opened = await files.content(name)
   if (opened === null) return problemResponse('no-such-file', 'the file is not on this device yet')
@@ -57,7 +57,7 @@ export function fileResponse(
   }
   const [from, to] = range ?? [0, size]
   if (range !== null) headers['content-range'] = `bytes ${from}-${to - 1}/${size}`
-  return new Response(streamed(stream(from, to)), {
+  return new Response(toBodyStream(stream(from, to)), {
     status: range === null ? 200 : 206,
     headers: { ...headers, 'content-length': String(to - from) },
   })

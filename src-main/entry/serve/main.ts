@@ -76,11 +76,11 @@ async function serveDevice(device: Device, { options, assets, onReady }: ServeMa
   // A full disk is not fatal: the write is retried, and the ready line below also gives the address.
   const apiFile = new RewrittenFile(announce, (error) => {
     device.log.error(`serve: api.json: ${String(error)}`)
-    setTimeout(() => apiFile.changed(), retryMs).unref()
+    setTimeout(() => apiFile.scheduleWrite(), retryMs).unref()
   })
-  apiFile.changed()
+  apiFile.scheduleWrite()
   await apiFile.settled()
-  device.subscribe(() => apiFile.changed(), ['device'])
+  device.subscribe(() => apiFile.scheduleWrite(), ['device'])
   const shutDown = async (): Promise<void> => {
     await server.close()
     const status = await device.status()

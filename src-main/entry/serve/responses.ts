@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 
-export function uncached(
+export function respondUncached(
   body: string | ReadableStream<Uint8Array>,
   type: string,
   { status = 200, headers = {} } = {},
@@ -14,7 +14,7 @@ export function uncached(
 }
 
 export function json(body: unknown, status = 200): Response {
-  return uncached(JSON.stringify(body), 'application/json', { status })
+  return respondUncached(JSON.stringify(body), 'application/json', { status })
 }
 
 /** Only the fields that the schema names. A value that does not fit is sent as it is: a finished write must not be reported as failed. */
@@ -29,7 +29,7 @@ export function publicFields(schema: z.ZodType, value: unknown, log: Pick<Log, '
  * Wraps the bytes as a response body, with backpressure. Unlike `ReadableStream.from`, this reads the first chunk at once: a
  * generator that has not started skips its `finally` when it is canceled.
  */
-export function streamed(bytes: AsyncIterable<Uint8Array>): ReadableStream<Uint8Array> {
+export function toBodyStream(bytes: AsyncIterable<Uint8Array>): ReadableStream<Uint8Array> {
   const iterator = bytes[Symbol.asyncIterator]()
   return new ReadableStream({
     async pull(controller) {

@@ -1,19 +1,21 @@
 /** Serves the routes of the operation tables and the streams. */
 import type { HttpBindings } from '@hono/node-server'
-import type { Hono } from 'hono'
+import type { Hono, HonoRequest } from 'hono'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { percentDecodedOrNull } from '../../../src-shared/base/utf8.ts'
+import {
+  clientHeader,
+  connectionHeader,
+  connectionIdPattern,
+} from '../../../src-shared/ipc/assistants.ts'
+import { actingFor } from '../../app/device/acting-device.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { HttpCaller, Operation, Route } from '../operations/operation.ts'
 import { operations } from '../operations/operations.ts'
-import { unwrap } from '../operations/problem.ts'
-import { requireNote } from '../operations/within.ts'
-import type { HonoRequest } from 'hono'
-import { percentDecodedOrNull } from '../../../src-shared/base/utf8.ts'
-import { clientHeader, connectionHeader, connectionIdPattern } from '../../../src-shared/ipc/assistants.ts'
-import { actingFor } from '../../app/device/acting-device.ts'
 import { invalid } from '../operations/parameters.ts'
-import { ProblemError } from '../operations/problem.ts'
+import { ProblemError, unwrap } from '../operations/problem.ts'
+import { requireNote } from '../operations/within.ts'
 import { readJson } from './body.ts'
 import { openApiRoute } from './openapi.ts'
 import { json, publicFields } from './responses.ts'

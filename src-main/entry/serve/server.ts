@@ -8,7 +8,7 @@ import type { Log } from '../../consensus/replica/ports.ts'
 import { noSuchRoute, ProblemError, problemResponse } from '../operations/problem.ts'
 import { handlers } from '../operations/window-handlers.ts'
 import { serveAsset } from './assets.ts'
-import { boundedConnections, type Connections, connectionsMax } from './connections.ts'
+import { type Connections, connectionsMax, limitConnections } from './connections.ts'
 import { checkBearer, checkOrigin, type GateVerdict, pathOf } from './gate.ts'
 import { PageKeys } from './page-keys.ts'
 import { type Api, addRoutes } from './routes.ts'
@@ -50,7 +50,7 @@ interface RouteOptions extends Omit<Options, 'port' | 'assets'> {
 
 /** The local API and the window's files, on loopback only. */
 export async function startServer(options: Options): Promise<ApiServer> {
-  const connections = boundedConnections()
+  const connections = limitConnections()
   const shared = { ...options, connections, keys: new PageKeys() }
   const server = await listen(routes(shared), options, connections)
   const { port } = server.address() as AddressInfo
@@ -76,7 +76,7 @@ export function createChannelServer(device: Device, token: string): Server {
     log: device.log,
     beforeResponse: () => device.checkOwner(),
     keys: new PageKeys(),
-    connections: boundedConnections(),
+    connections: limitConnections(),
   })
   // Electron's protocol handlers need the real Request and Response.
   const handler = getRequestListener(app.fetch, { overrideGlobalObjects: false })
@@ -96,7 +96,7 @@ async function listen(app: Api, { port, log }: Options, connections: Connections
   const server = createServer(serverOptions, (request, response) => {
     if (connections.admitRequest(request.socket, response)) void handler(request, response)
   })
-  server.on('connection', connections.opened)
+  server.on('connection', connections.onOpened)
   await once(server.listen({ port, host: hostname, backlog: 4 * connectionsMax }), 'listening')
   // For example, no file descriptor is left for a new connection. Open connections keep working.
   return server.on('error', (error) => log.warn(`serve: listener error: ${error.message}`))

@@ -14,7 +14,7 @@ import { eventStream } from './event-stream.ts'
 import { fileResponse, serveInlineFile } from './file-response.ts'
 import { metricsText, metricsType } from './metrics.ts'
 import type { PageKeys } from './page-keys.ts'
-import { streamed, uncached } from './responses.ts'
+import { respondUncached, toBodyStream } from './responses.ts'
 
 export interface StreamPorts {
   readonly keys: PageKeys
@@ -83,7 +83,7 @@ export function streams({ keys, connections }: StreamPorts): readonly Operation[
     stream('GET /v1/events', 'Follow the events `note`, `status` and `member`', {
       params: { dataNotes: flag },
       produces: 'text/event-stream',
-      run: (option, device) => uncached(eventStream(device, option), 'text/event-stream'),
+      run: (option, device) => respondUncached(eventStream(device, option), 'text/event-stream'),
     }),
     stream('GET /v1/metrics', 'Read metrics for Prometheus', {
       params: { dataNotes: flag },
@@ -93,7 +93,7 @@ export function streams({ keys, connections }: StreamPorts): readonly Operation[
         const cpuSeconds = (user + system) / microsecondsPerSecond
         const stats = { residentBytes: process.memoryUsage.rss(), cpuSeconds }
         const status = countNotes(await device.status(), option)
-        return uncached(metricsText(status, stats), metricsType)
+        return respondUncached(metricsText(status, stats), metricsType)
       },
     }),
   ]
@@ -111,5 +111,5 @@ function zipName(): string {
 
 function zipOf({ transfer }: Device, ids: readonly NoteId[] | null): Response {
   const headers = { 'content-disposition': `attachment; filename="${zipName()}"` }
-  return uncached(streamed(transfer.exportZip(ids)), zip, { headers })
+  return respondUncached(toBodyStream(transfer.exportZip(ids)), zip, { headers })
 }

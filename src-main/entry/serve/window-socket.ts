@@ -67,7 +67,7 @@ export function windowSockets(options: Options): WindowSockets {
       options.connections.proven(socket)
       server.handleUpgrade(request, socket, head, (page) => {
         opened++
-        options.keys.open(page, offered(request, keyProtocolPrefix))
+        options.keys.open(page, findSubprotocol(request, keyProtocolPrefix))
         page.on('close', () => options.keys.close(page))
         serveWindow(page, `page-${opened}`, options)
       })
@@ -84,13 +84,14 @@ function checkUpgrade(token: string, request: IncomingMessage, open: number): st
   const verdict = checkOrigin(host ?? null, origin ?? null)
   if (verdict !== 'pass') return '403 Forbidden'
   if (pathOf(request.url ?? '') !== windowPath) return '404 Not Found'
-  if (!isToken(token, offered(request, tokenProtocolPrefix) ?? '')) return '401 Unauthorized'
-  if (offered(request, windowProtocol) === undefined) return '400 Bad Request'
+  if (!isToken(token, findSubprotocol(request, tokenProtocolPrefix) ?? ''))
+    return '401 Unauthorized'
+  if (findSubprotocol(request, windowProtocol) === undefined) return '400 Bad Request'
   return open >= windowsMax ? '503 Service Unavailable' : null
 }
 
 /** The rest of the offered subprotocol that starts with `prefix`. */
-function offered(request: IncomingMessage, prefix: string): string | undefined {
+function findSubprotocol(request: IncomingMessage, prefix: string): string | undefined {
   const protocols = (request.headers['sec-websocket-protocol'] ?? '').split(',')
   const found = protocols.map((name) => name.trim()).find((name) => name.startsWith(prefix))
   return found?.slice(prefix.length)

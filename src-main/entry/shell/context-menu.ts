@@ -1,7 +1,7 @@
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron'
 import { z } from 'zod'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { type ItemSource, itemsOf, separated } from './menu.ts'
+import { type ItemSource, itemsOf, joinWithSeparators } from './menu.ts'
 import { formatting, menuRowsMax } from './menu-layout.ts'
 import { withMnemonics } from './mnemonics.ts'
 import { outsideAddress } from './navigation.ts'
@@ -58,7 +58,7 @@ export function contextTemplate(params: Params, offer: Offer, actions: ContextAc
       ? [{ id: 'spelling', label: t('Check spelling…'), click: checkSpelling }]
       : [],
   ]
-  return withMnemonics(separated(groups), platform)
+  return withMnemonics(joinWithSeparators(groups), platform)
 }
 
 function corrections(

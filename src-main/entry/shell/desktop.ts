@@ -148,7 +148,7 @@ export class DesktopApp {
     const link = this.#link
     await nextTurn() // the calls that waited for the device are answered first
     if (this.#ending === null) this.#preferences.apply()
-    await this.#windows.shown()
+    await this.#windows.waitUntilShown()
     if (this.#windows.all.length > 0) await wait(firstScreenMs)
     if (link === null || this.#ending !== null) return
     await link.publish()

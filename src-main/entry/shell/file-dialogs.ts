@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { app, BrowserWindow, dialog, type OpenDialogOptions, type WebContents } from 'electron'
-import { numbered, portableFileName } from '../../../src-shared/files/choosing.ts'
+import { numberUntilFree, portableFileName } from '../../../src-shared/files/choosing.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FolderUse, SettingsFile } from './desktop-settings.ts'
 import { type Question, showQuestion } from './question.ts'
@@ -25,7 +25,7 @@ export async function askWhereToSave(
   { use, name, format }: Proposal,
 ): Promise<string | null> {
   const folder = startFolder(owner, use)
-  const freeName = numbered(portableFileName(name), (each) => existsSync(join(folder, each)))
+  const freeName = numberUntilFree(portableFileName(name), (each) => existsSync(join(folder, each)))
   for (let defaultPath = join(folder, freeName); ; ) {
     const window = shownWindow(owner)
     const { canceled, filePath } = await dialog.showSaveDialog(window, {

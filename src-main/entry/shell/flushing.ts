@@ -7,7 +7,10 @@ import type { Question } from './question.ts'
 /** A page normally replies within a second. After this timeout it counts as hung, and its edits as unsaved. */
 const responseMsMax = 5_000
 
-const stuck = (): Unconfirmed => ({ notes: 1, why: t('The window isn’t responding.') })
+const describeStuckWindow = (): Unconfirmed => ({
+  notes: 1,
+  why: t('The window isn’t responding.'),
+})
 
 /** Asks pages to flush their edits before they close, and collects what is still not durable. */
 export class Flushing {
@@ -34,7 +37,7 @@ export class Flushing {
     const isEmpty = contents.isDestroyed() || contents.isCrashed() || contents.isLoadingMainFrame()
     if (isEmpty) return Promise.resolve(null)
     return new Promise((resolve) => {
-      const timer = setTimeout(() => this.left(contents.id, stuck()), responseMsMax)
+      const timer = setTimeout(() => this.left(contents.id, describeStuckWindow()), responseMsMax)
       this.#waiting.set(contents.id, (unconfirmed) => {
         clearTimeout(timer)
         this.#waiting.delete(contents.id)
@@ -49,7 +52,7 @@ export class Flushing {
 export function parseUnconfirmed(value: unknown): Unconfirmed {
   if (value === null) return null
   const { notes, why } = Object(value) as Record<string, unknown>
-  if (typeof notes !== 'number' || typeof why !== 'string') return stuck()
+  if (typeof notes !== 'number' || typeof why !== 'string') return describeStuckWindow()
   return { notes, why: why.slice(0, 500) }
 }
 

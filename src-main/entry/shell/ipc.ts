@@ -44,53 +44,57 @@ export interface ShellActions {
 /** Serves the window API over Electron's IPC. Every sender is checked here. Requests to the device wait for it, in their order. */
 export function serveIpc(device: Promise<DeviceHandlers>, actions: ShellActions): void {
   for (const channel of deviceChannels) {
-    guarded(channel, async (event, ...args) => (await device)[channel](event, ...args))
+    handleFromApp(channel, async (event, ...args) => (await device)[channel](event, ...args))
   }
-  guarded(channels.ping, async () => undefined)
-  guarded(channels.copyText, async (_event, text) => clipboard.writeText(z.string().parse(text)))
-  guarded(channels.openLink, (_event, text) => openOutside(text))
-  guarded(channels.openNote, async (_event, note) => {
+  handleFromApp(channels.ping, async () => undefined)
+  handleFromApp(channels.copyText, async (_event, text) =>
+    clipboard.writeText(z.string().parse(text)),
+  )
+  handleFromApp(channels.openLink, (_event, text) => openOutside(text))
+  handleFromApp(channels.openNote, async (_event, note) => {
     if (typeof note === 'string' && isNoteId(note)) actions.openNote(note)
   })
-  guarded(channels.ready, async (event) => actions.ready(event.sender.id))
-  guarded(channels.dismiss, async (event) => actions.dismiss(event.sender.id))
-  guarded(channels.answerReminder, async (_event, id, button) =>
+  handleFromApp(channels.ready, async (event) => actions.ready(event.sender.id))
+  handleFromApp(channels.dismiss, async (event) => actions.dismiss(event.sender.id))
+  handleFromApp(channels.answerReminder, async (_event, id, button) =>
     actions.answerReminder(z.int().parse(id), z.int().nullable().parse(button)),
   )
-  guarded(channels.left, async (event, unconfirmed) =>
+  handleFromApp(channels.left, async (event, unconfirmed) =>
     actions.left(event.sender.id, parseUnconfirmed(unconfirmed)),
   )
 }
 
 /** Serves `DesktopPreferences`, the theme and the menus. */
 export function servePreferences(preferences: Preferences): void {
-  guarded(channels.colors, async (_event, given) => {
+  handleFromApp(channels.colors, async (_event, given) => {
     const colors = colorsSchema.safeParse(given)
     if (colors.success) preferences.choose(colors.data)
   })
-  guarded(channels.getOptions, async () => preferences.options)
-  guarded(channels.setOption, async (_event, given, on) => {
+  handleFromApp(channels.getOptions, async () => preferences.options)
+  handleFromApp(channels.setOption, async (_event, given, on) => {
     const name = desktopOptionNames.find((each) => each === given)
     if (name === undefined || typeof on !== 'boolean') throw new Error('no such option')
     if (preferences.options[name] === !on) await preferences.turn(name, on)
     return preferences.options
   })
-  guarded(channels.language, (_event, setting) => preferences.setLanguage(parseLanguage(setting)))
-  guarded(channels.shortcuts, async (_event, changed) =>
+  handleFromApp(channels.language, (_event, setting) =>
+    preferences.setLanguage(parseLanguage(setting)),
+  )
+  handleFromApp(channels.shortcuts, async (_event, changed) =>
     preferences.setShortcuts(parseShortcuts(changed)),
   )
-  guarded(channels.pauseShortcuts, async (event, isPaused) =>
+  handleFromApp(channels.pauseShortcuts, async (event, isPaused) =>
     event.sender.setIgnoreMenuShortcuts(isPaused === true),
   )
-  guarded(channels.disabledCommands, async (event, ids) =>
+  handleFromApp(channels.disabledCommands, async (event, ids) =>
     preferences.menus.setDisabled(event.sender, z.string().array().parse(ids).filter(isCommandId)),
   )
-  guarded(channels.contextOffer, async (event, offer) =>
+  handleFromApp(channels.contextOffer, async (event, offer) =>
     preferences.menus.showContextMenu(event.sender, offerSchema.parse(offer)),
   )
 }
 
-function guarded(channel: string, handler: IpcHandler): void {
+function handleFromApp(channel: string, handler: IpcHandler): void {
   ipcMain.handle(channel, (event, ...args: unknown[]) => {
     if (!isAppFrame(event.senderFrame)) throw new Error('this frame may not make calls')
     return handler(event, ...args)

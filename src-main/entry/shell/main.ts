@@ -104,7 +104,7 @@ function run(
   let isStarting = true
   let hasFailed = false
 
-  const failed = async (error: unknown): Promise<void> => {
+  const onFailure = async (error: unknown): Promise<void> => {
     if (hasFailed) return // report only the first error, which is the cause
     hasFailed = true
     // Close now, so that another Quire can open the notes while the error dialog is still shown.
@@ -140,7 +140,7 @@ function run(
     try {
       await applyLanguage(settings.get().language)
       if (settings.isNewer) await reportNewerSettings()
-      desktop = new DesktopApp({ settings, notes, built, failed })
+      desktop = new DesktopApp({ settings, notes, built, failed: onFailure })
       await desktop.openFirst(parseStartRequest(args))
       if (!(await connect(desktop))) return null
       await desktop.finishStart()
@@ -148,14 +148,14 @@ function run(
       setTimeout(() => storeCode().catch(reportUnstored), storeCodeMs).unref()
       return desktop
     } catch (error) {
-      await failed(error)
+      await onFailure(error)
       return null
     }
   }
 
-  process.on('uncaughtException', failed)
+  process.on('uncaughtException', onFailure)
   // By default Electron only prints a warning, which the user does not see.
-  process.on('unhandledRejection', failed)
+  process.on('unhandledRejection', onFailure)
   registerScheme()
   Menu.setApplicationMenu(null) // or Electron builds a menu of its own first
   preparePlatform(settings.get().colours)

@@ -60,7 +60,7 @@ export function itemsOf(group: Group, source: ItemSource): Item[] {
     if (typeof row !== 'string') {
       const { id, label, groups } = row
       const role = menuRoles[id]
-      const submenu = separated(groups.map((each) => itemsOf(each, source)))
+      const submenu = joinWithSeparators(groups.map((each) => itemsOf(each, source)))
       return { id, label, submenu, ...(role === undefined ? {} : { role }) }
     }
     if (isCommandId(row)) return commandItem(row, source)
@@ -70,7 +70,7 @@ export function itemsOf(group: Group, source: ItemSource): Item[] {
 }
 
 /** Puts a line between the groups that are not empty. */
-export function separated(groups: readonly (readonly Item[])[]): Item[] {
+export function joinWithSeparators(groups: readonly (readonly Item[])[]): Item[] {
   return groups
     .filter((group) => group.length > 0)
     .flatMap((group, at): readonly Item[] => (at === 0 ? group : [{ type: 'separator' }, ...group]))

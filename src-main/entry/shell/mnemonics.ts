@@ -23,7 +23,7 @@ export function withMnemonics(items: readonly Item[], platform: string): Item[] 
   const keys = platform === 'darwin' ? new Map<Item, string>() : chooseKeys(items)
   return items.map((item) => ({
     ...item,
-    ...(item.label === undefined ? {} : { label: marked(item.label, keys.get(item)) }),
+    ...(item.label === undefined ? {} : { label: markMnemonic(item.label, keys.get(item)) }),
     ...(Array.isArray(item.submenu) ? { submenu: withMnemonics(item.submenu, platform) } : {}),
   }))
 }
@@ -80,7 +80,7 @@ function isHan(label: string): boolean {
   return /\p{Script=Han}/u.test(label)
 }
 
-function marked(label: string, key: string | undefined): string {
+function markMnemonic(label: string, key: string | undefined): string {
   const text = label.replaceAll('&', '&&')
   if (key === undefined) return text
   const atWord = text.search(new RegExp(`(?<!\\S)${key}`, 'i'))

@@ -95,12 +95,12 @@ export class WindowMenus {
   }
 
   #enable(): void {
-    const disabled = this.#disabledIn(this.#ports.front())
+    const disabled = this.#disabledCommandsIn(this.#ports.front())
     // The bar's own titles stay enabled, so that each menu can be looked at.
     for (const { submenu } of this.#bar?.items ?? []) enableItems(submenu?.items ?? [], disabled)
   }
 
-  #disabledIn(window: BrowserWindow | null): ReadonlySet<CommandId> {
+  #disabledCommandsIn(window: BrowserWindow | null): ReadonlySet<CommandId> {
     if (window === null || window.isDestroyed()) return needingPage
     if (this.#withSheet.has(window)) return everyCommand
     return this.#disabled.get(window.webContents) ?? needingPage

@@ -153,7 +153,7 @@ export class Windows {
   pageReady(contentsId: number): void {
     if (this.#heldBack !== null) return void this.#heldBack.add(contentsId)
     this.#unshown.get(contentsId)?.()
-    this.#settled(contentsId)
+    this.#stopWaitingFor(contentsId)
   }
 
   /** Until now no window is shown, because nothing could save what is typed there. */
@@ -175,14 +175,14 @@ export class Windows {
   }
 
   /** Resolves when no window waits for its page. For one caller. */
-  shown(): Promise<void> {
+  waitUntilShown(): Promise<void> {
     return new Promise((resolve) => {
       this.#onAllShown = resolve
       if (this.#unshown.size === 0) resolve()
     })
   }
 
-  #settled(contentsId: number): void {
+  #stopWaitingFor(contentsId: number): void {
     this.#unshown.delete(contentsId)
     if (this.#unshown.size === 0) this.#onAllShown()
   }
@@ -237,7 +237,7 @@ export class Windows {
     window.on('closed', () => {
       this.#all.delete(window)
       this.#closing.delete(window)
-      this.#settled(id)
+      this.#stopWaitingFor(id)
       this.#remember()
       this.#ports.closed(id)
     })

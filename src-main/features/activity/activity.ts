@@ -98,20 +98,20 @@ export class Activity {
     this.#updates.request()
   }
 
-  applied(applied: Applied, index: number): void {
+  onApplied(applied: Applied, index: number): void {
     const arrivals = this.#arrivals
-    arrivals?.applied(applied, index)
+    arrivals?.onApplied(applied, index)
     if (arrivals?.isEmpty === false) this.check()
   }
 
   /** A snapshot has replaced the state. */
-  restored(): void {
-    this.#arrivals?.restored()
+  onRestored(): void {
+    this.#arrivals?.onRestored()
     this.check()
   }
 
   /** Pending edits of these notes came straight from `device`, without the group. */
-  arrivedDirectly(device: DeviceId, notes: Iterable<NoteId>): void {
+  recordDirectArrival(device: DeviceId, notes: Iterable<NoteId>): void {
     this.record({ kind: 'arrived-directly', device, notes: [...notes] })
   }
 
@@ -135,7 +135,7 @@ export class Activity {
   async list(limit = activityEventsMax): Promise<ActivityPage> {
     const events: ActivityEvent[] = await this.#inTurn(async () => {
       await this.#update()
-      const { all } = await this.#loaded()
+      const { all } = await this.#load()
       return all.map(withoutPosition).reverse()
     })
     const derived = await this.#ports.assistants?.().catch((error: unknown) => this.#warn(error))
@@ -183,7 +183,7 @@ export class Activity {
   async #update(): Promise<void> {
     this.#observe()
     if (this.#waiting.length === 0 && this.#followed?.arrivals.isEmpty !== false) return
-    const list = await this.#loaded()
+    const list = await this.#load()
     // A device comes before its notes arrive, and goes afterwards.
     const occurrences = this.#waiting.splice(0)
     const end = occurrences.findLastIndex(({ kind }) => kind !== 'offline' && kind !== 'removed')
@@ -202,7 +202,7 @@ export class Activity {
     const absent = () =>
       this.#followed?.situation.members.filter(({ isSelf, online }) => !isSelf && !online) ?? []
     if (absent().length === 0 || this.#followed?.parts.self.isRemoved) return
-    const list = await this.#loaded()
+    const list = await this.#load()
     for (const { id } of absent())
       if (list.isListedOnline(id)) this.record({ kind: 'offline', device: id })
   }
@@ -212,7 +212,7 @@ export class Activity {
     return followed?.arrivals.take(this.#reported.get(followed.parts.selfId) ?? 0) ?? []
   }
 
-  async #loaded(): Promise<EventList> {
+  async #load(): Promise<EventList> {
     if (this.#list !== null) return this.#list
     const stored = await this.#file.read().catch((error: unknown) => {
       this.#warn(error)

@@ -49,7 +49,7 @@ export class Arrivals {
   }
 
   /** Call before the pending edits are merged with the entry. */
-  applied(applied: Applied, index: number): void {
+  onApplied(applied: Applied, index: number): void {
     this.#index = index
     const { selfId } = this.#parts
     if (applied.kind === 'files' && applied.result.kind === 'applied') {
@@ -81,7 +81,7 @@ export class Arrivals {
   }
 
   /** A snapshot has replaced the state. Its notes still tell who changed them since. Call before the pending edits are merged. */
-  restored(): void {
+  onRestored(): void {
     const { selfId, machine } = this.#parts
     const since = this.#index
     this.#index = machine.index

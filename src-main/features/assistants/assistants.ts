@@ -48,7 +48,7 @@ export class Assistants implements Recorder {
     return (await this.#reviewIfUsed())?.events() ?? []
   }
 
-  applied(applied: Applied): void {
+  onApplied(applied: Applied): void {
     if (applied.kind !== 'note') return
     const { kind } = applied.command
     if (kind === 'note.purge' || kind === 'note.forget') this.sweep()

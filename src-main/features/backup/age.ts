@@ -1,12 +1,12 @@
 /** Encryption in the age format. The library is large, so other files load this one through `loadAge`. */
 import { createHmac, randomBytes } from 'node:crypto'
+import { once } from 'node:events'
 import { buffer } from 'node:stream/consumers'
 import { ReadableStream as NodeStream } from 'node:stream/web'
+import { Worker } from 'node:worker_threads'
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { Decrypter, Encrypter, identityToRecipient, Stanza } from 'age-encryption'
 import { chunkBytes } from './chunks.ts'
-import { once } from 'node:events'
-import { Worker } from 'node:worker_threads'
 import { inSlices } from './slices.ts'
 
 export { generateX25519Identity as newIdentity } from 'age-encryption'
@@ -36,7 +36,8 @@ export async function cipherOf(identities: readonly string[]): Promise<Cipher> {
   const decrypter = new Decrypter()
   encrypter.addRecipient(await identityToRecipient(newest))
   for (const identity of identities.toReversed()) decrypter.addIdentity(identity)
-  const keyed = (key: string, text: string) => createHmac('sha256', key).update(text).digest('hex')
+  const computeHmac = (key: string, text: string) =>
+    createHmac('sha256', key).update(text).digest('hex')
   async function* encryptChunks(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
     yield* await encrypter.encrypt(streamOf(chunks))
   }
@@ -45,8 +46,8 @@ export async function cipherOf(identities: readonly string[]): Promise<Cipher> {
   }
   return {
     identities,
-    keyIds: identities.map((identity) => keyed(identity, 'key id').slice(0, 16)),
-    nameOf: (hash) => `${keyed(newest, `file ${hash}`)}.age`,
+    keyIds: identities.map((identity) => computeHmac(identity, 'key id').slice(0, 16)),
+    nameOf: (hash) => `${computeHmac(newest, `file ${hash}`)}.age`,
     encrypt: (bytes) =>
       bytes.length <= chunkBytes ? encrypter.encrypt(bytes) : piecewise(bytes, encryptChunks),
     decrypt: (file) =>
@@ -141,6 +142,9 @@ export async function scryptInThread(
   cost: ScryptCost,
 ): Promise<Uint8Array> {
   const workerData = { secret, salt, bytes, cost }
-  const [key] = await once(new Worker(scryptProgram, { eval: true, execArgv: [], workerData }), 'message')
+  const [key] = await once(
+    new Worker(scryptProgram, { eval: true, execArgv: [], workerData }),
+    'message',
+  )
   return key
 }

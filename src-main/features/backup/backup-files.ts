@@ -34,7 +34,7 @@ import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
 import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
 import { headerBytes } from '../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory } from '../../storage/history-files/note-history.ts'
-import { beginning, walked } from '../../storage/history-files/walk.ts'
+import { beginning, walkFrames } from '../../storage/history-files/walk.ts'
 import { DamagedAttachment } from './errors.ts'
 import type { OpenedBackup } from './read.ts'
 import { type SavedFile, splitPendingFiles } from './saved-copies.ts'
@@ -209,6 +209,6 @@ export class BackupFiles {
     }
     const note = await this.#backup.note(id)
     const bytes = this.#histories.get(id)?.subarray(headerBytes)
-    return note && historyOf(note, bytes === undefined ? [] : walked(beginning, bytes).frames)
+    return note && historyOf(note, bytes === undefined ? [] : walkFrames(beginning, bytes).frames)
   }
 }

@@ -12,7 +12,7 @@ import type { Log } from '../../consensus/replica/ports.ts'
 import type { Vault } from '../../network/identity/vault.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { type BackupKeys, DeviceKeys } from './device-keys.ts'
-import { BackupError, explained, PassphraseError } from './errors.ts'
+import { BackupError, PassphraseError, toBackupError } from './errors.ts'
 import {
   backupAt,
   backupsIn,
@@ -246,7 +246,7 @@ export class Backups {
         this.#ports.ended?.(null)
         return info
       } catch (cause) {
-        const error = explained(cause, folder)
+        const error = toBackupError(cause, folder)
         this.#ports.log.error(`backup: ${String(cause)}`)
         this.#error = causeOf(error)
         if (this.#closing.signal.aborted) throw error

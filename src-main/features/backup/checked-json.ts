@@ -6,10 +6,10 @@ const lineFeed = 0x0a
 const bom = Buffer.from('\ufeff')
 
 export function encodeChecked(content: object): Buffer {
-  return Buffer.from(checkedLine(content))
+  return Buffer.from(encodeWithChecksum(content))
 }
 
-export function checkedLine(content: object): string {
+export function encodeWithChecksum(content: object): string {
   const checksum = sha256(JSON.stringify(content))
   return `${JSON.stringify({ ...content, checksum })}\n`
 }
@@ -18,11 +18,11 @@ export function checkedLine(content: object): string {
 export function decodeChecked(bytes: Uint8Array | null): Record<string, unknown> | null {
   if (bytes?.at(-1) !== lineFeed) return null
   const json = bom.equals(bytes.subarray(0, bom.length)) ? bytes.subarray(bom.length) : bytes
-  return checkedContent(readJson(json))
+  return verifyChecksum(readJson(json))
 }
 
 /** The fields without the checksum; null if they do not match it. */
-export function checkedContent(fields: unknown): Record<string, unknown> | null {
+export function verifyChecksum(fields: unknown): Record<string, unknown> | null {
   const { checksum, ...content }: Record<string, unknown> = Object(fields)
   return checksum === sha256(JSON.stringify(content)) ? content : null
 }

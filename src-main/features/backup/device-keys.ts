@@ -13,7 +13,7 @@ import {
   writeJsonFile,
 } from '../../storage/disk/json-file.ts'
 import type { Cipher } from './age.ts'
-import { checkedContent, checkedLine } from './checked-json.ts'
+import { encodeWithChecksum, verifyChecksum } from './checked-json.ts'
 
 /** As in `age` itself: about a second and 256 MiB for each guess. */
 const workFactorDefault = 18
@@ -38,8 +38,8 @@ type Stored = z.infer<typeof schema>
 export const keysFile: JsonFile<Stored> = {
   path: `${backupKeysDir}/keys.json`,
   version: 1,
-  schema: z.preprocess(checkedContent, schema),
-  stringify: checkedLine,
+  schema: z.preprocess(verifyChecksum, schema),
+  stringify: encodeWithChecksum,
 }
 
 export class DeviceKeys {

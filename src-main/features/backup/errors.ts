@@ -22,7 +22,7 @@ export const newerBackup = message(
   'This backup was made by a newer version of Quire. Update Quire to open it.',
 )
 
-export function damaged(part: Text): BackupError {
+export function checksumError(part: Text): BackupError {
   return new BackupError(
     message('backup.checksum', 'The backup is damaged: {part} doesn’t match its checksum.', {
       part,
@@ -91,13 +91,13 @@ export class PassphraseError extends BackupError {
 
 export function apiErrorOf(error: unknown, folder: string): ApiError {
   if (!(error instanceof PassphraseError))
-    return userError('not-now', causeOf(explained(error, folder)))
+    return userError('not-now', causeOf(toBackupError(error, folder)))
   const isNeeded = error.reason === 'needed' || error.reason === 'unavailable'
   return userError(isNeeded ? 'passphrase-needed' : 'wrong-passphrase', causeOf(error))
 }
 
 /** Any error of a backup, as a message for the user. */
-export function explained(error: unknown, folder: string): BackupError {
+export function toBackupError(error: unknown, folder: string): BackupError {
   return error instanceof BackupError ? error : new BackupError(reasonOf(error, folder))
 }
 

@@ -7,7 +7,7 @@ import { withDisk } from '../../storage/host/node-disk.ts'
 import { isWithin } from '../../storage/host/paths.ts'
 import type { Cipher } from './age.ts'
 import type { BackupKeys } from './device-keys.ts'
-import { BackupError, explained } from './errors.ts'
+import { BackupError, toBackupError } from './errors.ts'
 import { isEncrypted, writeIdentityFile } from './identity-file.ts'
 import {
   type Cover,
@@ -51,7 +51,7 @@ export async function prepareFolder(
   }
   await mkdir(setOf(folder, device.install), { recursive: true, mode: 0o700 }).catch(
     (error: unknown) => {
-      throw explained(error, folder)
+      throw toBackupError(error, folder)
     },
   )
   return folder
@@ -138,7 +138,7 @@ export async function removePartial(set: string): Promise<void> {
 /** Removes expired scheduled backups, and then the attachments that no backup needs. */
 export async function prune(set: string, cipher: Cipher | null): Promise<void> {
   const scheduled = (await backupsIn(set, cipher)).filter(({ manifest }) => manifest?.isScheduled)
-  for (const { path } of expired(scheduled)) {
+  for (const { path } of findExpired(scheduled)) {
     // First, so that half a backup is never listed.
     await rename(path, path + partialSuffix)
     await rm(path + partialSuffix, { recursive: true })
@@ -169,7 +169,7 @@ const dayMs = 86_400_000
 const daysSinceMonday = 3
 
 /** The backups that no retention period keeps. Periods are in UTC. */
-export function expired<B extends { readonly createdAt: string }>(
+export function findExpired<B extends { readonly createdAt: string }>(
   backups: readonly B[],
 ): readonly B[] {
   const newestFirst = backups.toSorted((a, b) => b.createdAt.localeCompare(a.createdAt))

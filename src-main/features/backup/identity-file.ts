@@ -7,7 +7,7 @@ import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
 import type { Cipher } from './age.ts'
 import { encodeChecked } from './checked-json.ts'
 import { type BackupKeys, loadAge } from './device-keys.ts'
-import { damaged, PassphraseError } from './errors.ts'
+import { checksumError, PassphraseError } from './errors.ts'
 import {
   type Cover,
   encryptedManifestFile,
@@ -55,7 +55,7 @@ export async function unlock(
     const identities = await unwrapIdentities(wrapped, passphrase)
     const cipher = identities && (await cipherOf(identities))
     if (cipher !== null && (await fits(cipher))) return { cipher, wrapped }
-    if (cipher !== null && cover === null) throw damaged(manifestFile)
+    if (cipher !== null && cover === null) throw checksumError(manifestFile)
     hasIntactCopy ||= sha256(wrapped) === cover?.identityHash
   }
   throw new PassphraseError(hasIntactCopy ? 'wrong' : 'wrong-or-damaged')
@@ -77,7 +77,7 @@ async function copiesFor(path: string): Promise<readonly Buffer[]> {
 /** Without this file the passphrase might not open the backup, although this device can. */
 export async function checkIdentityFile(path: string): Promise<void> {
   const copy = await readFile(join(path, identityFile)).catch(() => '')
-  if (sha256(copy) !== (await readCover(path))?.identityHash) throw damaged(identityFile)
+  if (sha256(copy) !== (await readCover(path))?.identityHash) throw checksumError(identityFile)
 }
 
 /** Puts the backup `name` of the set on `disk` under the present passphrase. That also repairs a damaged copy. */

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { Cipher } from './age.ts'
 import { decodeChecked } from './checked-json.ts'
-import { BackupError, damaged, newerBackup } from './errors.ts'
+import { BackupError, checksumError, newerBackup } from './errors.ts'
 
 export const manifestFile = 'manifest.json'
 export const encryptedManifestFile = 'manifest.age'
@@ -70,7 +70,7 @@ export async function readFront(path: string): Promise<Manifest | Cover> {
   if (typeof content?.version === 'number' && content.version > backupVersion)
     throw new BackupError(newerBackup)
   const front = coverSchema.or(manifestSchema).safeParse(content)
-  if (!front.success) throw damaged(manifestFile)
+  if (!front.success) throw checksumError(manifestFile)
   return front.data
 }
 
@@ -85,7 +85,7 @@ export async function readManifest(path: string, cipher: Cipher | null): Promise
   if (!('keyId' in front)) return front
   const content = cipher && (await readChecked(join(path, encryptedManifestFile), cipher))
   const manifest = manifestSchema.safeParse(content)
-  if (!manifest.success) throw damaged(encryptedManifestFile)
+  if (!manifest.success) throw checksumError(encryptedManifestFile)
   return manifest.data
 }
 

@@ -11,7 +11,13 @@ import type { Cipher } from './age.ts'
 import { chunkBytes, chunksOf } from './chunks.ts'
 import { dataFile, dataReader } from './data-file.ts'
 import type { BackupKeys } from './device-keys.ts'
-import { BackupError, DamagedAttachment, damaged, newerBackup, PartlyDamaged } from './errors.ts'
+import {
+  BackupError,
+  checksumError,
+  DamagedAttachment,
+  newerBackup,
+  PartlyDamaged,
+} from './errors.ts'
 import { type Access, unlock } from './identity-file.ts'
 import { type Manifest, poolDir, readManifest } from './manifest.ts'
 import { readState } from './read-state.ts'
@@ -67,7 +73,7 @@ export async function withBackup<T>(
       manifest,
       keys,
       ...found,
-      damage: isWhole ? damage : damaged(dataFile),
+      damage: isWhole ? damage : checksumError(dataFile),
       note: async (id) => {
         const span = spans.get(id)
         return span === undefined ? null : noteIn(await read(...span))
@@ -75,7 +81,7 @@ export async function withBackup<T>(
       content: (hash) => {
         const file = `${poolDir}/${names.get(hash) ?? hash}`
         const stored = chunksOf(set, file)
-        return checked(hash, file, cipher?.decryptChunks(stored) ?? stored)
+        return verifyChunks(hash, file, cipher?.decryptChunks(stored) ?? stored)
       },
     })
   } finally {
@@ -106,7 +112,7 @@ async function readPart(path: string, read: ReadData, cipher: Cipher | null): Pr
   const index = await readIndex(path, cipher)
   const found = index && (await salvage(index.records, read))
   const isAllLost = found?.state.notes.size === 0 && found.pending.length === 0
-  if (found === null || (isAllLost && found.missing.length > 0)) throw damaged(dataFile)
+  if (found === null || (isAllLost && found.missing.length > 0)) throw checksumError(dataFile)
   return found
 }
 
@@ -119,7 +125,7 @@ async function* chunksFrom(read: ReadData): AsyncGenerator<Uint8Array> {
 }
 
 /** A missing file, a bad sector and a chunk that does not decrypt count as damage, like a wrong hash. */
-async function* checked(
+async function* verifyChunks(
   hash: string,
   file: string,
   chunks: AsyncIterable<Uint8Array>,

@@ -2,7 +2,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
-import { damaged } from './errors.ts'
+import { checksumError } from './errors.ts'
 import { fromStoredPending, toStoredPending } from './stored-pending.ts'
 
 const headerBytes = 5
@@ -72,10 +72,10 @@ export function decodeRecord(kind: DataRecord['kind'] | undefined, bytes: Buffer
       return { kind, bytes }
     case 'history': {
       const id = bytes.toString('latin1', 0, idBytes)
-      if (!/^[0-9a-f]{32}$/.test(id)) throw damaged('a history')
+      if (!/^[0-9a-f]{32}$/.test(id)) throw checksumError('a history')
       return { kind, id, isComplete: bytes[idBytes] === 1, bytes: bytes.subarray(idBytes + 1) }
     }
     default:
-      throw damaged('data')
+      throw checksumError('data')
   }
 }

@@ -12,9 +12,9 @@ import type { PendingNote } from '../../logic/edits/pending.ts'
 import { withCommands } from '../../logic/edits/queue.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import { headerBytes } from '../../storage/history-files/frames.ts'
-import { beginning, walked } from '../../storage/history-files/walk.ts'
+import { beginning, walkFrames } from '../../storage/history-files/walk.ts'
 import { dataFile } from './data-file.ts'
-import { damaged } from './errors.ts'
+import { checksumError } from './errors.ts'
 import { type BackedUpState, readState } from './read-state.ts'
 import { contentHashOf, type IndexEntry } from './record-index.ts'
 import { type DataRecord, decodeRecord, type ReadData, type RecordWithOffset } from './records.ts'
@@ -45,7 +45,7 @@ export async function salvage(entries: readonly IndexEntry[], read: ReadData): P
       // What belongs to a lost record is of use only for rebuilding its note.
       if (lost.has(entry) || lost.has(byNote.get(entry.id ?? '')?.state)) continue
       const record = await recordAt(entry)
-      if (record === null) throw damaged(dataFile)
+      if (record === null) throw checksumError(dataFile)
       yield [record, entry.from]
     }
   }
@@ -80,7 +80,7 @@ function commandsOf(
   lost: IndexEntry,
 ): readonly NoteCommand[] | null {
   if (history?.kind !== 'history' || !history.isComplete) return null
-  const { frames } = walked(beginning, history.bytes.subarray(headerBytes))
+  const { frames } = walkFrames(beginning, history.bytes.subarray(headerBytes))
   const commands = frames.flatMap((frame) => (frame.kind === 'step' ? [frame.command] : []))
   const draft = draftFrom(id, commands, null)
   return draft !== null && contentHashOf(draft) === lost.contentHash ? commands : null

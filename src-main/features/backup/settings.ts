@@ -5,7 +5,7 @@ import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { backupSettingsFile } from '../../core/data-dir/layout.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import {
-  indented,
+  formatIndented,
   type JsonFile,
   newerVersionOf,
   readJsonFile,
@@ -38,7 +38,7 @@ export const settingsFile: JsonFile<BackupSettings> = {
   migrations: { 1: schema },
   // Version 2 is written only while backups are encrypted: a release that would write plain ones cannot read it.
   encode: (settings) => ({ ...settings, version: settings.isEncrypted ? 2 : 1 }),
-  stringify: indented,
+  stringify: formatIndented,
 }
 
 export const unreadableSettings = message(

@@ -8,7 +8,7 @@ import {
   commandToTuple,
   isNoteCommand,
 } from '../../logic/replicated/command-tuple.ts'
-import { damaged } from './errors.ts'
+import { checksumError } from './errors.ts'
 
 interface StoredParcel extends Omit<Parcel, 'command'> {
   readonly command: unknown
@@ -54,6 +54,6 @@ export function fromStoredPending({ carried, ...stored }: StoredPending): Pendin
 function commandOf(tuple: unknown): NoteCommand {
   const command = commandFromTuple(tuple)
   if (command === null || !isNoteCommand(command))
-    throw damaged(message('backup.part-edit', 'an unsynced edit'))
+    throw checksumError(message('backup.part-edit', 'an unsynced edit'))
   return command
 }

@@ -12,7 +12,7 @@ import { withDisk } from '../../storage/host/node-disk.ts'
 import { openOutbox } from '../../storage/outbox/outbox.ts'
 import { openJournal } from '../../storage/wal/open.ts'
 import { chunksOf, writeChunksAtomically } from './chunks.ts'
-import { BackupError, damaged } from './errors.ts'
+import { BackupError, checksumError } from './errors.ts'
 import { type Access, checkIdentityFile } from './identity-file.ts'
 import { SetHash } from './manifest.ts'
 import { type OpenedBackup, withBackup } from './read.ts'
@@ -33,7 +33,7 @@ export async function verifyBackup(path: string, access: Access, ports: TrialPor
       const { damage, manifest, keys } = backup
       if (damage !== null) throw damage
       if (manifest.version > 1 && (await readIndex(path, keys?.cipher ?? null)) === null)
-        throw damaged(indexFileOf(keys !== null))
+        throw checksumError(indexFileOf(keys !== null))
       if (keys !== null) await checkIdentityFile(path)
       await withDisk(ports.scratch, (disk) =>
         tryRestore(disposable(disk, ports.signal), backup, ports),

@@ -2,7 +2,7 @@
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
-import { folded } from '../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../src-shared/notes/scope.ts'
 import { type DailyPorts, keyOfNote, namedNotes, ownId, periodicNotesOf } from './note-finder.ts'
 
 /** Those of the days that have a note. */
@@ -49,7 +49,7 @@ export function linkedPeriod(
     const periodic = periodicNotesOf(ports, period)
     const date = periodic.isSet ? periodic.keyIn(name) : null
     if (date === null) continue
-    if (!name.includes('/') || folded(`/${periodic.pathOf(date)}`).endsWith(folded(`/${name}`)))
+    if (!name.includes('/') || foldName(`/${periodic.pathOf(date)}`).endsWith(foldName(`/${name}`)))
       return { period, date }
   }
   return null

@@ -13,7 +13,7 @@ import {
   type ManifestFile,
   manifestOf,
 } from '../../core/note-files/manifest.ts'
-import { encodedMarkdown } from '../../core/note-files/markdown-file.ts'
+import { encodeMarkdown } from '../../core/note-files/markdown-file.ts'
 import { withDataNotes } from './data-notes.ts'
 
 /** The earliest time that the zip format can store. */
@@ -56,7 +56,7 @@ export async function* exportEntries(source: ExportSource): AsyncGenerator<Expor
       await runStepsInSlices(linking.prepareFor(note), slice)
       const { text, links } = linking.textOf({ path, note })
       entries.push({ ...entryOf(path, note), ...(links.length === 0 ? {} : { links }) })
-      return [encodedMarkdown(text, note.origin?.bom ?? false)]
+      return [encodeMarkdown(text, note.origin?.bom ?? false)]
     }
     yield { path, mtime: timeOf(outline.updatedAt), compress: true, content }
   }
@@ -84,7 +84,7 @@ export async function* exportEntries(source: ExportSource): AsyncGenerator<Expor
   const times = paths.map(({ note }) => timeOf(note.updatedAt))
   const mtime = times.reduce((a, b) => (b > a ? b : a), new Date(earliestTime))
   for (const [path, text] of source.settings ?? [])
-    yield { path, mtime, compress: true, content: async () => [encodedMarkdown(text, false)] }
+    yield { path, mtime, compress: true, content: async () => [encodeMarkdown(text, false)] }
   const content = async () => [manifestOf(entries, manifestFiles)]
   yield { path: manifestName, mtime, compress: true, content }
 }

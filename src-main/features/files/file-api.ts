@@ -193,7 +193,7 @@ export class FileApi {
       if (note === null) continue
       const home = homeIn(member, id)
       for (const text of textsBefore(await history.read(note))) {
-        for (const record of attachments.names.usedBy(asMarkdown(dataKind, text), home)) {
+        for (const record of attachments.names.filesUsedBy(asMarkdown(dataKind, text), home)) {
           const path = addressOf(record)
           const count = unused.get(path)
           if (count !== undefined) unused.set(path, count + 1)

@@ -33,7 +33,7 @@ export async function mentionsOf(
     const { id, home } = note
     const used =
       'text' in note
-        ? names.usedBy(note.text, home)
+        ? names.filesUsedBy(note.text, home)
         : new Set(note.links.flatMap((link) => names.find(link, home) ?? []))
     for (const record of used) notesOf.get(record)?.push(id)
     length += 'text' in note ? note.text.length : note.links.length * linkLength

@@ -4,7 +4,7 @@ import type { LinkHome } from '../../../src-shared/files/links.ts'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import type { Thumbnail } from '../../../src-shared/ipc/files.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { iconSizeMax, sizedLabel } from '../../../src-shared/markdown/picture-size.ts'
+import { iconSizeMax, splitLabelSize } from '../../../src-shared/markdown/picture-size.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { eagerScanLengthMax } from '../../core/attachments/note-links.ts'
 
@@ -27,7 +27,7 @@ export async function thumbnailOf(
   attachments: Attachments,
   { id, home, draft, text }: PicturedNote,
 ): Promise<Thumbnail | null> {
-  const inDraft = attachments.names.usedBy(draft?.slice(0, eagerScanLengthMax) ?? '', home)
+  const inDraft = attachments.names.filesUsedBy(draft?.slice(0, eagerScanLengthMax) ?? '', home)
   const isWhole = draft !== undefined && draft.length <= eagerScanLengthMax
   const pictures = [
     ...new Set([...inDraft, ...(isWhole ? [] : attachments.links.filesOf(id))]),
@@ -63,7 +63,7 @@ function iconsIn(
     const size =
       link.kind === 'html'
         ? sizeAttribute.exec(text.slice(link.from, link.to))?.[1]
-        : sizedLabel(link).width
+        : splitLabelSize(link).width
     const isIcon = link.heading === 'icon' || Number(size ?? Number.NaN) <= iconSizeMax
     const hashes = isIcon ? icons : large
     hashes.add(fileOf(link)?.hash ?? '')

@@ -41,5 +41,5 @@ function filesOf({ documents, attachments }: BadgeParts, id: NoteId): readonly F
   const document = documents.pending(id)
   if (document === null) return attachments.links.filesOf(id)
   const home = homeOfNote(draftOfDocument(document)?.origin ?? null)
-  return [...attachments.names.usedBy(markdownOfDocument(document), home)]
+  return [...attachments.names.filesUsedBy(markdownOfDocument(document), home)]
 }

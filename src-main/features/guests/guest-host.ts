@@ -13,7 +13,7 @@ import type { RequestResult } from '../../network/transport/network.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 import { Allowance } from './allowance.ts'
 import { Greeter, type GreeterPorts, type GreetingMember, type Visit } from './greeter.ts'
-import { broughtOf } from './moving.ts'
+import { countBrought } from './moving.ts'
 import {
   carryingRequests,
   erasedRequest,
@@ -71,14 +71,14 @@ export class GuestHost implements GuestPeers {
 
   /** Call when a membership's files are open, and before it starts. */
   async begin(log: ServedLog): Promise<void> {
-    await Promise.all(this.#admitted().map((id) => this.#served.begin(id, log)))
+    await Promise.all(this.#listAdmitted().map((id) => this.#served.begin(id, log)))
   }
 
   /** False: the id is or was a guest's or a member's [V16], there are `guestsMax` already, or the device is busy. */
   async admit(id: DeviceId, name: string, tokenHash = ''): Promise<boolean> {
     const { table, member } = this.#ports
     const isFree = table.get(id) === undefined && member()?.machine.state.members.has(id) === false
-    if (!isFree || this.#admitted().length >= guestsMax) return false
+    if (!isFree || this.#listAdmitted().length >= guestsMax) return false
     // It has most likely just loaded its app from this device. Otherwise its greeting corrects this.
     const reads = commandVersion
     await table.put({
@@ -143,14 +143,14 @@ export class GuestHost implements GuestPeers {
       for (const { channel } of this.#connections.values())
         void channel.request(erasedRequest, null, 0)
       // Erasing removes the table, so a full disk need not stop it.
-      await Promise.allSettled(this.#admitted().map((id) => this.revoke(id)))
+      await Promise.allSettled(this.#listAdmitted().map((id) => this.revoke(id)))
     }
     this.disconnectAll()
     if (this.hasAny()) await member.documents.flush()
-    for (const id of this.#admitted()) {
+    for (const id of this.#listAdmitted()) {
       const record = table.get(id)
       if (record?.isRevoked === false) {
-        const brought = { ...record.brought, [member.selfId]: broughtOf(member, id) }
+        const brought = { ...record.brought, [member.selfId]: countBrought(member, id) }
         await table.put({ ...record, brought })
       }
     }
@@ -164,7 +164,7 @@ export class GuestHost implements GuestPeers {
   }
 
   /** The guests that cannot read the newest format. One that has never connected holds no notes, and does not count. */
-  outdated(): readonly OutdatedGuest[] {
+  listOutdated(): readonly OutdatedGuest[] {
     return this.#ports.table.all().flatMap(({ name, isRevoked, lastContact, reads }) => {
       const format = reads ?? (lastContact === null ? commandVersion : firstGuestFormat)
       return isRevoked || format >= commandVersion ? [] : { name, reads: format }
@@ -176,7 +176,7 @@ export class GuestHost implements GuestPeers {
   }
 
   hasAny(): boolean {
-    return this.#admitted().length > 0
+    return this.#listAdmitted().length > 0
   }
 
   mayBring(from: DeviceId, author: DeviceId): boolean {
@@ -186,7 +186,7 @@ export class GuestHost implements GuestPeers {
   }
 
   /** A guest may not bring it under that name [V14], but a move makes it the guest's own. */
-  returned(from: DeviceId): void {
+  onReturned(from: DeviceId): void {
     if (this.#connections.get(from)?.hasCopies) void this.#greeter.turns.requireMove(from)
   }
 
@@ -201,7 +201,7 @@ export class GuestHost implements GuestPeers {
     return connection?.channel.request(name, body, ms) ?? fail({ kind: 'unreachable' })
   }
 
-  #admitted(): readonly DeviceId[] {
+  #listAdmitted(): readonly DeviceId[] {
     return this.#ports.table.all().flatMap(({ id, isRevoked }) => (isRevoked ? [] : id))
   }
 

@@ -55,11 +55,11 @@ export class HostAddresses {
     if (!this.#states.has(origin)) this.#states.set(origin, 'dialing')
   }
 
-  failed(origin: string, state: 'unreachable' | 'refused'): void {
+  recordFailure(origin: string, state: 'unreachable' | 'refused'): void {
     this.#states.set(origin, state)
   }
 
-  answered(origin: string): void {
+  recordSuccess(origin: string): void {
     const others = this.#stored.keptOrigins.filter((each) => each !== origin)
     const kept = origin === this.#installed ? others : [origin, ...others]
     this.#stored = { origin, keptOrigins: kept.slice(0, keptOriginsMax) }

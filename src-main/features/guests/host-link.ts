@@ -108,7 +108,7 @@ export class HostLink {
         if (this.#channel !== null) this.#status = { ...this.#status, lastContact: this.#wallMs() }
       },
       message: (message) => this.#receive(socket, origin, message),
-      binary: (message) => this.#channel?.received(message),
+      binary: (message) => this.#channel?.receive(message),
       closed: (isByHost) => this.#onClosed(origin, isByHost),
     })
     this.#socket = socket
@@ -122,7 +122,7 @@ export class HostLink {
     } else if (message.kind === 'welcome' && this.#channel === null) {
       const { hostName } = message
       this.#untried = []
-      this.#addresses.answered(origin)
+      this.#addresses.recordSuccess(origin)
       this.#welcomedAt = this.#ports.clock.now()
       this.#channel = this.#ports.guest.connect(socket)
       this.#report({ connection: 'connected', lastContact: this.#wallMs(), hostName })
@@ -136,7 +136,8 @@ export class HostLink {
     this.#channel = null
     channel?.close()
     if (this.#isClosed) return
-    if (channel === null) this.#addresses.failed(origin, isByHost ? 'refused' : 'unreachable')
+    if (channel === null)
+      this.#addresses.recordFailure(origin, isByHost ? 'refused' : 'unreachable')
     else this.#addresses.forgetStates()
     if (channel !== null && clock.now() - this.#welcomedAt >= steadyMs) this.#waitMs = redialMsMin
     this.#dialNext()

@@ -35,7 +35,7 @@ export interface MovingGuest extends Holder, Pick<IntakeGroup, 'clock'> {
   readonly attachments: IntakeGroup['attachments'] & Pick<Attachments, 'rescueAll'>
 }
 
-export function broughtOf({ machine, documents }: Holder, guest: DeviceId): Brought {
+export function countBrought({ machine, documents }: Holder, guest: DeviceId): Brought {
   const brought: Record<NoteId, number> = {}
   const count = (id: NoteId, seq = 0): void => {
     if (seq > (brought[id] ?? 0)) brought[id] = seq
@@ -110,7 +110,7 @@ export async function moveParcels(
   if (note === null && file !== null && hasText && (await moveDataNote(document, file, to))) return
   if (note === null && !creates) return recreate(document, rest, to)
   const committed = openDocument({ noteId, client, note, pending: null, version: 0 })
-  const moved = receive(committed, renumbered(rest, note?.seqs[client]?.seq ?? 0))
+  const moved = receive(committed, renumber(rest, note?.seqs[client]?.seq ?? 0))
   await to.documents.enqueue(moved.pending)
 }
 
@@ -135,7 +135,7 @@ async function moveDataNote(document: Document, file: DataFile, to: MovingGuest)
 }
 
 /** No other device holds these parcels, so they may be sealed anew. Revisions of the former log mean nothing in this one. */
-function renumbered({ start, parcels }: ParcelList, lastSeq: number): ParcelList {
+function renumber({ start, parcels }: ParcelList, lastSeq: number): ParcelList {
   return {
     start,
     parcels: parcels.map(({ command, clock, from }, at) => {

@@ -16,7 +16,7 @@ export interface MessageSocket {
 
 /** What the owner of a socket reports of it. */
 export interface SocketListener {
-  received(message: Uint8Array): void
+  receive(message: Uint8Array): void
   /** Also for a socket that has been silent for too long. */
   close(): void
 }
@@ -57,7 +57,7 @@ export class RequestChannel implements SocketListener {
     return response
   }
 
-  received(message: Uint8Array): void {
+  receive(message: Uint8Array): void {
     if (this.#isClosed) return
     const decoded = message.length > frameBytesMax ? null : decodeFrame(message)
     const frame = decoded?.ok ? decoded.value : null

@@ -5,7 +5,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import {
   type Changes,
   invert,
-  removedBy,
+  removedTextOf,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../logic/edits/document.ts'
@@ -34,7 +34,7 @@ export function oldestShownRev(note: Pick<Note, 'historyStart'>, document?: Docu
 export function* pastTexts(history: NoteHistory, document?: Document): Iterable<PastText> {
   const { note, known, texts } = history
   const pending = composeChanges(note.body, document === undefined ? [] : pendingChanges(document))
-  yield { rev: note.rev, text: note.body, undoing: invert(pending, removedBy(note.body, pending)) }
+  yield { rev: note.rev, text: note.body, undoing: invert(pending, removedTextOf(note.body, pending)) }
   let text: string | null = note.body
   for (let rev = note.rev - 1, oldest = oldestShownRev(note, document); rev >= oldest; rev--) {
     const step = known.get(rev + 1)

@@ -4,7 +4,7 @@ import type { EditExtent } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import {
   type Changes,
-  insertedBy,
+  insertedTextOf,
   normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
@@ -70,7 +70,11 @@ function toReplacements(changes: Changes, start: number): readonly Replacement[]
     to += typeof section === 'number' ? section : section[0]
     if (typeof section === 'number') continue
     const last = found.at(-1)?.to === from ? found.pop() : undefined
-    found.push({ from: last?.from ?? from, to, insert: (last?.insert ?? '') + insertedBy(section) })
+    found.push({
+      from: last?.from ?? from,
+      to,
+      insert: (last?.insert ?? '') + insertedTextOf(section),
+    })
   }
   return found
 }

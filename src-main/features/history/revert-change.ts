@@ -14,7 +14,7 @@ import {
   type Changes,
   invert,
   normalize,
-  removedBy,
+  removedTextOf,
   type Section,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
@@ -41,7 +41,7 @@ export function revertChange(
   const made = composeChanges(before, change)
   const after = splice(before, made)
   const since = composeChanges(after, later)
-  const inverse = invert(made, removedBy(before, made))
+  const inverse = invert(made, removedTextOf(before, made))
   const undoing = replacementsOf(after, inverse)
   const laterEdits = replacementsOf(after, since)
   const now = splice(after, since)

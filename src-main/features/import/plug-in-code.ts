@@ -3,7 +3,7 @@
 import { commandsIn } from '../../../src-shared/daily/templater.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { viewFencesIn } from '../../../src-shared/markdown/base-fences.ts'
-import { listed, warning } from '../../core/note-files/reading/report-lines.ts'
+import { formatNames, warning } from '../../core/note-files/reading/report-lines.ts'
 import type { ImportItem } from './importer.ts'
 
 const scriptFence = /^[-+*>\d.) \t]*(?:`{3,}|~{3,})[ \t]*dataviewjs\s*$/gim
@@ -51,7 +51,7 @@ export class PlugInCode {
           {
             count: this.#scripts,
             notes: this.#withScripts.length,
-            files: listed(this.#withScripts),
+            files: formatNames(this.#withScripts),
           },
         ),
       )
@@ -64,7 +64,7 @@ export class PlugInCode {
           {
             count: this.#taskScripts,
             notes: this.#withTaskScripts.length,
-            files: listed(this.#withTaskScripts),
+            files: formatNames(this.#withTaskScripts),
           },
         ),
       )
@@ -77,7 +77,7 @@ export class PlugInCode {
           {
             count: this.#commands,
             notes: this.#withCommands.length,
-            files: listed(this.#withCommands),
+            files: formatNames(this.#withCommands),
           },
         ),
       )

@@ -1,6 +1,6 @@
 /** Recognizes the notes of apps that have no importer, so that the report can say what became of them. */
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import { listed, warning } from '../../core/note-files/reading/report-lines.ts'
+import { formatNames, warning } from '../../core/note-files/reading/report-lines.ts'
 import type { ImportItem, SourceEntry } from './importer.ts'
 import { headOf } from './text/reading.ts'
 
@@ -46,7 +46,7 @@ export async function unreadableApps(
       if (names.test(entry.path) && (head?.test(await headOf(entry)) ?? true))
         paths.push(entry.path)
     if (paths.length === 0) continue
-    const files = listed(paths)
+    const files = formatNames(paths)
     const reason = isRaw
       ? message(
           'import.app-raw',

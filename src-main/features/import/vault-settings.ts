@@ -4,7 +4,11 @@ import { isFields, jsonIn } from '../../../src-shared/base/json.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { VaultSetting } from '../../../src-shared/ipc/periodic.ts'
 import { vaultSettingsFiles } from '../../../src-shared/notes/file-names.ts'
-import { type ImportWarning, listed, warning } from '../../core/note-files/reading/report-lines.ts'
+import {
+  formatNames,
+  type ImportWarning,
+  warning,
+} from '../../core/note-files/reading/report-lines.ts'
 import { readVaultSettings } from '../../logic/periodic/vault-settings.ts'
 import type { SourceEntry } from './importer.ts'
 import { settingsBytesMax } from './limits.ts'
@@ -50,7 +54,7 @@ function taskWarnings(settings: unknown): readonly ImportWarning[] {
   const text = message(
     'import.tasks-settings',
     'Quire doesn’t apply these settings, so tasks blocks may show other tasks than in Obsidian: {names}.',
-    { names: listed(names) },
+    { names: formatNames(names) },
   )
   return [warning('Tasks', text)]
 }

@@ -92,7 +92,7 @@ export async function findMentions(
   search: Pick<SearchIndex, 'textsWith'>,
   { id, limit, ...option }: LinkingRequest,
 ): Promise<LinkingNotes> {
-  await index.named()
+  await index.waitForNames()
   const pattern = patternOf(index, id)
   if (pattern === null) return { notes: [], total: 0 }
   const slice = slices()

@@ -16,7 +16,7 @@ import type { Links } from './links.ts'
 
 /** Turns a mention into a link. */
 export async function linkMention({ index, write }: Links, mention: Mention): Result<unknown> {
-  await index.named()
+  await index.waitForNames()
   return write(mention.note, (document, at) => {
     const all = mentionEdits(index, markdownOfDocument(document), mention)
     const edits = linkableAmong(all, dataKindOfDocument(document), document.text)

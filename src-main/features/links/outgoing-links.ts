@@ -11,7 +11,7 @@ import {
   string,
   stringOrNull,
 } from '../../../src-shared/ipc/public-schema.ts'
-import { anchorOf, detached, linkNameOf } from '../../../src-shared/links/note-links.ts'
+import { anchorOf, deepCopy, linkNameOf } from '../../../src-shared/links/note-links.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { baseOf, linkedNote } from '../../core/link-index/link-queries.ts'
@@ -64,7 +64,7 @@ export async function listLinks(
   const backlinks = await findBacklinks(ports, all, (found) => {
     const { source, text, links } = found
     const { from, to } = sentenceAround(text, links[0] ?? { from: 0, to: 0 })
-    return { ...linkedNote(source), context: detached(text.slice(from, to).trim()) }
+    return { ...linkedNote(source), context: deepCopy(text.slice(from, to).trim()) }
   })
   const text = await notes.markdown(id)
   if (text === null) return null

@@ -21,7 +21,7 @@ export async function takeAttachment(
   const placed = layout.files.get(path)
   let address = known?.address
   if (known?.hash !== hash && placed?.hash !== hash) {
-    const moved = known === undefined ? movedHere(session, path, hash, missing) : undefined
+    const moved = known === undefined ? findMovedHere(session, path, hash, missing) : undefined
     if (moved !== undefined) {
       address = addressOf(moved.file)
       if (records.contents.has(moved.from)) await session.forget(moved.from)
@@ -40,7 +40,7 @@ export async function takeAttachment(
 }
 
 /** The attachment with this name and content that has no file elsewhere. Notes link to it by name, so another name is another attachment. */
-function movedHere(
+function findMovedHere(
   { layout, records }: Session,
   path: string,
   hash: string,

@@ -3,7 +3,7 @@
 import { posix } from 'node:path'
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import { matchFiles, type NoteToMatch } from '../../logic/matching/match-files.ts'
@@ -106,10 +106,10 @@ async function matchByKind(
 type FormerOwners = ReadonlyMap<string, ReadonlySet<NoteId>>
 
 function formerOwnersOf({ pasts }: Records, files: readonly NoteFile[]): FormerOwners {
-  const byKey = new Map(files.map(({ path }) => [folded(path), new Set<NoteId>()]))
+  const byKey = new Map(files.map(({ path }) => [foldCase(path), new Set<NoteId>()]))
   for (const [path, past] of files.length === 0 ? [] : pasts)
-    for (const { noteId } of past) if (noteId !== null) byKey.get(folded(path))?.add(noteId)
-  return new Map(files.map(({ path }) => [path, byKey.get(folded(path)) ?? new Set()]))
+    for (const { noteId } of past) if (noteId !== null) byKey.get(foldCase(path))?.add(noteId)
+  return new Map(files.map(({ path }) => [path, byKey.get(foldCase(path)) ?? new Set()]))
 }
 
 /** Of the notes that have or had the file's path, the one with the closest version. */

@@ -63,7 +63,10 @@ export class Incoming {
       })
       if (read !== null) files.push(read)
     }
-    const identified = this.#decided(await identify(this.#session, files, differences), differences)
+    const identified = this.#dropUndecided(
+      await identify(this.#session, files, differences),
+      differences,
+    )
     const notes = identified.filter(({ isKnownContent }) => !isKnownContent).length
     const isHeld = !isConfirmed && isRunaway(notes, this.#session.layout.notePaths.size)
     this.held = isHeld ? { notes, differences: signature } : null
@@ -89,7 +92,7 @@ export class Incoming {
   }
 
   /** Without the files whose meaning depends on others that are still arriving. */
-  #decided(files: readonly Identified[], all: readonly Difference[]): readonly Identified[] {
+  #dropUndecided(files: readonly Identified[], all: readonly Difference[]): readonly Identified[] {
     const { records } = this.#session
     const arriving = all.filter(({ path, isSettled }) => !isSettled && !records.contents.has(path))
     // A file with a wholly new text may stand where its note's file was moved away from.

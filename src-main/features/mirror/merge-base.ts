@@ -1,5 +1,12 @@
 /** [I7] Chooses the merge base: the recent text of a note that another program had loaded before it saved. */
 import { countsOf } from '../../../src-shared/base/collections.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import {
+  type Occurrence,
+  occurrencesIn,
+  taskKeyOf,
+} from '../../../src-shared/merging/repeating/occurrences.ts'
+import { mayRepeat } from '../../../src-shared/tasks/fields.ts'
 import { differsBy } from '../../logic/matching/resemblance.ts'
 import {
   countWords,
@@ -8,9 +15,6 @@ import {
   type WordCounts,
   wordsOf,
 } from '../../logic/matching/words.ts'
-import { applyEdits } from '../../../src-shared/markdown/edits.ts'
-import { type Occurrence, occurrencesIn, taskKeyOf } from '../../../src-shared/merging/repeating/occurrences.ts'
-import { mayRepeat } from '../../../src-shared/tasks/fields.ts'
 
 export interface SeenText {
   readonly text: string
@@ -146,7 +150,7 @@ function newestSeen(
     const { text = '', isRead = false, hasGap = false } = texts[index] ?? {}
     const before = texts[index - 1]?.text ?? text
     const beside =
-      !isRead && addsChecks(before, text) ? seenBesideChecks(before, text, saved) : null
+      !isRead && addsChecks(before, text) ? chooseBaseBesideChecks(before, text, saved) : null
     const isMaybeSeen =
       beside?.index !== 0 && share >= maybeSeenShare && [...newWords].some(isSaved)
     if (index > 0 && isMaybeSeen) {
@@ -163,7 +167,7 @@ function newestSeen(
 }
 
 /** Chooses between two texts, of which the second checks a repeating task. Its other new words decide, if it has any. */
-function seenBesideChecks(before: string, after: string, saved: string): ChosenBase {
+function chooseBaseBesideChecks(before: string, after: string, saved: string): ChosenBase {
   const [old = '', now = '', rest = ''] = [before, after, saved].map(withoutOccurrences)
   if (surplus(countWords(now), countWords(old)) === 0)
     return { index: hasAllChecks(before, after, saved) ? 1 : 0, isUnsure: false }

@@ -29,7 +29,7 @@ export interface MirrorApiPorts {
   readonly install: string
   readonly files?: FileSystem
   /** Returns the function that unsubscribes. */
-  subscribe(mirror: Pick<Mirror, 'changed' | 'reset'>): () => void
+  subscribe(mirror: Pick<Mirror, 'onChanged' | 'reset'>): () => void
   changed(): void
 }
 
@@ -203,14 +203,14 @@ export class MirrorApi {
       folder: this.#open(settings.folder),
       marks: this.#marks(settings.folder),
       notes: () => this.#notes(settings.folder),
-      adopted: () => this.#adopted(settings),
+      adopted: () => this.#onAdopted(settings),
     }
     this.#running = settings.state === 'off' ? new StoppedMirror(ports) : new Mirror(ports)
     this.#unsubscribe = subscribe(this.#running)
   }
 
   /** Does not bring back the settings of a device that was erased meanwhile. */
-  async #adopted(settings: MirrorSettings): Promise<void> {
+  async #onAdopted(settings: MirrorSettings): Promise<void> {
     const { disk, parts } = this.#ports
     await parts()
     if ((await readSmallFile(disk, settingsFile.path)) !== null)

@@ -114,7 +114,7 @@ export class Mirror {
   }
 
   /** Null: the attachments have changed. */
-  changed(ids: readonly NoteId[] | null): void {
+  onChanged(ids: readonly NoteId[] | null): void {
     const layout = this.#open?.session.layout
     if (ids === null) layout?.filesChanged()
     else for (const id of ids) layout?.noteChanged(id)
@@ -129,7 +129,7 @@ export class Mirror {
   confirm(): void {
     this.#isConfirmed = Boolean(this.#open?.incoming.held)
     this.#scanAt = 0
-    this.changed([])
+    this.onChanged([])
   }
 
   /** Says in the folder which group mirrors it, and looks for other groups. */

@@ -25,7 +25,7 @@ import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import { readText } from '../../core/attachments/text-files.ts'
 import type { NameRequest } from '../../core/link-index/name-changes.ts'
 import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
-import { decodedMarkdown, type MarkdownText } from '../../core/note-files/markdown-file.ts'
+import { decodeMarkdown, type MarkdownText } from '../../core/note-files/markdown-file.ts'
 import { capture, type NoteSource } from '../../core/note-files/note-outlines.ts'
 import {
   decodeText,
@@ -47,7 +47,7 @@ import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
-import { derivedId } from '../../logic/matching/derived-id.ts'
+import { deriveId } from '../../logic/matching/derived-id.ts'
 import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 import { usesDataNotes } from '../../logic/replicated/format.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
@@ -101,7 +101,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
   const wasHere = (id: NoteId): boolean => known.has(id) || documents.isGiven(id)
   const restore = async (id: NoteId): Promise<void> => {
     if (view.metadata(id)?.trashed)
-      accepted(await writes.editMetadata(id, { kind: 'restore' }, saved))
+      unwrap(await writes.editMetadata(id, { kind: 'restore' }, saved))
   }
   const texts: NoteTexts = {
     text: async (id) => (await capture(member.source, id)())?.body ?? null,
@@ -131,14 +131,14 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     const twin = made === undefined ? null : await capture(member.source, made)()
     if (twin !== null && preferredPath(twin) === portablePath(path)) {
       if (twin.body !== text && !(await hadText(twin.id, text)))
-        accepted(await writes.mergeText(twin.id, { base: '', body: text }, saved))
+        unwrap(await writes.mergeText(twin.id, { base: '', body: text }, saved))
       return twin.id
     }
     const note = {
       ...creationOf(kind, address, text),
       ...datesOf(frontMatterMetadataOf(''), { modifiedAt }, clock.wall()),
     }
-    const { id } = accepted(await writes.create(note, saved, next))
+    const { id } = unwrap(await writes.create(note, saved, next))
     known.add(id)
     return id
   }
@@ -181,12 +181,12 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     isInDestination: (note: ExportedNote): boolean => typeof rootOf(note, null) === 'string',
     restore,
     async trash(id: NoteId): Promise<void> {
-      accepted(await writes.editMetadata(id, { kind: 'trash' }, saved))
+      unwrap(await writes.editMetadata(id, { kind: 'trash' }, saved))
     },
     files: (): ExportedFiles => attachments.forExport,
     /** Throws if the bytes are not text. */
     decode(bytes: Uint8Array): MarkdownText {
-      const utf8 = decodedMarkdown(bytes)
+      const utf8 = decodeMarkdown(bytes)
       if (utf8.ok && wideEncodingOf(bytes) === null) return utf8.value
       const other = decodeText(bytes, systemLanguage())
       if (other?.encoding) return { text: other.text, bom: false }
@@ -203,7 +203,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       const lacksFile = (id: NoteId) => view.metadata(id)?.trashed === false && !hadFile(id)
       const kind = dataKindOfPath(path)
       if (kind !== null) return createData(kind, path, text, modifiedAt, lacksFile)
-      const preferredId = derivedId(path, text, (id) => documents.isGiven(id) && !lacksFile(id))
+      const preferredId = deriveId(path, text, (id) => documents.isGiven(id) && !lacksFile(id))
       if (preferredId !== null && exists(preferredId)) return preferredId
       const metadata = frontMatterMetadataOf(text)
       const { tags = [] } = validMetadata({ path, title: null, text, tags: metadata.tags })
@@ -215,7 +215,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
         origin: { path, bom, imported: { source: mirrorSource, text: textHash(text), rev: 1 } },
         ...datesOf(metadata, { modifiedAt }, clock.wall()),
       }
-      const { id } = accepted(await writes.create(note, saved, preferredId))
+      const { id } = unwrap(await writes.create(note, saved, preferredId))
       known.add(id)
       return id
     },
@@ -228,7 +228,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       if (!exists(id)) return false
       if (base === body) return true
       await restore(id)
-      accepted(await writes.mergeText(id, { base, body, listsRemoved, ...stale }, saved))
+      unwrap(await writes.mergeText(id, { base, body, listsRemoved, ...stale }, saved))
       return true
     },
     /** One change, so that links among the moved notes stay as they are. */
@@ -243,7 +243,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
         const isChange = Object.keys(request).length > 0 && view.metadata(id)?.trashed === false
         return isChange ? [{ id, ...request }] : []
       })
-      if (requests.length > 0) accepted(await renames.change(requests))
+      if (requests.length > 0) unwrap(await renames.change(requests))
     },
     /** `baseHash`: the content that the other program started from. */
     async replaceFile(
@@ -251,7 +251,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       baseHash: string,
       bytes: AsyncIterable<Uint8Array>,
     ): Promise<void> {
-      accepted(await attachments.replace(addressOf(file), bytes, { baseHash }))
+      unwrap(await attachments.replace(addressOf(file), bytes, { baseHash }))
     },
     /** Why the group does not have the attachment's new content yet, or null. Editing a canvas or a base offline is as usual as for a note. */
     pendingReason: (file: FileRecord): Text | null =>
@@ -260,12 +260,12 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
         : (attachments.pendingReplacement(addressOf(file))?.reason ?? null),
     /** Returns the attachment's address. */
     async addFile(path: string, bytes: AsyncIterable<Uint8Array>): Promise<string> {
-      return addressOf(accepted(await attachments.put({ source: mirrorSource, path }, bytes)))
+      return addressOf(unwrap(await attachments.put({ source: mirrorSource, path }, bytes)))
     },
   }
 }
 
-function accepted<T>(outcome: Outcome<T, ApiError>): T {
+function unwrap<T>(outcome: Outcome<T, ApiError>): T {
   if (!outcome.ok) throw new MirrorError(causeOf(outcome.error))
   return outcome.value
 }

@@ -131,7 +131,7 @@ export async function mergeSaved(
 ): Promise<NewEntry> {
   const { notes, records } = session
   const seen =
-    id === null || !notes.exists(id) ? null : await seenBy(session, path, saved, id, isLatest)
+    id === null || !notes.exists(id) ? null : await findSaveBase(session, path, saved, id, isLatest)
   const links = seen?.links ?? []
   const text = withOriginalLinks(saved.text, links)
   const isMerged = id !== null && seen !== null && (await notes.merge(id, seen, text))
@@ -152,7 +152,7 @@ export async function mergeSaved(
 }
 
 /** [I7] */
-async function seenBy(
+async function findSaveBase(
   session: Session,
   path: string,
   saved: Saved,

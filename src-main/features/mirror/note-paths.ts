@@ -1,7 +1,7 @@
 /** [I6] Which path each note has in the mirror. */
 
 import { pushTo } from '../../../src-shared/base/collections.ts'
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -42,8 +42,8 @@ export function mirrorPaths<N extends NamedNote>(
   const owners = new Map<string, NoteId>()
   for (const each of owned) {
     // Two files may differ only in case, but a former path is not taken up again beside such a one.
-    const owner = owners.get(folded(each.path)) ?? each.noteId
-    owners.set(folded(each.path), owner)
+    const owner = owners.get(foldCase(each.path)) ?? each.noteId
+    owners.set(foldCase(each.path), owner)
     if (!each.isFormer || owner === each.noteId) pushTo(byNote, each.noteId, each)
   }
   const kept: ExportPath<N>[] = []
@@ -85,7 +85,7 @@ function keptPath(
   )
   if (fitting !== undefined) return fitting.path
   // A rename that changes only upper and lower case.
-  return owned.some(({ path }) => folded(path) === folded(preferred)) ? preferred : null
+  return owned.some(({ path }) => foldCase(path) === foldCase(preferred)) ? preferred : null
 }
 
 /** Whether the name is the preferred one, but for a number or for characters that some systems reject. */

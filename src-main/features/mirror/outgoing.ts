@@ -1,7 +1,7 @@
 /** Brings the mirror's files up to date with the notes. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { encodedMarkdown } from '../../core/note-files/markdown-file.ts'
+import { encodeMarkdown } from '../../core/note-files/markdown-file.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import { nullIfMissing } from './file-system.ts'
 import { MirrorError } from './folder.ts'
@@ -66,7 +66,7 @@ async function writeNote(
   const note = await notes.read(noteId)
   if (note === null) return 'behind'
   const { text, links } = layout.textOf(path, note)
-  const bytes = encodedMarkdown(text, note.origin?.bom ?? false)
+  const bytes = encodeMarkdown(text, note.origin?.bom ?? false)
   const entry = {
     hash: sha256(bytes),
     noteId,

@@ -126,7 +126,7 @@ export class Records {
     await this.write({
       path,
       now: next && { ...next, address, at },
-      past: thinned([...past, ...left]),
+      past: thinOut([...past, ...left]),
       staged,
     })
     return record
@@ -136,7 +136,7 @@ export class Records {
   async addPast(path: string, entry: NewEntry): Promise<void> {
     const { now, past } = await this.read(path)
     const at = this.#nextAt()
-    await this.write({ path, now, past: thinned([...past, { ...entry, at, until: at }]) })
+    await this.write({ path, now, past: thinOut([...past, { ...entry, at, until: at }]) })
   }
 
   async write(record: MirrorRecord): Promise<void> {
@@ -204,7 +204,7 @@ export class Records {
   }
 }
 
-function thinned(past: readonly PastEntry[]): readonly PastEntry[] {
+function thinOut(past: readonly PastEntry[]): readonly PastEntry[] {
   const entries = [...past]
   const length = () => entries.reduce((sum, { base }) => sum + (base?.text.length ?? 0), 0)
   while (entries.length > pastTextsMax || (entries.length > 2 && length() > pastLengthMax))

@@ -1,6 +1,6 @@
 /** [I4] Finds the files that differ from their records, and reports each once it has stopped changing. */
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { isDenied } from './file-system.ts'
 import { type FoundFile, noAccess, type OnLeftOut, partsOf } from './folder.ts'
@@ -86,10 +86,10 @@ export class Scanner {
         if (file.inode !== inode) records.contents.set(path, { ...content, inode: file.inode })
         present.add(file.inode)
       }
-      if (!listed.has(path)) respelled.add(folded(path.normalize()))
+      if (!listed.has(path)) respelled.add(foldCase(path.normalize()))
     }
     for (const path of listed) {
-      if (records.contents.has(path) || respelled.has(folded(path.normalize()))) continue
+      if (records.contents.has(path) || respelled.has(foldCase(path.normalize()))) continue
       const file = await find(path)
       if (file && (file.inode === null || !present.has(file.inode))) found.set(path, file)
     }

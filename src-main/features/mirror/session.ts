@@ -66,7 +66,7 @@ export class Session {
     this.notes = notes
     this.layout = new Layout(notes, {
       notes: () => this.#ownedPaths(),
-      attachments: () => this.#pinned(),
+      attachments: () => this.#pinnedAddresses(),
       convert: (files, placeAsAttachments) => convertRecords(this, files, placeAsAttachments),
     })
     this.kept = kept
@@ -150,7 +150,7 @@ export class Session {
     return [...present, ...former.sort((a, b) => b.until - a.until)]
   }
 
-  #pinned(): ReadonlyMap<string, string> {
+  #pinnedAddresses(): ReadonlyMap<string, string> {
     const { contents } = this.records
     return new Map(
       [...contents].flatMap(([path, { noteId, address }]) =>

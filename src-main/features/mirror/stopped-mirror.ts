@@ -33,7 +33,7 @@ export class StoppedMirror {
     this.#schedule()
   }
 
-  changed(ids: readonly NoteId[] | null): void {
+  onChanged(ids: readonly NoteId[] | null): void {
     this.#haveFilesChanged ||= ids === null
     for (const id of ids ?? []) this.#changed.add(id)
     this.#schedule()

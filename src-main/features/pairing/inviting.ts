@@ -296,7 +296,7 @@ async function waitForJoiner(
           })
     return failWith('not-now', text)
   }
-  const hasSwitched = () => member.roster.joined(id) === 'complete'
+  const hasSwitched = () => member.roster.joinStageOf(id) === 'complete'
   await member.conditions.until(() => hasSwitched() || isStopped(), takeoverMs)
   return ok(null)
 }

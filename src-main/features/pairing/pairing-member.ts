@@ -23,7 +23,7 @@ export interface PairingMember {
   readonly identity: Identity
   readonly self: Pick<LocalMember, 'leaderId' | 'isRemoved' | 'isFenced' | 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
-  readonly roster: Pick<Roster, 'members' | 'memberIds' | 'addressBook' | 'joined'>
+  readonly roster: Pick<Roster, 'members' | 'memberIds' | 'addressBook' | 'joinStageOf'>
   readonly group: Pick<Group, 'add' | 'remove' | 'canChange'>
   readonly memberAddresses: Pick<MemberAddresses, 'link'>
   readonly network: Pick<PeerNetwork, 'isOnline'>

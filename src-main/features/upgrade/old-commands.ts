@@ -1,5 +1,5 @@
 /** Translates the commands of release 7101224 (its format versions 1 to 4) into today's. */
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { readJson, writeJson } from '../../../src-shared/base/json.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
@@ -104,7 +104,7 @@ export class OldEntries {
     const payload = entry.subarray(1)
     if (payload[0] !== partMark) return commandFromOldTuple(readJson(payload), this.#titleOf)
     // Parts are framed as in today's version 1.
-    const decoded = decodeEntry(joined([Uint8Array.of(1), payload]))
+    const decoded = decodeEntry(concatBytes([Uint8Array.of(1), payload]))
     return decoded.ok && decoded.value.kind === 'part' ? this.#addPart(decoded.value.part) : null
   }
 
@@ -116,11 +116,11 @@ export class OldEntries {
     this.#series.set(client, { series, parts })
     if (part < of) return null
     this.#series.delete(client)
-    const long = joined(parts)
+    const long = concatBytes(parts)
     if (seriesOf(long) !== series) return null
     const end = long.indexOf(newline)
     const header = currentTuple(readJson(long.subarray(0, end)), this.#titleOf)
-    const command = decodeLongForm(joined([writeJson(header), long.subarray(end)]))
+    const command = decodeLongForm(concatBytes([writeJson(header), long.subarray(end)]))
     return command.ok ? withTextHash(command.value) : null
   }
 }

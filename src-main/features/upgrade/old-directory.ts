@@ -24,7 +24,7 @@ import { noFile } from '../../storage/history-files/history-file.ts'
 import type { HistoryFiles } from '../../storage/history-files/history-files.ts'
 import { LogTail } from '../../storage/history-files/log-tail.ts'
 import { chainRecords } from '../../storage/snapshot/chain.ts'
-import { recoveredFrom } from '../../storage/wal/recovered.ts'
+import { toRecovered } from '../../storage/wal/recovered.ts'
 import { type Salvage, salvage } from '../../storage/wal/salvage.ts'
 import { scanDirectory } from '../../storage/wal/scan.ts'
 import { OldEntries } from './old-commands.ts'
@@ -63,11 +63,11 @@ export async function readOldDirectory(
   histories: HistoryFiles,
 ): Promise<Outcome<OldDirectory, Unreadable>> {
   const identity = await readFirstIdentity(disk)
-  if (!identity.ok) return damaged(`${identity.error.file}: ${identity.error.message}.`)
+  if (!identity.ok) return failDamaged(`${identity.error.file}: ${identity.error.message}.`)
   const log = await readLog(disk)
   if (!log.ok) return log
   const snapshot = await readOldSnapshot(log.value.records)
-  if (snapshot === null) return damaged('snap: its records cannot be read.')
+  if (snapshot === null) return failDamaged('snap: its records cannot be read.')
   const { entries, index, term, committedIndex, isLogCut } = log.value
   const notes = await notesFrom(disk, { snapshot, entries }, histories)
   const last = entries.at(-1) ?? { index, term }
@@ -95,19 +95,20 @@ async function readLog(disk: Disk): Promise<Outcome<OldLog, Unreadable>> {
     const { kind, file, message, advice } = scanned.error
     const text = `${file}: ${message} ${advice}`
     if (kind === 'disk') return fail({ kind, message: text })
-    if (kind !== 'behind-its-mark') return damaged(text)
+    if (kind !== 'behind-its-mark') return failDamaged(text)
     // The device gets a new id, so its lost votes do no harm.
     const salvaged = await salvage(disk)
     return ok({ ...salvaged, term: 0, committedIndex: salvaged.index, isLogCut: true })
   }
   if (scanned.value.kind === 'empty') {
     const others = [...(await disk.names('notes')), ...(await disk.names('outbox'))]
-    if (others.length > 0) return damaged('wal is missing. Restore the directory from a backup.')
+    if (others.length > 0)
+      return failDamaged('wal is missing. Restore the directory from a backup.')
     const records = chainRecords(disk, [])
     return ok({ index: 0, term: 0, records, entries: [], committedIndex: 0, isLogCut: false })
   }
   const { scan } = scanned.value
-  const { snapshot, entries, hardState } = recoveredFrom(scan)
+  const { snapshot, entries, hardState } = toRecovered(scan)
   const { index, term } = snapshot ?? { index: 0, term: 0 }
   const records = chainRecords(disk, scan.chains[0] ?? [])
   return ok({ index, term, records, entries, committedIndex: hardState.commit, isLogCut: false })
@@ -158,6 +159,6 @@ function applyConfChange(state: NotesState, entry: Entry): void {
   applyMembers(state, members, context.ok ? context.value : noContext, entry.index)
 }
 
-function damaged(message: string): Outcome<never, Unreadable> {
+function failDamaged(message: string): Outcome<never, Unreadable> {
   return fail({ kind: 'damaged', message })
 }

@@ -78,7 +78,7 @@ export async function readOldOutbox(disk: Disk, titleOf: TitleOf): Promise<OldOu
       const before = notes.get(noteId)
       if (update.kind === 'patch' && update.after !== before?.sequence) continue
       const none = { noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
-      notes.set(noteId, { ...updated(before ?? none, update), sequence })
+      notes.set(noteId, { ...applyUpdate(before ?? none, update), sequence })
     }
   }
   const pending = [...notes.values()]
@@ -90,7 +90,7 @@ export async function readOldOutbox(disk: Disk, titleOf: TitleOf): Promise<OldOu
   return { pending, isDamaged }
 }
 
-function updated(before: OldPending, update: Update): OldPending {
+function applyUpdate(before: OldPending, update: Update): OldPending {
   switch (update.kind) {
     case 'whole':
       return update.pending
@@ -101,7 +101,13 @@ function updated(before: OldPending, update: Update): OldPending {
     case 'patch': {
       const { noteId, base, sentCount } = update
       const commands = update.commands.flatMap((step) => commandsOf(step, before.commands))
-      return { noteId, base, sentCount, commands, baseText: spliced(before.baseText, update.text) }
+      return {
+        noteId,
+        base,
+        sentCount,
+        commands,
+        baseText: applySplice(before.baseText, update.text),
+      }
     }
   }
 }
@@ -112,13 +118,13 @@ function commandsOf(step: Step, before: readonly OldCommand[]): readonly OldComm
   const { rest, splice } = step
   const old = before[step.from]
   if (rest.kind === 'note.create') {
-    return [{ ...rest, body: spliced((old as OldCreate).body, splice) }]
+    return [{ ...rest, body: applySplice((old as OldCreate).body, splice) }]
   }
-  const json = spliced(JSON.stringify((old as ChangeNote).changes), splice)
+  const json = applySplice(JSON.stringify((old as ChangeNote).changes), splice)
   return [{ ...rest, changes: JSON.parse(json) as ChangeNote['changes'] }]
 }
 
-function spliced(text: string, [at, deleted, inserted]: Splice): string {
+function applySplice(text: string, [at, deleted, inserted]: Splice): string {
   return text.slice(0, at) + inserted + text.slice(at + deleted)
 }
 

@@ -4,7 +4,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { isBase } from '../../../src-shared/files/media.ts'
 import { pathLink, reaches, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
-import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
+import { applyRename, type NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { baseFenceEdits } from '../../../src-shared/views/editing/base-texts.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
@@ -48,16 +48,16 @@ export class BaseRenames {
   ): Promise<RenamePlan> {
     if (this.#notes().length === 0 && ![...this.#ports.attachments.records()].some(isBase))
       return emptyPlan
-    const { renamedInBase } = await import('../../logic/evaluator/renamed-names.ts')
+    const { renameInBase } = await import('../../logic/evaluator/renamed-names.ts')
     const former = new Map<string, string>()
     if (change !== undefined) this.#former.add(keyOf(change), former)
     const ofNote = renaming && linkRenamer(renaming)
     const renamedLink = files ? (name: string) => files.nameInBase(ofNote?.(name) ?? name) : ofNote
     return this.#plan((yaml, home) => {
       const filed = change
-        ? renamedInBase(yaml, change.what, (name) => renamedName(name, change, isSameName))
+        ? renameInBase(yaml, change.what, (name) => applyRename(name, change, isSameName))
         : yaml
-      const linked = renamedLink ? renamedInBase(filed, 'note', renamedLink) : filed
+      const linked = renamedLink ? renameInBase(filed, 'note', renamedLink) : filed
       // An undo moves the notes back first, which may restore the links.
       if (filed !== yaml) for (const after of [filed, linked]) former.set(`${home}\n${after}`, yaml)
       return linked

@@ -11,7 +11,7 @@ import { distinctTags } from '../../../src-shared/markdown/tags.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import type { TextFacts } from '../../core/derived/derive-text.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
-import { memoized } from '../../logic/evaluator/memoized.ts'
+import { memoize } from '../../logic/evaluator/memoized.ts'
 import { naturalKey } from '../../logic/evaluator/ordering.ts'
 import { readProperties } from '../../logic/evaluator/properties.ts'
 import {
@@ -26,7 +26,7 @@ import {
 const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
 const noAnnotations: Annotations = { fields: none, tasks: none, aliases: none, writtenTags: null }
-const tagNamed = memoized((text: string): Marked => ({ kind: 'tag', text }))
+const tagNamed = memoize((text: string): Marked => ({ kind: 'tag', text }))
 
 /** The base against which a file's links resolve. Files with the same base share it, and with it the cache of resolved links. */
 export interface LinkScope {
@@ -107,11 +107,11 @@ export class CatalogFile implements VaultFile {
 
   #setValues(facts: Inputs): ContentChange {
     this.#inputs = facts
-    const tagged = (names: readonly string[]): readonly Marked[] =>
+    const toTags = (names: readonly string[]): readonly Marked[] =>
       distinctTags(names.map((name) => ({ name }))).map(tagNamed)
     const entries = readProperties(facts.frontMatter, this)
     // The tags that are kept beside the text are shown and edited as those of the property.
-    const listed = tagged([...facts.propertyTags, ...facts.ownTags])
+    const listed = toTags([...facts.propertyTags, ...facts.ownTags])
     const key = [...entries.keys()].find((name) => name.toLowerCase() === 'tags')
     const isAllWritten = key !== undefined && listed.length === facts.propertyTags.length
     this.annotations = {
@@ -123,7 +123,7 @@ export class CatalogFile implements VaultFile {
     if (listed.length > 0) entries.set(key ?? 'tags', listed)
     this.properties = entries.size === 0 ? noProperties : { kind: 'object', entries }
     this.tags =
-      facts.tags.length === 0 ? listed : tagged([...listed.map(({ text }) => text), ...facts.tags])
+      facts.tags.length === 0 ? listed : toTags([...listed.map(({ text }) => text), ...facts.tags])
     this.createdAt = facts.createdAt
     this.#packedEmbeds = facts.embeds
     if (facts.links.join('\n') === this.#packedLinks.join('\n')) return 'values'

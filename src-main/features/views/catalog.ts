@@ -1,7 +1,7 @@
 /** The notes and attachments outside the trash, as views see them. It is made at the first view, and then follows the changes. */
 
 import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isSameValue } from '../../../src-shared/base/json.ts'
 import { Lock } from '../../../src-shared/base/lock.ts'
@@ -13,7 +13,7 @@ import {
   linkLengthMax,
   linkTo,
 } from '../../../src-shared/files/links.ts'
-import { detached } from '../../../src-shared/links/note-links.ts'
+import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
@@ -79,7 +79,7 @@ export class Catalog implements Vault {
   }
 
   attachment(address: string): CatalogFile | null {
-    return this.#attachments.get(folded(address)) ?? null
+    return this.#attachments.get(foldCase(address)) ?? null
   }
 
   /** Resolves when every change from before the call is in. Backlinks are counted ahead, in slices, only if they are needed. */
@@ -102,7 +102,7 @@ export class Catalog implements Vault {
     for (const [id, file] of this.#notes) {
       const { annotations } = file
       if (annotations.tasks !== null) continue
-      const tasks = detached(allTasksOf((await this.#ports.notes.text(id)) ?? ''))
+      const tasks = deepCopy(allTasksOf((await this.#ports.notes.text(id)) ?? ''))
       if (file.annotations === annotations) file.annotations = { ...annotations, tasks }
       await slice()
     }

@@ -1,7 +1,7 @@
 /** Handles the queries about views for one membership. This module is loaded at the first query. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { englishOf, listOf, quoted } from '../../../src-shared/i18n/fields.ts'
+import { englishOf, listOf, quoteName } from '../../../src-shared/i18n/fields.ts'
 import type {
   UsedProperty,
   ViewDraft,
@@ -9,9 +9,10 @@ import type {
   ViewResult,
   ViewRow,
 } from '../../../src-shared/ipc/views.ts'
-import { shortened } from '../../../src-shared/views/faults.ts'
+import { shorten } from '../../../src-shared/views/faults.ts'
 import { type ApiError, failWith, noSuchNote } from '../../core/requests/errors.ts'
 import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
+import { allowsNote } from '../../core/requests/notebook-limit.ts'
 import {
   plainQuery,
   queryPage,
@@ -30,7 +31,6 @@ import type { Work } from '../../logic/evaluator/run.ts'
 import type { Environment } from '../../logic/evaluator/scope.ts'
 import type { DateValue, Value } from '../../logic/evaluator/values.ts'
 import { Catalog, type CatalogPorts } from './catalog.ts'
-import { allowsNote } from '../../core/requests/notebook-limit.ts'
 
 export interface ViewsPorts extends CatalogPorts {
   /** ISO 8601. */
@@ -66,7 +66,7 @@ export class Views {
   /** For one request. */
   within(notebooks: NotebookLimit): Pick<Views, 'plain'> {
     if (notebooks === undefined) return this
-    return new Views({ ...this.#ports, ...limitedPorts(this.#ports, notebooks) })
+    return new Views({ ...this.#ports, ...limitPorts(this.#ports, notebooks) })
   }
 
   /** `locate`: the id of a note, or the key of a query's row, whose position is wanted. */
@@ -77,14 +77,14 @@ export class Views {
     locate?: string,
   ): Promise<ViewResult> {
     if (isQuery(request)) {
-      const query = await this.#keptIn(this.#queries, request, async () =>
+      const query = await this.#getOrEvaluate(this.#queries, request, async () =>
         showQuery(await this.#query(request), this.#catalog),
       )
       const page = queryPage(query, this.#catalog, offset, limit)
       if (locate === undefined) return page
       return { ...page, located: query.rows.findIndex(({ key }) => key === locate) }
     }
-    const view = await this.#kept(request)
+    const view = await this.#openView(request)
     const page = await this.#finish(pageOf(view, offset, limit))
     if (locate === undefined) return page
     const files = view.found?.selection.files ?? []
@@ -96,7 +96,7 @@ export class Views {
   async rows(request: ViewRequest, ids: readonly NoteId[]): Promise<readonly ViewRow[]> {
     // A query's row may come from any of its clauses, so a note that it does not list has none.
     if (isQuery(request)) return []
-    const view = await this.#kept(request)
+    const view = await this.#openView(request)
     if (view.found === null) return []
     const files = ids.flatMap((id) => this.#catalog.note(id) ?? [])
     const found = { ...view.found, selection: { ...view.found.selection, files } }
@@ -105,7 +105,7 @@ export class Views {
 
   /** `group`: a position among the view's groups, or a group's value as JSON, which stays right when others come and go. */
   async draft(request: ViewRequest, group?: number | string): Promise<ViewDraft> {
-    const { head, found, environment } = await this.#kept(request)
+    const { head, found, environment } = await this.#openView(request)
     if (found === null) return { body: '', notebook: null }
     const at =
       typeof group === 'string'
@@ -135,7 +135,7 @@ export class Views {
     if (index >= 0 || views.length === 0)
       return failWith('invalid-view', describeProblem(result.error))
     const names = listOf(
-      views.map(({ name }) => quoted(shortened(name))),
+      views.map(({ name }) => quoteName(shorten(name))),
       namedViewsMax,
     )
     return failWith('invalid-view', `${result.error.message} The base has ${englishOf(names)}.`)
@@ -143,7 +143,8 @@ export class Views {
 
   /** The most frequent first: in the rows of this view, and then in all notes. */
   async properties(request: ViewRequest | null): Promise<readonly UsedProperty[]> {
-    const rows = request === null ? [] : ((await this.#kept(request)).found?.selection.files ?? [])
+    const rows =
+      request === null ? [] : ((await this.#openView(request)).found?.selection.files ?? [])
     const inRows = new Map<string, number>()
     const countInRows = (name: string): number => inRows.get(name.toLowerCase()) ?? 0
     for (const { properties } of rows) {
@@ -170,13 +171,13 @@ export class Views {
     return this.#catalog.update(/backlinks|inlinks/i.test(source))
   }
 
-  async #kept(request: ViewRequest): Promise<OpenView> {
-    const view = await this.#keptIn(this.#open, request, () => this.#evaluate(request))
+  async #openView(request: ViewRequest): Promise<OpenView> {
+    const view = await this.#getOrEvaluate(this.#open, request, () => this.#evaluate(request))
     // A note may have been edited since its row was found, which must not lie in the future of its cells.
     return { ...view, environment: { ...view.environment, now: this.#now() } }
   }
 
-  async #keptIn<View>(
+  async #getOrEvaluate<View>(
     kept: Kept<View>,
     request: ViewRequest,
     evaluate: () => Promise<View>,
@@ -243,7 +244,7 @@ export class Views {
  * Hides the notes outside some notebooks from a catalog, so that no link, count or error of a view can reach them.
  * Attachments are in no notebook, so only the files of canvases and bases stay.
  */
-function limitedPorts(ports: CatalogPorts, notebooks: readonly string[]): CatalogPorts {
+function limitPorts(ports: CatalogPorts, notebooks: readonly string[]): CatalogPorts {
   const { notes, attachments } = ports
   const note = (id: NoteId) => {
     const found = notes.note(id)

@@ -6,8 +6,8 @@ import { insertsFirst } from '../../../src-shared/merging/line-order.ts'
 import { mergeLiveData } from '../../../src-shared/merging/live-data.ts'
 import {
   type Changes,
-  insertedBy,
   insertedLength,
+  insertedTextOf,
   normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
@@ -87,7 +87,7 @@ function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
     const isRemoved = (removed.at(-1)?.from ?? Number.POSITIVE_INFINITY) <= to
     const isEndRetained = typeof next === 'number' && next >= end.length
     absorbed = isWholeLine && isRemoved && isEndRetained && lines.at(-1) ? end.length : 0
-    return absorbed === 0 ? section : [length + absorbed, insertedBy(section) + end]
+    return absorbed === 0 ? section : [length + absorbed, insertedTextOf(section) + end]
   })
   return normalize(sections)
 }
@@ -159,7 +159,7 @@ function replacementsIn(text: string, changes: Changes): readonly string[] {
 function replacementAt(text: string, at: number, section: Section): string | null {
   if (typeof section === 'number' || section[0] === 0 || section.length === 1) return null
   const before = text.slice(at, at + section[0])
-  const after = insertedBy(section)
+  const after = insertedTextOf(section)
   const shorter = Math.min(before.length, after.length)
   let start = 0
   while (start < shorter && before[start] === after[start]) start++

@@ -15,7 +15,7 @@ import {
   areEqual,
   type Changes,
   invert,
-  removedBy,
+  removedTextOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
 import { pendingCreation } from './creation.ts'
@@ -104,7 +104,7 @@ function abandonFirst(document: Document, first: NoteCommand, reason: string): C
 function reverseChanges(pending: PendingNote): Changes {
   const changes = pending.commands.flatMap((c) => (c.kind === 'note.change' ? [c.changes] : []))
   const all = composeAll(changes as [Changes, ...Changes[]])
-  return invert(all, removedBy(pending.baseText, all))
+  return invert(all, removedTextOf(pending.baseText, all))
 }
 
 /**

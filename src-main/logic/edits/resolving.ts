@@ -11,7 +11,7 @@ import {
   invert,
   isIdle,
   misfit,
-  removedBy,
+  removedTextOf,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
@@ -75,7 +75,7 @@ export function resolvedConflictOf(command: NoteCommand): number | null {
 /** Another device resolved the conflict record first. Undoes the choice at the head of the queue and keeps later edits. */
 export function undoChoice(document: Document, first: ChangeNote): Document {
   const { pending, client } = document
-  const back = invert(first.changes, removedBy(pending.baseText, first.changes))
+  const back = invert(first.changes, removedTextOf(pending.baseText, first.changes))
   const { commands, foreign } = mapOver(
     pending.commands.slice(1),
     back,

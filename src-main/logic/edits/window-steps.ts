@@ -8,7 +8,7 @@ import type { StepConflict, TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax, mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {
-  insertedBy,
+  insertedTextOf,
   insertsWithin,
   isIdle,
   lengthAfter,
@@ -87,7 +87,7 @@ export function push(
 
 /** A step may have split a surrogate pair that an earlier step inserted. */
 function insertsWellFormed(section: Section): boolean {
-  return typeof section === 'number' || isWellFormed(insertedBy(section))
+  return typeof section === 'number' || isWellFormed(insertedTextOf(section))
 }
 
 const tooLarge = { kind: 'too-large' } as const

@@ -37,7 +37,7 @@ export class Budget {
   }
 
   /** Pays for a value that an operation has made, which must not be too large. */
-  made<T extends Value>(value: T): T {
+  payFor<T extends Value>(value: T): T {
     const size = sizeOf(value)
     checkSize(size)
     this.spend(size)

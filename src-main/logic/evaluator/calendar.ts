@@ -19,7 +19,7 @@ function dayIn(value: Value, vault: Vault): DateValue | null {
 }
 
 /** Without an order of its own, a day's rows are in the order of their times. */
-export function groupedByDay(plan: Plan): Plan {
+export function groupByDay(plan: Plan): Plan {
   const [start] = plan.dates
   if (start === undefined) return plan
   const byTime = { ...start, isDescending: false }

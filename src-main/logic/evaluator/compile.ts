@@ -5,13 +5,13 @@ import {
   Fault,
   overLimit,
   type Source,
-  shortened,
+  shorten,
   withPosition,
   wrongType,
 } from '../../../src-shared/views/faults.ts'
 import { expressionDepthMax, unicodeClassesMax } from '../../../src-shared/views/limits.ts'
 import { isConstant, once } from './constants.ts'
-import { scaled } from './dates.ts'
+import { scaleDuration } from './dates.ts'
 import { areEqual } from './equality.ts'
 import { type Expression, parseExpression, tooDeep } from './expression.ts'
 import { fieldOf, fileFields, itemOf } from './fields.ts'
@@ -22,7 +22,7 @@ import { compare } from './ordering.ts'
 import { compilePattern } from './patterns.ts'
 import type { Evaluate, Scope } from './scope.ts'
 import { inEitherSpelling, respellingOf, subjectName } from './spellings.ts'
-import { entryOf, interned, is, isTruthy, typeOf, type Value } from './values.ts'
+import { entryOf, intern, is, isTruthy, typeOf, type Value } from './values.ts'
 
 type Of<Kind> = Extract<Expression, { kind: Kind }>
 
@@ -39,7 +39,7 @@ interface Formula {
   readonly height: number
 }
 
-const written = (text: Fault['text']) => new Fault('written', text)
+const syntaxFault = (text: Fault['text']) => new Fault('written', text)
 
 /** For the expressions of one base. Its methods throw a `Fault`. */
 export class Compiler {
@@ -113,10 +113,10 @@ export class Compiler {
       }
       case 'list': {
         const items = node.items.map(inner)
-        return (scope) => scope.budget.made(items.map((item) => scope.budget.read(item(scope))))
+        return (scope) => scope.budget.payFor(items.map((item) => scope.budget.read(item(scope))))
       }
       case 'name':
-        return named(node.name, context.bound)
+        return compileName(node.name, context.bound)
       case 'field':
         return this.#field(node, context)
       case 'index': {
@@ -131,7 +131,7 @@ export class Compiler {
         const of = inner(node.of)
         return node.operator === '!'
           ? (scope) => !isTruthy(of(scope))
-          : (scope) => negated(of(scope))
+          : (scope) => negate(of(scope))
       }
       case 'binary':
         return binary(node.operator, inner(node.left), inner(node.right))
@@ -154,12 +154,12 @@ export class Compiler {
 
   #formula(name: string, depth: number): Evaluate {
     const source = this.#sources.get(name)
-    const params = { name: shortened(name) }
+    const params = { name: shorten(name) }
     if (source === undefined)
-      throw written(message('view.no-formula', 'There is no formula “{name}”.', params))
+      throw syntaxFault(message('view.no-formula', 'There is no formula “{name}”.', params))
     let formula = this.#formulas.get(name)
     if (formula === null)
-      throw written(message('view.cycle', 'The formula “{name}” depends on itself.', params))
+      throw syntaxFault(message('view.cycle', 'The formula “{name}” depends on itself.', params))
     if (formula === undefined) {
       const outer = this.#deepest
       this.#deepest = depth
@@ -171,15 +171,15 @@ export class Compiler {
     }
     if (formula instanceof Fault) throw formula
     this.#reach(depth + formula.height, null)
-    return remembered(name, formula.evaluate)
+    return memoizePerRow(name, formula.evaluate)
   }
 
   #call({ of, name, args }: Of<'call'>, context: Context): Evaluate {
     const overloads = overloadsOf(name, of === null)
     const rows = [...overloads.values()]
-    const params = { name: shortened(name) }
+    const params = { name: shorten(name) }
     if (rows.length === 0)
-      throw written(message('view.no-function', 'There is no function “{name}”.', params))
+      throw syntaxFault(message('view.no-function', 'There is no function “{name}”.', params))
     if (!rows.some(({ arity }) => args.length >= arity[0] && args.length <= arity[1]))
       throw wrongArgumentCount(name, args.length)
     const receiver: Evaluate = of === null ? () => null : this.tree(of, context)
@@ -202,11 +202,11 @@ export class Compiler {
 }
 
 export function wrongArgumentCount(name: string, count: number): Fault {
-  return written(
+  return syntaxFault(
     message(
       'view.arguments',
       '“{name}” can’t be called with {count, plural, one {# argument} other {# arguments}}.',
-      { name: shortened(name), count },
+      { name: shorten(name), count },
     ),
   )
 }
@@ -214,13 +214,13 @@ export function wrongArgumentCount(name: string, count: number): Fault {
 function apply(row: Row<Value>, self: Value, args: readonly Evaluate[], scope: Scope): Value {
   const { budget } = scope
   if (!row.paysForSelf) budget.read(self)
-  if ('lazy' in row) return budget.made(row.lazy(self, args, scope))
+  if ('lazy' in row) return budget.payFor(row.lazy(self, args, scope))
   const values = args.map((arg) => budget.read(arg(scope)))
-  return budget.made(row.run(self, values, scope))
+  return budget.payFor(row.run(self, values, scope))
 }
 
 /** A formula runs once for a row, however many others use it. */
-function remembered(name: string, evaluate: Evaluate): Evaluate {
+function memoizePerRow(name: string, evaluate: Evaluate): Evaluate {
   return (scope) => {
     let result = scope.formulas.get(name)
     if (result === undefined) {
@@ -233,7 +233,7 @@ function remembered(name: string, evaluate: Evaluate): Evaluate {
 }
 
 function property(written: string): Evaluate {
-  const name = interned(written)
+  const name = intern(written)
   return ({ file }) => (file === null ? null : (entryOf(file.properties, name) ?? null))
 }
 
@@ -242,7 +242,7 @@ function fileField(name: string): Evaluate {
   return ({ file, vault }) => (file === null || read === undefined ? null : read(file, vault))
 }
 
-function named(name: string, bound: readonly string[]): Evaluate {
+function compileName(name: string, bound: readonly string[]): Evaluate {
   switch (bound.includes(name) ? `bound ${name}` : name) {
     case 'bound value':
       return (scope) => scope.value
@@ -265,10 +265,10 @@ function named(name: string, bound: readonly string[]): Evaluate {
   }
 }
 
-export function negated(value: Value): Value {
+export function negate(value: Value): Value {
   if (value === null) return null
   if (typeof value === 'number') return 0 - value
-  if (is(value, 'duration')) return scaled(value, -1)
+  if (is(value, 'duration')) return scaleDuration(value, -1)
   throw wrongType('number', typeOf(value))
 }
 
@@ -295,6 +295,6 @@ function binary(operator: Of<'binary'>['operator'], left: Evaluate, right: Evalu
     case '>=':
       return both((a, b) => compare(a, b) >= 0)
     default:
-      return both((a, b, { budget }) => budget.made(calculate(operator, a, b)))
+      return both((a, b, { budget }) => budget.payFor(calculate(operator, a, b)))
   }
 }

@@ -93,10 +93,10 @@ export function readDuration(text: string): Duration | null {
     months += Number(count) * unit[2]
     ms += Number(count) * unit[3]
   } while (part.lastIndex < rest.length)
-  return scaled({ kind: 'duration', months, ms }, sign === '-' ? -1 : 1)
+  return scaleDuration({ kind: 'duration', months, ms }, sign === '-' ? -1 : 1)
 }
 
-export function scaled({ months, ms }: Duration, factor: number): Duration {
+export function scaleDuration({ months, ms }: Duration, factor: number): Duration {
   return { kind: 'duration', months: months * factor + 0, ms: ms * factor + 0 }
 }
 
@@ -112,7 +112,7 @@ function addMonths(ms: number, months: number): number {
   return date.setUTCDate(Math.min(day, date.getUTCDate()))
 }
 
-export function shifted(date: DateValue, { months, ms }: Duration): DateValue {
+export function addDuration(date: DateValue, { months, ms }: Duration): DateValue {
   const whole = Math.trunc(months)
   const rest = Math.round(((months - whole) * monthMs) / dayMs) * dayMs + ms
   return dateAt(addMonths(date.ms, whole) + rest, date.hasTime || rest % dayMs !== 0)
@@ -133,7 +133,7 @@ function totalMonths(duration: Duration): number {
 export function byCalendar(duration: Duration): Duration {
   const { since, ms } = duration
   if (since === undefined) return duration
-  if (ms < 0) return scaled(byCalendar({ ...duration, since: since + ms, ms: -ms }), -1)
+  if (ms < 0) return scaleDuration(byCalendar({ ...duration, since: since + ms, ms: -ms }), -1)
   const months = Math.floor(totalMonths(duration))
   return { kind: 'duration', months, ms: since + ms - addMonths(since, months) }
 }

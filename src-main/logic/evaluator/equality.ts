@@ -1,11 +1,11 @@
 /** When two values are the same. */
-import { folded } from '../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../src-shared/notes/scope.ts'
 import { readDate, totalMs } from './dates.ts'
-import { memoized } from './memoized.ts'
+import { memoize } from './memoized.ts'
 import { readNumber, textOf } from './text.ts'
 import { is, isList, linkNamed, readLink, type Value, type Vault } from './values.ts'
 
-const quicklyFolded = memoized(folded)
+const quicklyFolded = memoize(foldName)
 
 export function areEqual(vault: Vault, a: Value, b: Value): boolean {
   if (a === b) return true
@@ -27,7 +27,7 @@ function isSame(vault: Vault, a: NonNullable<Value>, b: NonNullable<Value>): boo
     case 'duration':
       return totalMs(a) === (is(b, 'duration') ? totalMs(b) : b)
     case 'tag':
-      return (typeof b === 'string' || is(b, 'tag')) && folded(a.text) === folded(tagName(b))
+      return (typeof b === 'string' || is(b, 'tag')) && foldName(a.text) === foldName(tagName(b))
     case 'file':
       return a.path === b
     case 'link': {
@@ -80,14 +80,14 @@ export function keyOf(vault: Vault, value: Value): string {
       return `f${keyOf(vault, value.path)}`
     case 'link': {
       const file = vault.resolve(value)
-      return file === null ? `l${keyOf(vault, folded(value.name))}` : keyOf(vault, file)
+      return file === null ? `l${keyOf(vault, foldName(value.name))}` : keyOf(vault, file)
     }
     case 'object': {
       const entries = Array.from(value.entries, (entry) => keyOf(vault, entry))
       return `{${entries.sort().join()}}`
     }
     default:
-      return value.kind + keyOf(vault, value.kind === 'tag' ? folded(value.text) : value.text)
+      return value.kind + keyOf(vault, value.kind === 'tag' ? foldName(value.text) : value.text)
   }
 }
 
@@ -97,6 +97,6 @@ export function distinct(vault: Vault, list: readonly Value[]): readonly Value[]
 }
 
 /** A path, or a part of one, with the spaces that an import leaves in the names of notebooks. */
-export const withNotebookSpaces = memoized((path: string): string =>
+export const withNotebookSpaces = memoize((path: string): string =>
   path.replace(/(?<=\S)\s+(?=\S)/g, ' ').replace(/ ?\/ ?/g, '/'),
 )

@@ -4,7 +4,7 @@ import jsep from 'jsep'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { attempt, Fault, overLimit, shortened } from '../../../src-shared/views/faults.ts'
+import { attempt, Fault, overLimit, shorten } from '../../../src-shared/views/faults.ts'
 import { expressionDepthMax, expressionLengthMax } from '../../../src-shared/views/limits.ts'
 
 const operators = ['||', '&&', '==', '!=', '<', '<=', '>', '>=', '+', '-', '*', '/', '%'] as const
@@ -90,7 +90,7 @@ function scan(text: string): Node {
       throw new Fault('written', unknownClass, at)
     if (/^Invalid (?:regular|flags)/.test(description))
       throw new Fault('written', invalidPattern, at)
-    throw unexpected(text, at)
+    throw unexpectedTokenAt(text, at)
   }
 }
 
@@ -102,12 +102,12 @@ export const unknownClass: Text = message(
   { example: '\\p{Script=Han}' },
 )
 
-export function unexpected(text: string, at: number): Fault {
+export function unexpectedTokenAt(text: string, at: number): Fault {
   const [found] = /^(?:[\p{L}\p{N}_]+|[=!<>&|*?^]+|\S)/u.exec(text.slice(at).trimStart()) ?? []
   const cause =
     found === undefined
       ? message('view.unfinished', 'The expression is incomplete.')
-      : message('view.unexpected', 'Unexpected “{found}”.', { found: shortened(found) })
+      : message('view.unexpected', 'Unexpected “{found}”.', { found: shorten(found) })
   return new Fault('written', cause, at)
 }
 
@@ -121,7 +121,7 @@ function convert(text: string, node: Node, depth: number): Expression {
   const at = node.nameAt ?? node.start ?? 0
   if (depth > expressionDepthMax) throw tooDeep(at)
   const inner = (child: jsep.Expression | null): Expression => {
-    if (!child) throw unexpected(text, Math.max(0, text.indexOf(',', at)))
+    if (!child) throw unexpectedTokenAt(text, Math.max(0, text.indexOf(',', at)))
     return convert(text, child as Node, depth + 1)
   }
   switch (node.type) {
@@ -147,27 +147,30 @@ function convert(text: string, node: Node, depth: number): Expression {
     case 'CallExpression': {
       const callee = convert(text, node.callee as Node, depth + 1)
       if (callee.kind !== 'name' && callee.kind !== 'field')
-        throw unexpected(text, Math.max(0, text.indexOf('(', callee.at + 1)))
+        throw unexpectedTokenAt(text, Math.max(0, text.indexOf('(', callee.at + 1)))
       const of = callee.kind === 'field' ? callee.of : null
       return { kind: 'call', of, name: callee.name, args: node.arguments.map(inner), at: callee.at }
     }
     case 'UnaryExpression':
-      if (node.operator !== '!' && node.operator !== '-') throw unexpected(text, at)
+      if (node.operator !== '!' && node.operator !== '-') throw unexpectedTokenAt(text, at)
       return { kind: 'unary', operator: node.operator, of: inner(node.argument), at }
     case 'BinaryExpression': {
       const left = inner(node.left)
       const right = inner(node.right)
       const sign = Math.max(0, text.lastIndexOf(node.operator, startOf(node.right as Node) - 1))
       const operator = operators.find((each) => each === node.operator)
-      if (operator === undefined) throw unexpected(text, sign)
+      if (operator === undefined) throw unexpectedTokenAt(text, sign)
       return { kind: 'binary', operator, left, right, at: sign }
     }
     case 'ConditionalExpression':
-      throw unexpected(text, Math.max(0, text.lastIndexOf('?', startOf(node.consequent as Node))))
+      throw unexpectedTokenAt(
+        text,
+        Math.max(0, text.lastIndexOf('?', startOf(node.consequent as Node))),
+      )
     case 'Compound':
     case 'SequenceExpression': {
       const second = (node.type === 'Compound' ? node.body : node.expressions)[1]
-      throw unexpected(text, second === undefined ? text.length : startOf(second as Node))
+      throw unexpectedTokenAt(text, second === undefined ? text.length : startOf(second as Node))
     }
   }
 }

@@ -1,5 +1,5 @@
 /** Whether a list has an item. A long list is indexed when a second row asks, because a filter may look every row up in one note's links. */
-import { folded } from '../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../src-shared/notes/scope.ts'
 import { sizeOf } from './budget.ts'
 import { hasItem } from './equality.ts'
 import type { ListIndex, Scope } from './scope.ts'
@@ -44,6 +44,6 @@ function familyOf(value: Value): Family | null {
 }
 
 function keyOf(vault: Vault, value: Value): Key {
-  if (is(value, 'link')) return vault.resolve(value) ?? folded(value.name)
+  if (is(value, 'link')) return vault.resolve(value) ?? foldName(value.name)
   return typeof value === 'string' || is(value, 'file') ? value : null
 }

@@ -6,7 +6,7 @@ export const memoizedNamesMax = 4_096
 export const memoizedLengthMax = 200
 
 /** `convert` must be pure. */
-export function memoized<Result>(convert: (name: string) => Result): (name: string) => Result {
+export function memoize<Result>(convert: (name: string) => Result): (name: string) => Result {
   const results = new Map<string, Result>()
   return (name) => {
     if (name.length > memoizedLengthMax) return convert(name)

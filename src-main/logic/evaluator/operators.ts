@@ -1,7 +1,14 @@
 /** `+`, `-`, `*`, `/` and `%`. With null, the result is null. */
 import { message } from '../../../src-shared/i18n/message.ts'
-import { Fault, shortened, unreadable } from '../../../src-shared/views/faults.ts'
-import { looksLikeDate, readDate, readDuration, scaled, shifted, totalMs } from './dates.ts'
+import { Fault, shorten, unreadable } from '../../../src-shared/views/faults.ts'
+import {
+  addDuration,
+  looksLikeDate,
+  readDate,
+  readDuration,
+  scaleDuration,
+  totalMs,
+} from './dates.ts'
 import { textOf } from './text.ts'
 import { type Duration, finite, is, isList, typeOf, type Value } from './values.ts'
 
@@ -12,7 +19,7 @@ export function calculate(operator: Arithmetic, a: Value, b: Value): Value {
   const sign = operator === '+' ? 1 : operator === '-' ? -1 : 0
   if (is(a, 'date') && sign !== 0) {
     const other = typeof b === 'string' ? (readDuration(b) ?? readDate(b)) : b
-    if (is(other, 'duration')) return shifted(a, scaled(other, sign))
+    if (is(other, 'duration')) return addDuration(a, scaleDuration(other, sign))
     if (is(other, 'date') && sign < 0)
       return { kind: 'duration', months: 0, ms: a.ms - other.ms, since: other.ms }
     if (typeof b === 'string' && sign < 0) throw unreadable(b, 'duration')
@@ -25,17 +32,17 @@ export function calculate(operator: Arithmetic, a: Value, b: Value): Value {
   if (operator === '+' && (isText(a) || isText(b))) return textOf(a) + textOf(b)
   if (a === null || b === null) return null
   if (is(a, 'duration')) {
-    if (is(b, 'date') && sign > 0) return shifted(b, a)
+    if (is(b, 'date') && sign > 0) return addDuration(b, a)
     if (is(b, 'duration') && sign !== 0)
-      return checked({
+      return finiteOrNull({
         kind: 'duration',
         months: a.months + sign * b.months,
         ms: a.ms + sign * b.ms,
       })
     if (is(b, 'duration') && operator === '/') return finite(totalMs(a) / totalMs(b))
-    if (typeof b === 'number' && operator === '*') return checked(scaled(a, b))
+    if (typeof b === 'number' && operator === '*') return finiteOrNull(scaleDuration(a, b))
     if (typeof b === 'number' && operator === '/')
-      return checked({ kind: 'duration', months: a.months / b, ms: a.ms / b })
+      return finiteOrNull({ kind: 'duration', months: a.months / b, ms: a.ms / b })
   }
   throw wrongOperands(operator, a, b)
 }
@@ -58,7 +65,7 @@ function refuseTextAsDate(date: Value, shift: Value): void {
   const cause = message(
     'view.text-as-date',
     '“{text}” isn’t a date, so it can’t be shifted by a duration. Write dates as YYYY-MM-DD, and convert a text or a link with date().',
-    { text: shortened(textOf(date)) },
+    { text: shorten(textOf(date)) },
   )
   throw new Fault('value', cause)
 }
@@ -67,7 +74,7 @@ function isText(value: Value): boolean {
   return typeof value === 'string' || is(value, 'tag')
 }
 
-function checked(duration: Duration): Duration | null {
+function finiteOrNull(duration: Duration): Duration | null {
   return Number.isFinite(totalMs(duration)) ? duration : null
 }
 

@@ -52,7 +52,7 @@ export function compareKeys(a: SortKey, b: SortKey, isDescending = false): numbe
   return isLess === isDescending ? 1 : -1
 }
 
-export function sorted(list: readonly Value[]): readonly Value[] {
+export function sortValues(list: readonly Value[]): readonly Value[] {
   const keyed = list.map((value) => ({ value, key: sortKeyOf(value) }))
   return keyed.sort((a, b) => compareKeys(a.key, b.key)).map(({ value }) => value)
 }

@@ -6,7 +6,7 @@ import {
   Fault,
   overLimit,
   type Source,
-  shortened,
+  shorten,
 } from '../../../src-shared/views/faults.ts'
 import { columnsMax, sortKeysMax } from '../../../src-shared/views/limits.ts'
 import { Compiler } from './compile.ts'
@@ -51,7 +51,7 @@ export function findView({ views }: Base, wanted: string | number = 0): number {
 }
 
 export function noSuchView(wanted: string | number | undefined): Fault {
-  const name = shortened(String(wanted))
+  const name = shorten(String(wanted))
   return new Fault('written', message('view.no-view', 'There is no view “{name}”.', { name }), 0)
 }
 
@@ -63,7 +63,7 @@ export function planView(base: Base, view: View): Plan {
   const filters = [base.filter, view.filter].filter((filter) => filter !== null)
   const matches = compileFilter(compiler, { kind: 'and', filters })
   const faults = new Set<Fault>()
-  const contained = (offset: number, compile: () => Evaluate): Evaluate => {
+  const deferFault = (offset: number, compile: () => Evaluate): Evaluate => {
     const result = attempt(compile)
     if (!(result instanceof Fault)) return result
     result.at ??= offset
@@ -75,7 +75,7 @@ export function planView(base: Base, view: View): Plan {
   }
   const column = <Name extends ColumnName>(name: Name): Name & Column => ({
     ...name,
-    evaluate: contained(name.offset, () => compiler.column(name.id)),
+    evaluate: deferFault(name.offset, () => compiler.column(name.id)),
   })
   // Real bases still sort by formulas that were deleted.
   const exists = ({ id }: ColumnName) =>
@@ -89,7 +89,7 @@ export function planView(base: Base, view: View): Plan {
     summaries: view.columns.map(({ id }) => {
       const name = view.summaries.get(id)
       if (name === undefined || name.text === '') return null
-      const evaluate = contained(name.offset, () => compileSummary(compiler, base, name))
+      const evaluate = deferFault(name.offset, () => compileSummary(compiler, base, name))
       return { name: name.text, evaluate }
     }),
     sort: view.sort.filter(exists).map(column),
@@ -106,7 +106,7 @@ function compileSummary(compiler: Compiler, base: Base, { text }: Source): Evalu
     ? compiler.expression(own, ['values'])
     : builtInSummaries.get(text.toLowerCase())
   if (evaluate !== undefined) return evaluate
-  const name = shortened(text)
+  const name = shorten(text)
   throw new Fault('written', message('view.no-summary', 'There is no summary “{name}”.', { name }))
 }
 

@@ -8,7 +8,7 @@ import {
 } from '../../../src-shared/markdown/front-matter.ts'
 import type { YamlScalar, YamlValue } from '../../../src-shared/markdown/yaml/values.ts'
 import { readDate } from './dates.ts'
-import { entryOf, interned, is, isList, readLink, type Value, type VaultFile } from './values.ts'
+import { entryOf, intern, is, isList, readLink, type Value, type VaultFile } from './values.ts'
 
 /** A value that nests deeper stays text. */
 export const propertyDepthMax = 16
@@ -18,7 +18,7 @@ export function readProperties(text: string, file: VaultFile | null): Map<string
   const properties = new Map<string, Value>()
   if (matter === null) return properties
   for (const { name, value } of matter.fields) {
-    if (!properties.has(name)) properties.set(interned(name), fromProperty(matter, value, file))
+    if (!properties.has(name)) properties.set(intern(name), fromProperty(matter, value, file))
   }
   return properties
 }

@@ -5,7 +5,7 @@
  */
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import {
-  escapedIn,
+  escapeInQuotes,
   stringLiteral,
   withTexts,
 } from '../../../src-shared/views/editing/base-texts.ts'
@@ -33,7 +33,7 @@ const argumentsOf: ReadonlyMap<string, Named> = new Map([
 ])
 
 /** The same text if it has no such name, or cannot be changed. */
-export function renamedInBase(
+export function renameInBase(
   source: string,
   what: Named,
   renamed: (name: string) => string,
@@ -62,7 +62,7 @@ function editsIn(text: string, what: Named, renamed: (name: string) => string): 
       : []
     if (named !== what || written === undefined) return []
     const after = withName(value, what, renamed)
-    const insert = escapedIn(written.charAt(0), after)
+    const insert = escapeInQuotes(written.charAt(0), after)
     return after === value ? [] : { from: at + 1, to: at + written.length - 1, insert }
   })
 }

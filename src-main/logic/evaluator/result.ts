@@ -2,7 +2,7 @@
 import type { ViewColumn, ViewRequest, ViewResult, ViewRow } from '../../../src-shared/ipc/views.ts'
 import { type Base, type ColumnName, optionsOf, readBase } from '../../../src-shared/views/base.ts'
 import { Fault } from '../../../src-shared/views/faults.ts'
-import { datesOf, groupedByDay } from './calendar.ts'
+import { datesOf, groupByDay } from './calendar.ts'
 import { cellOf, mapRows, pictureOf, writtenForm } from './cells.ts'
 import { findView, noSuchView, type Plan, planView } from './plan.ts'
 import { problemOf } from './problems.ts'
@@ -58,7 +58,7 @@ export function* openView(
     head = { ...head, layout: view.layout, options: view.options, sort }
     head = { ...head, summaryNames: [...base.summaries.keys()] }
     const planned = planView(base, view)
-    const plan = reader === 'window' ? groupedByDay(planned) : planned
+    const plan = reader === 'window' ? groupByDay(planned) : planned
     const run = new Run(environment, plan.faults)
     const selection = yield* select(plan, run, search)
     const describe = (name: ColumnName) =>
@@ -85,11 +85,11 @@ export function* openView(
     head = { ...head, ...counts, columns, groupBy, groups, summaries: summariesOf(selection) }
     return { source, environment, head, found: { plan, selection, faults: run.faults } }
   } catch (error) {
-    return { source, environment, head: failed(source, head, error), found: null }
+    return { source, environment, head: toFailedResult(source, head, error), found: null }
   }
 }
 
-function failed(source: string, head: ViewResult, error: unknown): ViewResult {
+function toFailedResult(source: string, head: ViewResult, error: unknown): ViewResult {
   if (!(error instanceof Fault)) throw error
   return { ...head, total: 0, matching: 0, groups: [], failure: problemOf(source, error) }
 }
@@ -119,7 +119,7 @@ export function* pageOf(view: OpenView, offset: number, limit: number): Work<Vie
     })
     return { ...head, rows, problems: run.faults.map((fault) => problemOf(source, fault)) }
   } catch (error) {
-    return failed(source, head, error)
+    return toFailedResult(source, head, error)
   }
 }
 

@@ -46,7 +46,7 @@ export function* select(plan: Plan, run: Run, search = ''): Work<Selection> {
   // A filter that fits no file at all is wrong, and not just the files.
   if (failure !== null && !hasPassed) throw failure
   const files = inOrder(found, keys, plan)
-  const groups = plan.groupBy === null ? [] : yield* grouped(plan, run, plan.groupBy, files)
+  const groups = plan.groupBy === null ? [] : yield* groupFiles(plan, run, plan.groupBy, files)
   return {
     files: plan.groupBy === null ? files : groups.flatMap((group) => group.files),
     summaries: yield* summarize(plan, run, files),
@@ -111,7 +111,7 @@ function hasWords(plan: Plan, run: Run, file: VaultFile, words: readonly string[
   return words.every((word) => text.includes(word))
 }
 
-function* grouped(
+function* groupFiles(
   plan: Plan,
   run: Run,
   by: SortColumn,

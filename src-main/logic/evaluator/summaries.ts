@@ -10,7 +10,7 @@ import { is, isEmpty, type Value } from './values.ts'
 const datesOf = (values: readonly Value[]) => spread(values).filter((value) => is(value, 'date'))
 
 /** The numbers, or the dates if there are none. */
-function ordered(values: readonly Value[]): readonly Value[] {
+function numbersOrDates(values: readonly Value[]): readonly Value[] {
   const numbers = numbersOf(values)
   return numbers.length > 0 ? numbers : datesOf(values)
 }
@@ -23,12 +23,13 @@ const count =
 /** By their names in lower case. */
 export const builtInSummaries = new Map<string, Evaluate>([
   ['average', ({ values }) => mean(numbersOf(values))],
-  ['min', ({ values }) => extreme(ordered(values), -1)],
-  ['max', ({ values }) => extreme(ordered(values), 1)],
+  ['min', ({ values }) => extreme(numbersOrDates(values), -1)],
+  ['max', ({ values }) => extreme(numbersOrDates(values), 1)],
   ['sum', ({ values }) => sum(numbersOf(values))],
   [
     'range',
-    ({ values }) => calculate('-', extreme(ordered(values), 1), extreme(ordered(values), -1)),
+    ({ values }) =>
+      calculate('-', extreme(numbersOrDates(values), 1), extreme(numbersOrDates(values), -1)),
   ],
   ['median', ({ values }) => median(numbersOf(values))],
   ['stddev', ({ values }) => stddev(numbersOf(values))],

@@ -4,7 +4,7 @@ import type { Naming } from '../../../src-shared/ipc/periodic.ts'
 import type { Target } from '../../../src-shared/ipc/views.ts'
 import type { InlineField } from './dataview/inline-fields.ts'
 import type { QueriedTask } from './dataview/queried-task.ts'
-import { memoized } from './memoized.ts'
+import { memoize } from './memoized.ts'
 import type { Pattern } from './patterns.ts'
 
 /** `ms` is the wall-clock time, counted as if it were UTC. So a day always has 24 hours. */
@@ -135,7 +135,7 @@ export function finite(number: number): number | null {
 }
 
 /** V8 keeps one copy of each key of an object. A `Map` finds such a string without comparing its characters. */
-export function interned(name: string): string {
+export function intern(name: string): string {
   return Object.keys({ [name]: null })[0] ?? name
 }
 
@@ -153,7 +153,7 @@ export function entryOf({ entries }: ObjectValue, name: string): Value | undefin
 const wikiLink = /^!?\[\[([^[\]|#\n]*)(?:#[^[\]|\n]*)?(?:\|([^[\]\n]*))?\]\]$/
 
 /** Equal links share their texts, so a filter finds those in the processor's cache. */
-const partsOfLink = memoized((written: string): Pick<Link, 'name' | 'label' | 'written'> | null => {
+const partsOfLink = memoize((written: string): Pick<Link, 'name' | 'label' | 'written'> | null => {
   const found = wikiLink.exec(written)
   if (found === null) return null
   const [, name = '', label] = found

@@ -7,7 +7,7 @@ import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
  *
  * @param isGiven Whether any note has or had the id.
  */
-export function derivedId(
+export function deriveId(
   path: string,
   text: string,
   isGiven: (id: NoteId) => boolean,

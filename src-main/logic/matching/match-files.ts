@@ -1,6 +1,6 @@
 /** Matches files to notes, for the mirror and for imports. README.md has the order of the rules. */
 import { pushTo } from '../../../src-shared/base/collections.ts'
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import {
@@ -113,7 +113,7 @@ const pathsOf = (note: NoteToMatch) => [
   ...note.paths,
   ...(note.originPath ? [note.originPath] : []),
 ]
-const stemOf = (path: string) => folded(splitNoteEnding(nameOf(path)).stem.normalize())
+const stemOf = (path: string) => foldCase(splitNoteEnding(nameOf(path)).stem.normalize())
 const inodeOf = ({ inode }: FileToMatch | NoteToMatch) => (inode ? [inode] : [])
 
 const anything: Keys = { ofFile: () => [''], ofNote: () => [''] }
@@ -125,7 +125,7 @@ const paths: Keys = {
   ofNote: (note) => pathsOf(note).map((path) => path.normalize()),
 }
 const names: Keys = {
-  ofFile: ({ path, title }) => [stemOf(path), ...(title ? [folded(title.normalize())] : [])],
+  ofFile: ({ path, title }) => [stemOf(path), ...(title ? [foldCase(title.normalize())] : [])],
   ofNote: (note) => pathsOf(note).map(stemOf),
 }
 

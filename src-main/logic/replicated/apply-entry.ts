@@ -3,14 +3,14 @@
  * series of parts, which the state collects until the last one arrives.
  */
 
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { FileCommand, FileResult, ReplaceFile } from '../../../src-shared/files/command.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Series } from '../../../src-shared/notes/replicated/note.ts'
-import { redirected, unseenRenames } from '../../../src-shared/notes/replicated/renaming.ts'
+import { redirectCommand, unseenRenames } from '../../../src-shared/notes/replicated/renaming.ts'
 import { type AppliedNote, applyNote } from './apply.ts'
 import { type AppliedRename, applyRename } from './apply-rename.ts'
 import { type ChainLink, chainAfter, chainStart, type LogPosition, rememberLink } from './chain.ts'
@@ -136,7 +136,7 @@ function applyCommand(
   at: LogPosition,
   seen?: number,
 ): Applied {
-  const command = redirected(sent, unseenRenames(state.renames, sent.client, seen ?? 0))
+  const command = redirectCommand(sent, unseenRenames(state.renames, sent.client, seen ?? 0))
   return { kind: 'note', command, ...applyNote(state, command, at, seen) }
 }
 
@@ -229,7 +229,7 @@ function assemblyFor(
   at: LogPosition,
 ): Assembly {
   const previous = state.notes.get(noteId)?.chain ?? chainStart
-  return { series, bytes: joined(parts), previous, index: at.index, term: at.term }
+  return { series, bytes: concatBytes(parts), previous, index: at.index, term: at.term }
 }
 
 function isSeriesOf(series: Series | undefined, part: CommandPart): series is Series {

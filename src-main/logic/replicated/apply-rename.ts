@@ -11,7 +11,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import {
   moveOf,
   type RenameNames,
-  redirectedRename,
+  redirectRename,
   unseenRenames,
   validateNameChange,
 } from '../../../src-shared/notes/replicated/renaming.ts'
@@ -43,7 +43,7 @@ export function applyRename(
   if (isDuplicate || isTombstoned(state.members, client) || validateNameChange(command) !== null) {
     return { kind: 'rename', moved: [] }
   }
-  const { what, from, to } = redirectedRename(command, unseenRenames(state.renames, client, seen))
+  const { what, from, to } = redirectRename(command, unseenRenames(state.renames, client, seen))
   const rename = { ...command, from, to }
   const moves = [...state.notes.values()].flatMap((note) => {
     const move = moveOf(note, rename)

@@ -37,7 +37,12 @@ import type {
   LastSeq,
   Note,
 } from '../../../src-shared/notes/replicated/note.ts'
-import { misfit, removedBy, splice, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
+import {
+  misfit,
+  removedTextOf,
+  splice,
+  weightOf,
+} from '../../../src-shared/notes/replicated/splice.ts'
 import { chainAfter, chainStart, type LogPosition } from './chain.ts'
 import { isTombstoned } from './members/table.ts'
 import { changedSinceSeen, isChangedByOthers, remainsOf } from './purging.ts'
@@ -186,7 +191,7 @@ function changeText(note: Note, command: ChangeNote, at: LogPosition): Effect {
     seq: command.seq,
     at: command.at,
     changes: command.changes,
-    removed: removedBy(note.body, command.changes),
+    removed: removedTextOf(note.body, command.changes),
   }
   const changed: Note = {
     ...note,

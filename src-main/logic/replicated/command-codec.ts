@@ -12,10 +12,10 @@
  * [C1] An entry carries at most `entryBytesMax` of a command.
  * [C2] What one version writes, the same version reads back equal; a newer version is told apart from damage.
  */
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { isCount, readJson, writeJson } from '../../../src-shared/base/json.ts'
-import { fail, malformed, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, failMalformed, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
 import type { ReplaceFile } from '../../../src-shared/files/command.ts'
 import type { NoteCommand, PurgeNote } from '../../../src-shared/notes/replicated/command.ts'
@@ -30,8 +30,8 @@ import {
 } from '../../../src-shared/notes/replicated/renaming.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import {
-  insertedBy,
   insertedLength,
+  insertedTextOf,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Command, commandFromTuple, commandToTuple, isNoteCommand } from './command-tuple.ts'
@@ -88,7 +88,7 @@ export function inFormat2(entry: Uint8Array, seen: number): Uint8Array {
   head[0] = 2
   view.setUint16(1, Math.floor(seen / 2 ** 32))
   view.setUint32(3, seen % 2 ** 32)
-  return joined([head, entry.subarray(1)])
+  return concatBytes([head, entry.subarray(1)])
 }
 
 /** Converts a purge of format 1 to format 4. From this entry on, tombstones keep their notes' seqs. */
@@ -102,35 +102,35 @@ export function encodeRename(command: RenameNames, seen: number): Uint8Array {
 }
 
 export function encodeReplace(command: ReplaceFile): Uint8Array {
-  return joined([Uint8Array.of(3), writeJson(replaceToTuple(command))])
+  return concatBytes([Uint8Array.of(3), writeJson(replaceToTuple(command))])
 }
 
 /** Switches the group to format 5, in which canvases and bases are notes. */
 export function dataNotesEntry(): Uint8Array {
-  return joined([Uint8Array.of(5), writeJson(dataNotesMark)])
+  return concatBytes([Uint8Array.of(5), writeJson(dataNotesMark)])
 }
 
 export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
   const version = bytes[0] ?? 0
-  if (version === 0) return malformed('no version')
+  if (version === 0) return failMalformed('no version')
   if (version > commandVersion) return fail({ kind: 'newer', version })
   if (version === 1) return decodeFormat1(bytes.subarray(1))
   if (version === 3) {
     const command = replaceFrom(readJson(bytes.subarray(1)))
-    return command === null ? malformed('not a replacement') : ok({ kind: 'replace', command })
+    return command === null ? failMalformed('not a replacement') : ok({ kind: 'replace', command })
   }
   if (version === 5)
     return readJson(bytes.subarray(1)) === dataNotesMark
       ? ok({ kind: 'data-notes' })
-      : malformed('not a switch')
-  if (bytes.length <= 1 + seenBytes) return malformed('no index')
+      : failMalformed('not a switch')
+  if (bytes.length <= 1 + seenBytes) return failMalformed('no index')
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   const seen = view.getUint16(1) * 2 ** 32 + view.getUint32(3)
   const rest = bytes.subarray(1 + seenBytes)
   if (version === 4) {
     const command = commandFromTuple(readJson(rest))
     const isPurge = command?.kind === 'note.purge'
-    return isPurge ? ok({ kind: 'purge', command, seen }) : malformed('not a purge')
+    return isPurge ? ok({ kind: 'purge', command, seen }) : failMalformed('not a purge')
   }
   const decoded = decodeFormat1(rest)
   if (decoded.ok) return ok({ ...decoded.value, seen })
@@ -143,18 +143,18 @@ export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
 function decodeFormat1(bytes: Uint8Array): Outcome<InFormat1, EntryError> {
   if (bytes[0] === partMark) return decodePart(bytes.subarray(1))
   const command = commandFromTuple(readJson(bytes))
-  return command === null ? malformed('not a command') : ok({ kind: 'command', command })
+  return command === null ? failMalformed('not a command') : ok({ kind: 'command', command })
 }
 
 /** Decodes the concatenated parts of a series. */
 export function decodeLongForm(bytes: Uint8Array): Outcome<NoteCommand, EntryError> {
   const end = bytes.indexOf(newline)
-  if (end < 0) return malformed('no end of the header')
+  if (end < 0) return failMalformed('no end of the header')
   const text = fromUtf8(bytes.subarray(end + 1))
-  if (text === null) return malformed('the text is not UTF-8')
+  if (text === null) return failMalformed('the text is not UTF-8')
   const tuple = withTexts(readJson(bytes.subarray(0, end)), text)
   const command = commandFromTuple(tuple)
-  if (command === null || !isNoteCommand(command)) return malformed('not a command')
+  if (command === null || !isNoteCommand(command)) return failMalformed('not a command')
   return ok(command)
 }
 
@@ -195,19 +195,21 @@ const seriesPattern = /^[0-9a-f]{32}$/
 function decodePart(bytes: Uint8Array): Outcome<InFormat1, EntryError> {
   const end = bytes.indexOf(newline)
   const header = end < 0 ? undefined : readJson(bytes.subarray(0, end))
-  if (!Array.isArray(header) || header.length !== 6) return malformed('no header of a part')
+  if (!Array.isArray(header) || header.length !== 6) return failMalformed('no header of a part')
   const [client, noteId, seq, series, part, of] = header as readonly unknown[]
   if (typeof client !== 'string' || !isDeviceId(client))
-    return malformed('invalid client in a part')
-  if (typeof noteId !== 'string' || !isNoteId(noteId)) return malformed('invalid note id in a part')
-  if (!isCount(seq) || seq === 0) return malformed('invalid sequence number in a part')
+    return failMalformed('invalid client in a part')
+  if (typeof noteId !== 'string' || !isNoteId(noteId))
+    return failMalformed('invalid note id in a part')
+  if (!isCount(seq) || seq === 0) return failMalformed('invalid sequence number in a part')
   if (typeof series !== 'string' || !seriesPattern.test(series))
-    return malformed('invalid series in a part')
+    return failMalformed('invalid series in a part')
   if (!isCount(part) || !isCount(of) || part < 1 || part > of || of > partsMax) {
-    return malformed('invalid position of a part')
+    return failMalformed('invalid position of a part')
   }
   const slice = bytes.slice(end + 1)
-  if (slice.length === 0 || slice.length > entryBytesMax) return malformed('invalid size of a part')
+  if (slice.length === 0 || slice.length > entryBytesMax)
+    return failMalformed('invalid size of a part')
   return ok({
     kind: 'part',
     part: { client, noteId, seq, series, part, of, bytes: slice },
@@ -216,7 +218,7 @@ function decodePart(bytes: Uint8Array): Outcome<InFormat1, EntryError> {
 
 function toLongForm(command: NoteCommand): Uint8Array {
   const { tuple, text } = longTuple(command)
-  return joined([toUtf8(`${JSON.stringify(tuple)}\n`), toUtf8(text)])
+  return concatBytes([toUtf8(`${JSON.stringify(tuple)}\n`), toUtf8(text)])
 }
 
 /** Tuple index of the body or the changes. */
@@ -237,7 +239,7 @@ function longTuple(command: NoteCommand): {
       : [section[0], insertedLength(section)],
   )
   const texts = command.changes.map((section) =>
-    typeof section === 'number' ? '' : insertedBy(section),
+    typeof section === 'number' ? '' : insertedTextOf(section),
   )
   return { tuple, text: texts.join('') }
 }
@@ -262,5 +264,5 @@ function withTexts(value: unknown, text: string): unknown {
 }
 
 function format1Entry(chunks: readonly Uint8Array[]): Uint8Array {
-  return joined([Uint8Array.of(1), ...chunks])
+  return concatBytes([Uint8Array.of(1), ...chunks])
 }

@@ -6,10 +6,10 @@
  * [S1] Each record has a stable key, so that an incremental snapshot needs only changed records and deleted keys.
  * [S2] Decoding gives the same records and the same digest.
  */
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isCount, isFields, readJson, writeJson } from '../../../src-shared/base/json.ts'
-import { fail, malformed, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, failMalformed, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import { type MemberEntry, serializeMember } from '../../../src-shared/members/member.ts'
@@ -97,7 +97,7 @@ function withFixedKeyOrder({ reads, voterLimit, ...metadata }: MemberEntry): Mem
 
 export function encodeSeries({ parts, ...header }: Series): KeyedRecord {
   const lengths = parts.map((part) => part.length)
-  return encodeRecord('series', `series/${header.client}`, { ...header, lengths }, joined(parts))
+  return encodeRecord('series', `series/${header.client}`, { ...header, lengths }, concatBytes(parts))
 }
 
 /** Files are grouped into this many records (hash buckets), so that startup reads ten thousand in a few milliseconds. */
@@ -174,20 +174,20 @@ export function readRecord(
   bytes: Uint8Array,
 ): Outcome<null, SnapshotError> {
   const version = bytes[0] ?? 0
-  if (version === 0 || bytes.length < 6) return malformed('no record')
+  if (version === 0 || bytes.length < 6) return failMalformed('no record')
   if (version > snapshotVersion) return fail({ kind: 'newer', version })
   const { header, raw } = partsOf(bytes)
   const kind = kinds[(bytes[1] as number) - 1]
-  if (!isFields(header) || kind === undefined) return malformed('no header')
+  if (!isFields(header) || kind === undefined) return failMalformed('no header')
   if (kind === 'head' && (version === 2 || version === 3 || version === 4 || version === 5)) {
     const renames = listOf(header.renames, renameFromTuple)
-    if (renames === null) return malformed('invalid renames')
+    if (renames === null) return failMalformed('invalid renames')
     switchToFormat(reading.state, version)
     putRenames(reading.state, renames)
   }
   const key = addRecord(reading, kind, header, raw)
   if (key === null || reading.seen.has(key))
-    return malformed(`invalid or duplicate record of kind ${kind}`)
+    return failMalformed(`invalid or duplicate record of kind ${kind}`)
   reading.seen.add(key)
   return ok(null)
 }
@@ -198,10 +198,10 @@ export function finishReading(
   otherNotes = 0,
 ): Outcome<NotesState, SnapshotError> {
   const { state, head, seen } = reading
-  if (head === null || !seen.has('members') || !seen.has('purged')) return malformed('no head')
-  if (seen.size + otherNotes !== head.records) return malformed('a record is missing')
+  if (head === null || !seen.has('members') || !seen.has('purged')) return failMalformed('no head')
+  if (seen.size + otherNotes !== head.records) return failMalformed('a record is missing')
   if (reading.isLocal) state.digest.set(digestFromHex(head.digest))
-  else if (digestHex(state.digest) !== head.digest) return malformed('the digest differs')
+  else if (digestHex(state.digest) !== head.digest) return failMalformed('the digest differs')
   return ok(state)
 }
 

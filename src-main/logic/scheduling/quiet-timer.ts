@@ -46,7 +46,7 @@ export class QuietTimer {
     this.#cancel()
   }
 
-  changed(): void {
+  onChanged(): void {
     this.#changedAt = this.#clock.now()
     if (this.#state === 'idle') this.start()
     this.#changes++

@@ -1,6 +1,6 @@
 import { equalBytes } from '@noble/curves/utils.js'
 import { assert } from '../../../src-shared/base/assert.ts'
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { Binding, CodeCheck } from './pairing.ts'
 import { type Context, exchange, randomScalar, wordScalar } from './spake2.ts'
@@ -51,6 +51,6 @@ function contextOf({ typedPin, shownPin, exported }: Binding): Context {
   return {
     nameA: encoder.encode('quire member'),
     nameB: encoder.encode('quire newcomer'),
-    associated: joined([secret, encoder.encode(typedPin), encoder.encode(shownPin)]),
+    associated: concatBytes([secret, encoder.encode(typedPin), encoder.encode(shownPin)]),
   }
 }

@@ -1,4 +1,4 @@
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 
 /** The subset of DER (X.690) that our key and certificate need. Encoding only: no untrusted input is parsed. */
 
@@ -20,8 +20,8 @@ export function explicitTag(number: number): number {
 
 /** Tag, length, and the parts one after the other. Contents of up to 65,535 bytes. */
 export function der(tag: number, ...parts: readonly Uint8Array[]): Uint8Array {
-  const content = joined(parts)
-  return joined([Uint8Array.of(tag, ...lengthBytes(content.length)), content])
+  const content = concatBytes(parts)
+  return concatBytes([Uint8Array.of(tag, ...lengthBytes(content.length)), content])
 }
 
 /** Whole bytes: no bit of the last one is unused. */

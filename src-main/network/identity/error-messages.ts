@@ -32,7 +32,7 @@ export function updateFirst(name: string): Message {
   )
 }
 
-export function unfinished(host: string): Message {
+export function describeUnfinishedJoin(host: string): Message {
   return message('joining.unfinished', '{host} didn’t finish adding this device.', { host })
 }
 

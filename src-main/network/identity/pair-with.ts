@@ -83,7 +83,7 @@ async function prove(
       if (!confirmed.ok) session.close()
       return confirmed.ok ? ok(null) : confirmed
     },
-    complete: (invitation) => invited(session, invitation),
+    complete: (invitation) => sendInvitation(session, invitation),
     abandon: () => {
       session.send({ kind: 'abandon' })
       session.close()
@@ -108,7 +108,7 @@ async function prove(
 }
 
 /** Sends the invitation. Fails only if the joiner rejects it: without a response it may still have joined. */
-export async function invited(
+export async function sendInvitation(
   session: PairingSession,
   invitation: Invitation,
 ): Promise<Outcome<null, PairingError>> {

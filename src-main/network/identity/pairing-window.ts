@@ -2,9 +2,14 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
-import { pairingErrorMessages, unfinished, updateFirst, wrongInvitation } from './error-messages.ts'
+import {
+  describeUnfinishedJoin,
+  pairingErrorMessages,
+  updateFirst,
+  wrongInvitation,
+} from './error-messages.ts'
 import { Turns } from './fair-turns.ts'
-import { invited } from './pair-with.ts'
+import { sendInvitation } from './pair-with.ts'
 import {
   type CodeCheck,
   codeDigits,
@@ -143,10 +148,10 @@ export class PairingWindow {
     if (this.#rejectIfBlocked(session)) return
     const joiner = this.#options.describe()
     session.send({ kind: 'welcome', proof, joiner })
-    await this.#confirmed(session, joiner)
+    await this.#awaitConfirmation(session, joiner)
   }
 
-  async #confirmed(session: PairingSession, joiner: JoinerInfo): Promise<void> {
+  async #awaitConfirmation(session: PairingSession, joiner: JoinerInfo): Promise<void> {
     const response = await session.next(provenMs)
     if (!response.ok || this.#rejectIfBlocked(session)) return
     if (session.link.isPeerOutdated()) {
@@ -170,7 +175,7 @@ export class PairingWindow {
     session.send({ kind: 'confirmed' })
     const invited = await session.next(joiningMs)
     if (!invited.ok || invited.value.kind !== 'invitation') {
-      return this.#become({ kind: 'failed', reason: unfinished(host.name) })
+      return this.#become({ kind: 'failed', reason: describeUnfinishedJoin(host.name) })
     }
     await this.#join(session, { host, joiner, invitation: invited.value.invitation })
   }
@@ -186,7 +191,7 @@ export class PairingWindow {
     await admit({
       joiner,
       bring,
-      complete: (invitation) => invited(session, invitation),
+      complete: (invitation) => sendInvitation(session, invitation),
       linked: (host) => session.send({ kind: 'linked', host }),
       reject: (message) => this.#reject(session, 'not-allowed', message),
     })

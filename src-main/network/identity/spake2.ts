@@ -8,7 +8,7 @@ import { bytesToNumberBE, numberToBytesBE, numberToBytesLE } from '@noble/curves
 import { hkdf } from '@noble/hashes/hkdf.js'
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 
 const { Point } = p256
@@ -101,9 +101,9 @@ function confirmations(inputs: {
   const { shareA, shareB, secret, word, context } = inputs
   const { nameA, nameB, associated } = context
   const parts = [nameA, nameB, shareA, shareB, secret, numberToBytesBE(word, scalarBytes)]
-  const transcript = joined(parts.flatMap((part) => [numberToBytesLE(part.length, 8), part]))
+  const transcript = concatBytes(parts.flatMap((part) => [numberToBytesLE(part.length, 8), part]))
   const authentication = sha256(transcript).slice(16)
-  const info = joined([encoder.encode('ConfirmationKeys'), associated])
+  const info = concatBytes([encoder.encode('ConfirmationKeys'), associated])
   const keys = hkdf(sha256, authentication, undefined, info, 32)
   return {
     a: hmac(sha256, keys.slice(0, 16), transcript),

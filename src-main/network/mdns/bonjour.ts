@@ -9,7 +9,7 @@ import type {
   MulticastSession,
   Seen,
 } from './multicast.ts'
-import { type DnsPacket, type DnsRecord, packetBudget, trimmed } from './multicast-guard.ts'
+import { type DnsPacket, type DnsRecord, packetBudget, trimPacket } from './multicast-guard.ts'
 
 /** RFC 6763 §7: one name for the protocol, at most 15 characters. */
 const serviceType = 'quire'
@@ -36,7 +36,7 @@ export function bonjourMulticast(
     open: (failed) => {
       const sessions = interfaces().flatMap((networkInterface) =>
         socketsOn(networkInterface).map((options) =>
-          session(instanceOn(networkInterface, guarded(options, clock), failed)),
+          session(instanceOn(networkInterface, guardSocket(options, clock), failed)),
         ),
       )
       return {
@@ -74,7 +74,7 @@ function socketsOn({ zone, addresses }: NetworkInterface): readonly SocketOption
 }
 
 /** Drops packets beyond the budget before the library decodes them, and those that it throws on. */
-function guarded(options: SocketOptions, clock: Clock): object {
+function guardSocket(options: SocketOptions, clock: Clock): object {
   const { socket } = options
   const allows = packetBudget(clock)
   const emit = socket.emit.bind(socket) as (event: string, ...args: unknown[]) => boolean
@@ -107,7 +107,7 @@ function instanceOn(
   mdns.on('warning', onError)
   // The library hands this same object to its browser and its responder next.
   mdns.on('packet', (packet) =>
-    Object.assign(packet, trimmed(packet, `_${serviceType}._tcp.local`)),
+    Object.assign(packet, trimPacket(packet, `_${serviceType}._tcp.local`)),
   )
   const send = mdns.send.bind(mdns)
   mdns.send = (packet, to, settled) => {
@@ -153,14 +153,14 @@ function session(bonjour: Bonjour): MulticastSession {
       const query = bonjour.find({ type: serviceType })
       browser = query
       let received = 0
-      const seen = (service: Service) => {
+      const onService = (service: Service) => {
         received += 1
         if (received > seenPerQuestionMax) query.stop()
         else handlers.seen(readService(service))
       }
-      query.on('up', seen)
-      query.on('srv-update', seen)
-      query.on('txt-update', seen)
+      query.on('up', onService)
+      query.on('srv-update', onService)
+      query.on('txt-update', onService)
       query.on('down', (service: Service) => handlers.onGoodbye(service.name))
     },
     close: (goodbye) => {

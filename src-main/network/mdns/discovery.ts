@@ -133,7 +133,7 @@ export class Discovery {
   list(): readonly FoundDevice[] {
     const byRef = new Map<string, Entry[]>()
     for (const entry of this.#entries.values()) pushTo(byRef, entry.found.ref, entry)
-    return [...byRef.values()].map((entries) => this.#merged(entries))
+    return [...byRef.values()].map((entries) => this.#mergeEntries(entries))
   }
 
   /** Whether we have received one of our own announcements since the start. */
@@ -164,13 +164,13 @@ export class Discovery {
     const before = this.#session
     this.#failures.clear()
     this.#secondsQueried = 0
-    this.#session = multicast.open((failure) => this.#failed(failure))
+    this.#session = multicast.open((failure) => this.#onFailure(failure))
     before?.close(false).catch((error: unknown) => log.info(`net: multicast: ${String(error)}`))
     this.#advertise()
     this.#query()
   }
 
-  #failed(failure: MulticastFailure): void {
+  #onFailure(failure: MulticastFailure): void {
     const { on, code } = failure
     const key = `${on} ${code}`
     if (this.#failures.has(key)) return
@@ -192,12 +192,12 @@ export class Discovery {
   #query(): void {
     this.#hasGoodbye = false
     this.#session?.browse({
-      seen: (seen) => this.#seen(seen),
+      seen: (seen) => this.#onSeen(seen),
       onGoodbye: (instance) => this.#onGoodbye(instance),
     })
   }
 
-  #seen(seen: Seen): void {
+  #onSeen(seen: Seen): void {
     if (seen.instance === this.#instance) return this.#onLocalAnnouncement(seen.source)
     const read = readSeen(seen, this.#localSources.has(seen.source))
     if (read === null) return
@@ -223,7 +223,7 @@ export class Discovery {
   }
 
   /** Takes the fields of the first fresh entry and the addresses of all entries, source addresses first. */
-  #merged(entries: readonly Entry[]): FoundDevice {
+  #mergeEntries(entries: readonly Entry[]): FoundDevice {
     const now = this.#options.clock.now()
     // An entry that missed the last query may be unreachable now.
     const isLate = ({ forgetAt }: Entry) => Number(forgetAt - now < forgetMs - 1.5 * questionMs)

@@ -60,13 +60,13 @@ export function answerHostName(options: HostNameOptions): { close(): Promise<voi
 function listen(family: Family, options: HostNameOptions): Socket {
   const { name, networks, clock, log, openSocket = createSocket } = options
   const socket = openSocket({ type: family, reuseAddr: true, ipv6Only: family === 'udp6' })
-  const failed = (error: unknown) => log.debug(`net: name for phones: ${String(error)}`)
+  const logFailure = (error: unknown) => log.debug(`net: name for phones: ${String(error)}`)
   /** Neither an interface that has gone nor a malformed packet may end the process. */
   const attempt = (step: () => void): void => {
     try {
       step()
     } catch (error) {
-      failed(error)
+      logFailure(error)
     }
   }
   const interfaceOf = ({ address, zone }: Network) => (family === 'udp4' ? address : `::%${zone}`)
@@ -98,7 +98,7 @@ function listen(family: Family, options: HostNameOptions): Socket {
   }
 
   const allows = packetBudget(clock)
-  socket.on('error', failed)
+  socket.on('error', logFailure)
   socket.on('message', (bytes, from) => allows(bytes.length) && attempt(() => respond(bytes, from)))
   socket.bind(mdnsPort, () => {
     attempt(() => {

@@ -42,14 +42,14 @@ export function packetBudget(clock: Pick<Clock, 'now'>): (bytes: number) => bool
 }
 
 /** What the library gets of a packet: each question once, and the records that can describe `service`, within the limits. */
-export function trimmed(packet: DnsPacket, service: string): Required<DnsPacket> {
+export function trimPacket(packet: DnsPacket, service: string): Required<DnsPacket> {
   const { questions = [], answers = [], additionals = [] } = packet
   const uniqueQuestions = new Map(
-    questions.map(folded).map((each) => [`${each.type} ${each.name}`, each]),
+    questions.map(lowerCaseNames).map((each) => [`${each.type} ${each.name}`, each]),
   )
   const isOurs = ({ name }: DnsRecord) => name.endsWith(service)
   const others = [...uniqueQuestions.values()].filter((each) => !isOurs(each))
-  const records = [...answers, ...additionals].map(folded)
+  const records = [...answers, ...additionals].map(lowerCaseNames)
   const pointers = records.filter(({ type, name }) => type === 'PTR' && name === service)
   const details = records.filter((each) => ['SRV', 'TXT'].includes(each.type) && isOurs(each))
   const addresses = records.filter(({ type }) => type === 'A' || type === 'AAAA')
@@ -61,7 +61,7 @@ export function trimmed(packet: DnsPacket, service: string): Required<DnsPacket>
 }
 
 /** DNS names are equal whatever their case (RFC 4343). */
-function folded(record: DnsRecord): DnsRecord {
+function lowerCaseNames(record: DnsRecord): DnsRecord {
   const { type, name, data } = record
   const lower = { ...record, name: name.toLowerCase() }
   if (type === 'PTR' && typeof data === 'string') return { ...lower, data: data.toLowerCase() }

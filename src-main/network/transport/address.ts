@@ -82,7 +82,7 @@ export function isLoopback(host: string): boolean {
 }
 
 /** For the log, which carries no full addresses: the last part of the host, and the port. */
-export function masked(text: string): string {
+export function maskAddress(text: string): string {
   const parsed = parseAddress(text)
   if (!parsed.ok) return '…'
   const last = parsed.value.host.split(/[.:]/).at(-1) ?? ''

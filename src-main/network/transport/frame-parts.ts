@@ -1,4 +1,4 @@
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { decodeFrame, type FramePart, type WholeFrame } from './frame.ts'
 import { frameBytesMax } from './limits.ts'
@@ -14,7 +14,7 @@ export class FrameParts {
     if (this.#bytes > frameBytesMax) return fail('frame parts that exceed the frame size limit')
     this.#parts.push(bytes)
     if (!isLast) return ok(null)
-    const whole = joined(this.#parts)
+    const whole = concatBytes(this.#parts)
     this.#parts = []
     this.#bytes = 0
     const frame = decodeFrame(whole)

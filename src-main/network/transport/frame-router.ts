@@ -34,18 +34,18 @@ export class FrameRouter {
       case 'hello':
         return 'a second hello'
       case 'raft': {
-        const message = this.#checked(peer, frame.message)
+        const message = this.#decodeAndCheck(peer, frame.message)
         if (!message.ok) return message.error
         if (message.value.type === 'MsgSnap') return 'a MsgSnap without its snapshot'
         events.onMessage(message.value)
         return null
       }
       case 'offer': {
-        const message = this.#checked(peer, frame.message)
+        const message = this.#decodeAndCheck(peer, frame.message)
         if (!message.ok) return message.error
         if (message.value.type !== 'MsgSnap') return `a snapshot with a ${message.value.type}`
         const { stream, size } = frame
-        this.#snapshots.offered(peer.id, { stream, size, message: message.value })
+        this.#snapshots.onOffer(peer.id, { stream, size, message: message.value })
         return null
       }
       case 'status':
@@ -58,11 +58,11 @@ export class FrameRouter {
         peer.requests.resolve(frame.id, frame.response)
         return null
       default:
-        return this.#snapshots.received(peer.id, frame)
+        return this.#snapshots.receive(peer.id, frame)
     }
   }
 
-  #checked(peer: PeerMember, bytes: Uint8Array): Outcome<Message, string> {
+  #decodeAndCheck(peer: PeerMember, bytes: Uint8Array): Outcome<Message, string> {
     const { self, term } = this.#options
     const decoded = decodeMessage(bytes)
     if (!decoded.ok) return fail(describeWireError(decoded.error))

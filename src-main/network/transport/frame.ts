@@ -97,24 +97,28 @@ const errorLengthMax = 4_096
 export function encodeFrame(frame: PeerFrame): Uint8Array {
   switch (frame.kind) {
     case 'hello':
-      return joined(kinds.hello, encodeHello(frame.hello))
+      return prependKind(kinds.hello, encodeHello(frame.hello))
     case 'raft':
-      return joined(kinds.raft, frame.message)
+      return prependKind(kinds.raft, frame.message)
     case 'status':
-      return joined(kinds.status, writeJson(frame.table))
+      return prependKind(kinds.status, writeJson(frame.table))
     case 'request':
-      return numbered(kinds.request, frame.id, writeJson({ name: frame.name, body: frame.body }))
+      return prependKindAndNumber(
+        kinds.request,
+        frame.id,
+        writeJson({ name: frame.name, body: frame.body }),
+      )
     case 'response': {
       const { id, response } = frame
       if (response.ok && response.value instanceof Uint8Array) {
-        return numbered(kinds.bytes, id, response.value)
+        return prependKindAndNumber(kinds.bytes, id, response.value)
       }
-      return numbered(kinds.response, id, writeJson(response))
+      return prependKindAndNumber(kinds.response, id, writeJson(response))
     }
     case 'bye':
-      return joined(kinds.bye, writeJson(frame.bye))
+      return prependKind(kinds.bye, writeJson(frame.bye))
     case 'part':
-      return joined(kinds.part, joined(frame.isLast ? 1 : 0, frame.bytes))
+      return prependKind(kinds.part, prependKind(frame.isLast ? 1 : 0, frame.bytes))
     default:
       return encodeSnapshotFrame(frame)
   }
@@ -123,25 +127,25 @@ export function encodeFrame(frame: PeerFrame): Uint8Array {
 function encodeSnapshotFrame(frame: SnapshotFrame): Uint8Array {
   switch (frame.kind) {
     case 'offer': {
-      const bytes = numbered(kinds.offer, frame.stream, frame.message, 6)
+      const bytes = prependKindAndNumber(kinds.offer, frame.stream, frame.message, 6)
       putOffset(bytes, frame.size)
       return bytes
     }
     case 'chunk': {
-      const bytes = numbered(kinds.chunk, frame.stream, frame.bytes, 10)
+      const bytes = prependKindAndNumber(kinds.chunk, frame.stream, frame.bytes, 10)
       putOffset(bytes, frame.offset)
       viewOf(bytes).setUint32(11, crc32(frame.bytes))
       return bytes
     }
     case 'ack': {
-      const bytes = numbered(kinds.ack, frame.stream, new Uint8Array(1), 6)
+      const bytes = prependKindAndNumber(kinds.ack, frame.stream, new Uint8Array(1), 6)
       putOffset(bytes, frame.offset)
       bytes[11] = frame.isRewind ? 1 : 0
       return bytes
     }
     case 'done': {
       const reason = new TextEncoder().encode(frame.reason).subarray(0, doneReasonBytesMax)
-      const bytes = numbered(kinds.done, frame.stream, reason, 1)
+      const bytes = prependKindAndNumber(kinds.done, frame.stream, reason, 1)
       bytes[5] = frame.arrived ? 1 : 0
       return bytes
     }
@@ -246,7 +250,7 @@ function decodeResponse(body: Uint8Array): PeerFrame | null {
   return response && { kind: 'response', id: viewOf(body).getUint32(0), response }
 }
 
-function joined(kind: number, body: Uint8Array): Uint8Array {
+function prependKind(kind: number, body: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(1 + body.length)
   bytes[0] = kind
   bytes.set(body, 1)
@@ -254,7 +258,7 @@ function joined(kind: number, body: Uint8Array): Uint8Array {
 }
 
 /** The kind, a 32-bit number, room for `gap` more bytes, then the body. */
-function numbered(kind: number, number: number, body: Uint8Array, gap = 0): Uint8Array {
+function prependKindAndNumber(kind: number, number: number, body: Uint8Array, gap = 0): Uint8Array {
   const bytes = new Uint8Array(5 + gap + body.length)
   bytes[0] = kind
   viewOf(bytes).setUint32(1, number)

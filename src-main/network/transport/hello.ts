@@ -78,7 +78,7 @@ export function plainBye(reason: ByeReason, from: DeviceId | null = null): Bye {
 }
 
 export function encodeHello(hello: Hello): Uint8Array {
-  let members = introduced(hello.members).map(serializeMember)
+  let members = selectForHello(hello.members).map(serializeMember)
   let bytes = writeJson({ ...hello, members })
   while (bytes.length > helloBytesMax && members.length > 0) {
     members = members.slice(0, Math.floor(members.length * 0.9))
@@ -97,7 +97,7 @@ export function decodeBye(bytes: Uint8Array): Bye | null {
 }
 
 /** Current members first, then removed ones, newest first, so that truncation drops the oldest tombstones. */
-export function introduced(members: readonly MemberRecord[]): readonly MemberRecord[] {
+export function selectForHello(members: readonly MemberRecord[]): readonly MemberRecord[] {
   const living = members.filter((member) => member.removedAt === null)
   const removed = members
     .filter((member) => member.removedAt !== null)

@@ -1,5 +1,5 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { type Address, formatAddress, masked } from './address.ts'
+import { type Address, formatAddress, maskAddress } from './address.ts'
 import { encodeFrame } from './frame.ts'
 import type { Bye, Hello } from './hello.ts'
 import { judgeHello } from './hello-verdict.ts'
@@ -44,7 +44,7 @@ export class Introductions {
     this.#awaitHello(link, (hello) => {
       if (!hello.ok)
         return this.#options.log.info(
-          `net: the handshake with ${masked(link.address)} failed: ${hello.error.reason}`,
+          `net: the handshake with ${maskAddress(link.address)} failed: ${hello.error.reason}`,
         )
       if (!this.#judge(link, hello.value)) return
       vouched()
@@ -59,7 +59,7 @@ export class Introductions {
     const text = formatAddress(address)
     const dialed = await dialUpgrade(channel, clock, { address, protocol: memberProtocol, ms })
     if (!dialed.ok) {
-      log.debug(`net: cannot connect to ${masked(text)}: ${dialed.error}`)
+      log.debug(`net: cannot connect to ${maskAddress(text)}: ${dialed.error}`)
       return false
     }
     const link = new PeerLink({ ...dialed.value, address: text, isDialed: true })
@@ -93,7 +93,7 @@ export class Introductions {
           return settle(isWelcome)
         }
         const { reason, bye } = hello.error
-        this.#options.log.info(`net: not accepted by ${masked(link.address)}: ${reason}`)
+        this.#options.log.info(`net: not accepted by ${maskAddress(link.address)}: ${reason}`)
         if (bye !== null) this.#handlers.onRejected(bye, link)
         link.terminate(reason)
         settle(false)
@@ -154,7 +154,7 @@ export class Introductions {
     })
     if (verdict.kind === 'welcome') return true
     const { bye } = verdict
-    log.info(`net: refused ${hello.id} at ${masked(link.address)}: ${bye.reason}`)
+    log.info(`net: refused ${hello.id} at ${maskAddress(link.address)}: ${bye.reason}`)
     link.close(bye)
     const isOutdated = bye.reason === 'clone' || bye.reason === 'forgetful'
     // A copy of this device says nothing against the files of this device.

@@ -59,7 +59,7 @@ export class PeerLink {
     this.#socket.on('error', (error: NodeJS.ErrnoException) =>
       this.#explain(error.code ?? error.message),
     )
-    this.#socket.on('close', (code) => this.#closed(code))
+    this.#socket.on('close', (code) => this.#onClosed(code))
   }
 
   /** Replaces the handlers. `greet` listens first, then the PeerMember that owns the link. */
@@ -147,7 +147,7 @@ export class PeerLink {
     if (this.#reason === '') this.#reason = reason
   }
 
-  #closed(code: number): void {
+  #onClosed(code: number): void {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#explain(code === 1006 ? 'the connection broke' : `closed with ${code}`)

@@ -7,7 +7,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { PairingLink } from '../identity/pairing.ts'
-import { formatAddress, masked } from './address.ts'
+import { formatAddress, maskAddress } from './address.ts'
 import type { ChannelProof, SecureChannel } from './channel.ts'
 import { handshakeMs, headerBytesMax, rejectionLogLinesMax } from './limits.ts'
 import { PeerLink } from './link.ts'
@@ -90,7 +90,7 @@ export class PeerListener {
       keepAlive: false,
       noDelay: true,
     })
-    server.on('connection', (socket: Socket) => this.#connected(socket))
+    server.on('connection', (socket: Socket) => this.#onConnection(socket))
     // Plain HTTP requests get no response.
     for (const event of ['request', 'checkContinue', 'checkExpectation']) {
       server.on(event, (request: IncomingMessage) => request.socket.destroy())
@@ -159,7 +159,7 @@ export class PeerListener {
   }
 
   /** Unauthenticated connections are limited in number and in time. */
-  #connected(socket: Socket): void {
+  #onConnection(socket: Socket): void {
     const from = remoteAddress(socket)
     socket.on('error', () => socket.destroy())
     this.#sockets.add(socket)
@@ -180,7 +180,7 @@ export class PeerListener {
     // Checked here and not on connect: a socket destroyed at its handshake can still reach the upgrade.
     const proof = stream.destroyed ? null : this.#open?.channel.accepted(stream)
     if (!proof?.ok) {
-      this.#logRejection(`net: ${masked(remoteAddress(stream))} failed the TLS handshake`)
+      this.#logRejection(`net: ${maskAddress(remoteAddress(stream))} failed the TLS handshake`)
       return void stream.destroy()
     }
     const judged = judgeUpgrade(request)
@@ -235,7 +235,9 @@ export class PeerListener {
   }
 
   #reject(stream: Duplex, status: 403 | 503, reason: string): void {
-    this.#logRejection(`net: refused an upgrade from ${masked(remoteAddress(stream))}: ${reason}`)
+    this.#logRejection(
+      `net: refused an upgrade from ${maskAddress(remoteAddress(stream))}: ${reason}`,
+    )
     const phrase = status === 403 ? 'Forbidden' : 'Service Unavailable'
     stream.end(`HTTP/1.1 ${status} ${phrase}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`)
     stream.once('finish', () => stream.destroy())
@@ -252,15 +254,15 @@ function listeningOn(
   listen: { host: string | null; port: number },
 ): Promise<Outcome<number, ListenError>> {
   return new Promise((settle) => {
-    const failed = (error: NodeJS.ErrnoException) => {
+    const onError = (error: NodeJS.ErrnoException) => {
       const kind = error.code === 'EADDRINUSE' ? 'in-use' : 'failed'
       settle(fail({ kind, message: error.message }))
     }
-    server.once('error', failed)
+    server.once('error', onError)
     server.listen(
       { port: listen.port, ...(listen.host === null ? {} : { host: listen.host }) },
       () => {
-        server.off('error', failed)
+        server.off('error', onError)
         settle(ok((server.address() as AddressInfo).port))
       },
     )

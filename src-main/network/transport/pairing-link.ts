@@ -68,10 +68,10 @@ export function dialFirstAvailable(
       let isOver = false
       const failures: Awaited<ReturnType<DialPairing>>[] = []
       const dialNext = (count: number): void => {
-        for (const address of waiting.splice(0, count)) void dial(address).then(tried)
+        for (const address of waiting.splice(0, count)) void dial(address).then(onDialed)
       }
       const stopClock = clock.after(headStartMs, () => dialNext(waiting.length))
-      const tried = (dialed: Awaited<ReturnType<DialPairing>>): void => {
+      const onDialed = (dialed: Awaited<ReturnType<DialPairing>>): void => {
         stopClock()
         left -= 1
         if (isOver && dialed.ok) dialed.value.close()

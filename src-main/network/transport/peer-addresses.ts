@@ -28,7 +28,7 @@ export class PeerAddresses {
   onConnected(link: PeerLink, { id, session, addresses: advertised }: Hello): void {
     const addresses = link.isDialed
       ? [link.address, ...advertised]
-      : seenFirst(link.address, advertised)
+      : sortSeenFirst(link.address, advertised)
     const known = new Set([...addresses, ...(this.#lastAddresses.get(id) ?? [])])
     const usable = [...known].filter((text) => parseAddress(text).ok)
     this.#lastAddresses.set(id, usable.slice(0, addressesPerPeerMax))
@@ -61,7 +61,7 @@ export class PeerAddresses {
 }
 
 /** Sorts a peer's advertised addresses so that the host it connected from comes first. */
-function seenFirst(from: string, addresses: readonly string[]): readonly string[] {
+function sortSeenFirst(from: string, addresses: readonly string[]): readonly string[] {
   const host = hostOf(from)?.replace(/^::ffff:/, '')
   const isSeen = (text: string) => Number(hostOf(text) === host)
   return [...addresses].sort((a, b) => isSeen(b) - isSeen(a))

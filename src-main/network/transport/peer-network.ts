@@ -117,7 +117,7 @@ export class PeerNetwork implements Transport {
   }
 
   /** Call after a network change: pings the existing links and retries failed addresses. */
-  moved(): void {
+  onNetworkChanged(): void {
     for (const peer of this.#peers.values()) peer.checkAlive()
     this.#dialer.forgetFailures()
   }
@@ -262,8 +262,8 @@ export class PeerNetwork implements Transport {
     const peer = new PeerMember(id, this.#options, {
       frame: (from, frame, link) => this.#onFrame(from, frame, link),
       presence: (of, online) => this.#presence(of, online),
-      relinked: (of) => this.#snapshots.relinked(of.id),
-      lost: (of, reason) => this.#lost(of, reason),
+      relinked: (of) => this.#snapshots.onRelinked(of.id),
+      lost: (of, reason) => this.#onLost(of, reason),
     })
     this.#peers.set(id, peer)
     return peer
@@ -278,7 +278,7 @@ export class PeerNetwork implements Transport {
     const peer = this.#peer(id)
     if (isNewIncarnation) {
       peer.requests.failAll('lost')
-      this.#snapshots.restarted(id)
+      this.#snapshots.onRestarted(id)
     }
     peer.attach(link, this.#selfId, isNewIncarnation)
     this.#options.events.onHello(id, hello)
@@ -291,8 +291,8 @@ export class PeerNetwork implements Transport {
     if (!online) this.#dialer.refresh()
   }
 
-  #lost(peer: PeerMember, reason: string): void {
-    this.#snapshots.lost(peer.id)
+  #onLost(peer: PeerMember, reason: string): void {
+    this.#snapshots.onLost(peer.id)
     this.#pipes.cut(peer.id)
     if (!this.#isOpen) return
     this.#options.log.info(`net: lost the connection to ${peer.id}: ${reason}`)

@@ -106,11 +106,11 @@ export class PeerMember {
       onActivity: () => this.#onActivity(),
       marked: (mark) => {
         if (mark < 0) return this.#trip.onPong(mark)
-        sendWindow.arrived(mark)
+        sendWindow.onPong(mark)
         this.#schedulePump()
       },
       frame: (frame) => this.#frame(frame, parts, link),
-      closed: (reason) => this.#closed(link, reason),
+      closed: (reason) => this.#onClosed(link, reason),
     })
     for (const old of older) {
       if (isNewIncarnation) old.terminate('the other device restarted')
@@ -220,7 +220,7 @@ export class PeerMember {
     this.#handlers.presence(this, isOnline)
   }
 
-  #closed(link: PeerLink, reason: string): void {
+  #onClosed(link: PeerLink, reason: string): void {
     const wasActive = this.#links.at(-1) === link
     this.#links = this.#links.filter((each) => each !== link)
     if (this.hasLink) {
@@ -258,7 +258,7 @@ export class PeerMember {
       if (frame === null) break
       this.#awaitingReplySince ??= this.#clock.now()
       link.send(frame, () => this.#schedulePump())
-      const mark = urgent === null ? sendWindow.sent(frame.length) : null
+      const mark = urgent === null ? sendWindow.recordSent(frame.length) : null
       if (mark !== null) link.mark(mark)
     }
     link.uncork()

@@ -33,7 +33,7 @@ export class SendQueue {
   }
 
   shiftUrgent(): Uint8Array | null {
-    return this.#dequeued(this.#queues.urgent.shift() ?? null)
+    return this.#releaseBytes(this.#queues.urgent.shift() ?? null)
   }
 
   /** The next non-urgent frame, or its next part if the frame is longer than `bytesMax`. */
@@ -41,7 +41,7 @@ export class SendQueue {
     const { append, chunk } = this.#queues
     if (this.#begun === null) {
       const frame = append.shift() ?? chunk.shift() ?? null
-      if (frame === null || frame.length <= bytesMax) return this.#dequeued(frame)
+      if (frame === null || frame.length <= bytesMax) return this.#releaseBytes(frame)
       this.#begun = { frame, at: 0 }
     }
     const { frame, at } = this.#begun
@@ -49,7 +49,7 @@ export class SendQueue {
     const isLast = end === frame.length
     this.#begun.at = end
     if (isLast) this.#begun = null
-    if (isLast) this.#dequeued(frame)
+    if (isLast) this.#releaseBytes(frame)
     return encodeFrame({ kind: 'part', bytes: frame.subarray(at, end), isLast })
   }
 
@@ -64,7 +64,7 @@ export class SendQueue {
     this.#bytes = 0
   }
 
-  #dequeued(frame: Uint8Array | null): Uint8Array | null {
+  #releaseBytes(frame: Uint8Array | null): Uint8Array | null {
     this.#bytes -= frame?.length ?? 0
     return frame
   }

@@ -43,7 +43,7 @@ export class SendWindow {
   }
 
   /** Counts sent bytes. Returns the number to send in a ping now, or null if no ping is due. */
-  sent(bytes: number): number | null {
+  recordSent(bytes: number): number | null {
     this.#forget()
     this.#sent += bytes
     const marked = this.#marks.at(-1)?.sent ?? this.#arrived
@@ -53,7 +53,7 @@ export class SendWindow {
   }
 
   /** Handles a pong. A number that we never sent is ignored. */
-  arrived(sent: number): void {
+  onPong(sent: number): void {
     const mark = this.#marks.find((each) => each.sent === sent)
     if (mark === undefined) return
     this.#marks = this.#marks.filter((each) => each.sent > sent)

@@ -58,10 +58,11 @@ export class SnapshotDownloader {
   /** A snapshot is offered, for the first time or again over another link. */
   offer(offer: Offer): void {
     const before = this.#download
-    if (this.#arrived !== null && isSame(this.#arrived, offer)) return this.#done(offer, true, '')
+    if (this.#arrived !== null && isSame(this.#arrived, offer))
+      return this.#sendDone(offer, true, '')
     if (before !== null && isSame(before, offer)) return this.#rewind(before)
     if (before !== null && before.message.term > offer.message.term) {
-      return this.#done(offer, false, 'a newer leader is sending a snapshot')
+      return this.#sendDone(offer, false, 'a newer leader is sending a snapshot')
     }
     if (before !== null) this.#drop(before, 'a different snapshot was offered')
     const download: SnapshotDownload = {
@@ -89,7 +90,7 @@ export class SnapshotDownloader {
       if (!download.isRewinding) this.#rewind(download)
       return null
     }
-    if (!frame.isIntact) return this.#corrupted(download)
+    if (!frame.isIntact) return this.#onCorruption(download)
     const end = frame.offset + frame.bytes.length
     if (end > download.size) return 'a chunk beyond the end of the snapshot'
     download.isRewinding = false
@@ -140,7 +141,7 @@ export class SnapshotDownloader {
     download.stopClock()
     this.#download = null
     this.#arrived = download
-    this.#done(download, true, '')
+    this.#sendDone(download, true, '')
     this.#options.arrived(download.message, staged)
   }
 
@@ -151,7 +152,7 @@ export class SnapshotDownloader {
     this.#options.reply(from, { kind: 'ack', stream, offset: expected, isRewind: true })
   }
 
-  #corrupted(download: SnapshotDownload): null {
+  #onCorruption(download: SnapshotDownload): null {
     download.corruptions += 1
     if (download.corruptions >= snapshotCorruptionsMax)
       this.#reject(download, 'corrupted in transit')
@@ -161,11 +162,11 @@ export class SnapshotDownloader {
 
   #reject(download: SnapshotDownload, reason: string): void {
     if (this.#download !== download) return
-    this.#done(download, false, reason)
+    this.#sendDone(download, false, reason)
     this.#drop(download, reason)
   }
 
-  #done(offer: Offer, arrived: boolean, reason: string): void {
+  #sendDone(offer: Offer, arrived: boolean, reason: string): void {
     this.#options.reply(offer.from, { kind: 'done', stream: offer.stream, arrived, reason })
   }
 

@@ -69,7 +69,7 @@ export class SnapshotSender {
     this.#inFlight = []
   }
 
-  acknowledged(offset: number, isRewind: boolean): void {
+  onAcknowledged(offset: number, isRewind: boolean): void {
     if (this.#isOver) return
     if (this.#next === null && !isRewind) return // Sent before our new offer, which gets its own reply.
     if (offset > this.#furthest) return this.cancel('an acknowledgement of data that was not sent')
@@ -83,7 +83,7 @@ export class SnapshotSender {
   }
 
   cancel(reason: string): void {
-    this.done(false, reason)
+    this.finish(false, reason)
   }
 
   #adjust(offset: number): void {
@@ -125,7 +125,7 @@ export class SnapshotSender {
   }
 
   /** Ends the transfer; only the first call counts. */
-  done(arrived: boolean, reason: string): void {
+  finish(arrived: boolean, reason: string): void {
     if (this.#isOver) return
     this.#isOver = true
     this.#stopClock()

@@ -64,16 +64,16 @@ export class SnapshotTraffic {
   }
 
   /** Frames to this member go over another link now. */
-  relinked(id: DeviceId): void {
+  onRelinked(id: DeviceId): void {
     this.#senders.get(id)?.offer()
   }
 
-  lost(id: DeviceId): void {
+  onLost(id: DeviceId): void {
     this.#senders.get(id)?.pause()
   }
 
   /** The member has restarted: its transfer to us is dropped. Our transfer resumes at the offset that it asks for. */
-  restarted(id: DeviceId): void {
+  onRestarted(id: DeviceId): void {
     this.#downloader.forget(id)
   }
 
@@ -83,18 +83,18 @@ export class SnapshotTraffic {
     this.#downloader.forget(id)
   }
 
-  offered(from: DeviceId, offer: { stream: number; size: number; message: Message }): void {
+  onOffer(from: DeviceId, offer: { stream: number; size: number; message: Message }): void {
     this.#downloader.offer({ from, ...offer })
   }
 
   /** Returns the reason to close the link, or null. */
-  received(from: DeviceId, frame: Exclude<SnapshotFrame, { kind: 'offer' }>): string | null {
+  receive(from: DeviceId, frame: Exclude<SnapshotFrame, { kind: 'offer' }>): string | null {
     if (frame.kind === 'chunk') return this.#downloader.chunk(from, frame)
     const sender = this.#senders.get(from)
     // A late response to a transfer that we have canceled.
     if (sender?.stream !== frame.stream) return null
-    if (frame.kind === 'ack') sender.acknowledged(frame.offset, frame.isRewind)
-    else sender.done(frame.arrived, frame.reason)
+    if (frame.kind === 'ack') sender.onAcknowledged(frame.offset, frame.isRewind)
+    else sender.finish(frame.arrived, frame.reason)
     return null
   }
 

@@ -91,23 +91,23 @@ function connectSecurely(
     socket.setNoDelay(true)
     const end = (outcome: Outcome<Connected, string>) => {
       stopClock()
-      socket.off('secureConnect', connected)
-      socket.off('error', failed)
-      socket.off('close', closed)
+      socket.off('secureConnect', onConnect)
+      socket.off('error', onError)
+      socket.off('close', onClose)
       if (!outcome.ok) socket.on('error', ignoreNoise).destroy()
       settle(outcome)
     }
-    const connected = () => {
+    const onConnect = () => {
       const proof = proofOf(socket)
       end(proof === null ? fail('it presented no certificate') : ok({ socket, proof }))
     }
     // Prefer the error code: the message contains the full address, which must not be logged.
-    const failed = (error: NodeJS.ErrnoException) => end(fail(error.code ?? 'it failed'))
-    const closed = () => end(fail('closed during the handshake'))
+    const onError = (error: NodeJS.ErrnoException) => end(fail(error.code ?? 'it failed'))
+    const onClose = () => end(fail('closed during the handshake'))
     const stopClock = clock.after(ms, () => end(fail('no answer in time')))
-    socket.on('secureConnect', connected)
-    socket.on('error', failed)
-    socket.on('close', closed)
+    socket.on('secureConnect', onConnect)
+    socket.on('error', onError)
+    socket.on('close', onClose)
   })
 }
 

@@ -96,16 +96,16 @@ function opening(socket: WebSocket, clock: Clock, ms: number): Promise<Outcome<n
   return new Promise((settle) => {
     const end = (outcome: Outcome<null, string>) => {
       stopClock()
-      socket.off('open', opened)
-      socket.off('error', failed)
+      socket.off('open', onOpen)
+      socket.off('error', onError)
       if (!outcome.ok) socket.terminate()
       settle(outcome)
     }
-    const opened = () => end(ok(null))
+    const onOpen = () => end(ok(null))
     // Prefer the error code: the message contains the full address, which must not be logged.
-    const failed = (error: NodeJS.ErrnoException) => end(fail(error.code ?? error.message))
+    const onError = (error: NodeJS.ErrnoException) => end(fail(error.code ?? error.message))
     const stopClock = clock.after(ms, () => end(fail('no upgrade in time')))
-    socket.on('open', opened)
-    socket.on('error', failed)
+    socket.on('open', onOpen)
+    socket.on('error', onError)
   })
 }

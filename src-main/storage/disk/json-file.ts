@@ -48,7 +48,7 @@ export class NewerFile extends DiskFailed {
 }
 
 /** For a file that people may edit. */
-export function indented(fields: object): string {
+export function formatIndented(fields: object): string {
   return `${JSON.stringify(fields, null, 2)}\n`
 }
 

@@ -19,7 +19,7 @@ export class RewrittenFile {
   }
 
   /** Changes made during a write share the next one. */
-  changed(): void {
+  scheduleWrite(): void {
     if (this.#isQueued) return
     this.#isQueued = true
     void this.#lock.run(async () => {

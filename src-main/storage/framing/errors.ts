@@ -80,7 +80,10 @@ export function journalError(
   return { kind, file, offset, entryIndex, message, advice: advices[kind].text }
 }
 
-export function damaged(location: ErrorLocation, message: string): Outcome<never, JournalError> {
+export function failDamaged(
+  location: ErrorLocation,
+  message: string,
+): Outcome<never, JournalError> {
   return fail(journalError('damaged', location, message))
 }
 

@@ -14,7 +14,7 @@
 
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import { readJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -74,7 +74,7 @@ function encodeFrame(frame: HistoryFrame): Uint8Array {
 }
 
 export function encodeFrames(frames: readonly HistoryFrame[]): Uint8Array {
-  return joined(frames.map(encodeFrame))
+  return concatBytes(frames.map(encodeFrame))
 }
 
 function fieldsOf(frame: HistoryFrame): unknown {

@@ -1,4 +1,4 @@
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { noOffload, offloadFor } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'
@@ -11,7 +11,7 @@ import {
   headerBytes,
   versionIn,
 } from './frames.ts'
-import { beginning, type Walk, walked } from './walk.ts'
+import { beginning, type Walk, walkFrames } from './walk.ts'
 
 /** Size of one read. Other tasks run between reads. */
 export const chunkBytes = 128 * 1024
@@ -47,7 +47,7 @@ export function noteIdIn(name: string): NoteId {
   return name.slice(0, name.lastIndexOf('.'))
 }
 
-/** Reads the first of `names` that exists, from its beginning; `onFrame` gets every sound frame. `isHashed`: see `walked`. */
+/** Reads the first of `names` that exists, from its beginning; `onFrame` gets every sound frame. `isHashed`: see `walkFrames`. */
 export async function readHistory(
   disk: Disk,
   names: readonly string[],
@@ -64,7 +64,7 @@ export async function readHistory(
   if (version === null) return { name, size: 0, isTorn: true, walk: beginning }
   let bytes = head.subarray(headerBytes)
   for (let [walk, size, requested] = [beginning, headerBytes, firstReadBytes - headerBytes]; ; ) {
-    const chunk = await offloadFor(offload, bytes.length).run(walked, walk, bytes, isHashed)
+    const chunk = await offloadFor(offload, bytes.length).run(walkFrames, walk, bytes, isHashed)
     for (const frame of chunk.frames) onFrame(frame)
     walk = chunk.walk
     size += chunk.length
@@ -77,5 +77,5 @@ export async function readHistory(
 }
 
 export function encodeFile(frames: readonly HistoryFrame[]): Uint8Array {
-  return joined([encodeHeader(), encodeFrames(frames)])
+  return concatBytes([encodeHeader(), encodeFrames(frames)])
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { joined } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
@@ -138,7 +138,7 @@ export class HistoryFiles {
     if (state.name !== null && state.name !== name) await this.#disk.rename(state.name, name)
     const head = isNew ? encodeHeader() : new Uint8Array(0)
     this.#files.delete(id) // if the write fails, the file must be scanned again
-    await writeAll(this.#disk, name, state.size, isNew ? joined([head, bytes]) : bytes)
+    await writeAll(this.#disk, name, state.size, isNew ? concatBytes([head, bytes]) : bytes)
     const size = state.size + head.length + bytes.length
     this.#files.set(id, { name, size, isTorn: false, walk: more.walk })
     this.#dirty.add(name)

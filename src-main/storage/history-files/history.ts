@@ -16,7 +16,7 @@ import { NewerHistory } from './history-file.ts'
 import { HistoryFiles } from './history-files.ts'
 import { type HistoryOptions, HistoryWriter } from './history-writer.ts'
 import { historyOf, type NoteHistory } from './note-history.ts'
-import { verified } from './verified.ts'
+import { verifyHistory } from './verified.ts'
 import { beginning } from './walk.ts'
 
 /** Largest history file that is sent to another device. */
@@ -73,7 +73,7 @@ export class History {
   }
 
   /** Call with all notes after the whole state was replaced. The commands in between were never reported here. */
-  replaced(notes: Iterable<Note>): void {
+  onReplaced(notes: Iterable<Note>): void {
     const before = new Map(this.#known)
     this.#known.clear()
     for (const note of notes) {
@@ -81,11 +81,11 @@ export class History {
       if (before.get(note.id)?.chain !== note.chain) this.#behind.add(note.id)
       before.delete(note.id)
     }
-    for (const id of before.keys()) this.purged(id)
+    for (const id of before.keys()) this.onPurged(id)
   }
 
   /** A command was applied. Returns at once. */
-  applied({ command, note, change }: AppliedStep, { index, term }: LogPosition): void {
+  onApplied({ command, note, change }: AppliedStep, { index, term }: LogPosition): void {
     const before = this.#known.get(note.id) ?? beginning
     if (before.chain === note.chain) return // the command had no effect
     const mark = { rev: note.rev, index, chain: note.chain }
@@ -96,7 +96,7 @@ export class History {
   }
 
   /** The note was deleted permanently, and so is its history. */
-  purged(id: NoteId): void {
+  onPurged(id: NoteId): void {
     this.#known.delete(id)
     this.#behind.delete(id)
     this.#historyStarts.delete(id)
@@ -105,7 +105,7 @@ export class History {
 
   /** Writes what waits, and removes the files of these notes: a start does not replay a purge that a snapshot covers. */
   async sweep(purged: ReadonlyMap<NoteId, unknown>): Promise<void> {
-    for (const id of await this.#files.noteIds()) if (purged.has(id)) this.purged(id)
+    for (const id of await this.#files.noteIds()) if (purged.has(id)) this.onPurged(id)
     await this.flush()
   }
 
@@ -164,7 +164,7 @@ export class History {
       const historyStart = this.#historyStarts.get(id) ?? null
       const gap = isBehind ? -1 : local.findLastIndex((frame) => isGapAfter(frame, historyStart))
       const mark = gap < 0 ? known : (local[gap] as HistoryMark & HistoryFrame)
-      const found = await verified(bytes, { mark, historyStart }, () => sleep(this.#clock))
+      const found = await verifyHistory(bytes, { mark, historyStart }, () => sleep(this.#clock))
       if (found === null) return false
       await this.#files.replace(id, gap < 0 ? found : [...found, ...local.slice(gap + 1)])
       return this.#markComplete(id)

@@ -1,6 +1,6 @@
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
-import { misfit, removedBy, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { misfit, removedTextOf, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { beginningWith } from './forgotten.ts'
 import {
   formatVersion,
@@ -37,7 +37,7 @@ interface Start {
  * are not in the chain, so they are recomputed; the first kept text must match the hash in the note's record. Null if the file
  * is incomplete or is not this note's history.
  */
-export async function verified(
+export async function verifyHistory(
   bytes: Uint8Array,
   { mark, historyStart }: HistoryGoal,
   pause: () => Promise<void>,
@@ -127,6 +127,6 @@ function recompute(
   if (command.kind === 'note.create') return { step: { ...step, removed: '' }, text: command.body }
   if (command.kind !== 'note.change') return { step: { ...step, removed: '' }, text }
   if (misfit(command.changes, text) !== null) return null
-  const removed = removedBy(text, command.changes)
+  const removed = removedTextOf(text, command.changes)
   return { step: { ...step, removed }, text: splice(text, command.changes) }
 }

@@ -34,7 +34,7 @@ export interface Walked {
  * Reads the frames at the start of `bytes`. Slow for a long command, so any thread may run it. Without `isHashed` the frames are
  * the same, but the walk's chain means nothing.
  */
-export function walked(from: Walk, bytes: Uint8Array, isHashed = true): Walked {
+export function walkFrames(from: Walk, bytes: Uint8Array, isHashed = true): Walked {
   const frames: HistoryFrame[] = []
   for (let [walk, length] = [from, 0]; ; ) {
     const read = readFrame(bytes, length)

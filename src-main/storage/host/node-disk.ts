@@ -1,8 +1,6 @@
 import { constants, promises } from 'node:fs'
-import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
-import { retryWhileBusy } from './busy-retry.ts'
-import { type DiskFailure } from '../disk/disk.ts'
-import { isBusy } from './busy-retry.ts'
+import { type Disk, type DiskEntry, DiskFailed, type DiskFailure } from '../disk/disk.ts'
+import { isBusy, retryWhileBusy } from './busy-retry.ts'
 import * as calls from './file-calls.ts'
 import { OpenFiles, type Purpose } from './open-files.ts'
 
@@ -114,7 +112,7 @@ export class NodeDisk implements Disk {
   async list(dir: string): Promise<readonly DiskEntry[]> {
     const names = await this.names(dir)
     return this.#guard(dir, async (path) => {
-      const sized = async (name: string): Promise<DiskEntry[]> => {
+      const statEntry = async (name: string): Promise<DiskEntry[]> => {
         if (name.endsWith('/')) return [{ name, size: 0 }]
         // A temporary file may have been renamed since the names were read.
         return retryWhileBusy(() => promises.lstat(`${path}/${name}`)).then(
@@ -124,7 +122,7 @@ export class NodeDisk implements Disk {
       }
       const entries: DiskEntry[] = []
       for (let at = 0; at < names.length; at += statsAtOnce) {
-        const found = await Promise.all(names.slice(at, at + statsAtOnce).map(sized))
+        const found = await Promise.all(names.slice(at, at + statsAtOnce).map(statEntry))
         entries.push(...found.flat())
       }
       return entries

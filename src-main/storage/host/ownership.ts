@@ -91,7 +91,12 @@ export async function acquireOwnership(
       return fail({ kind: 'in-use', pid: now.pid })
     }
   }
-  const lock = held(directory, ourRecord, { release, lost, isOurs, hasRecord: written !== null })
+  const lock = holdLock(directory, ourRecord, {
+    release,
+    lost,
+    isOurs,
+    hasRecord: written !== null,
+  })
   // Last, because it takes long: only one process may do it, and the old owner must not write meanwhile.
   if (isInDoubt) {
     await directory.renewFiles().catch(async (error: unknown) => {
@@ -110,7 +115,7 @@ interface Holding {
   isOurs(record: OwnerRecord): boolean
 }
 
-function held(
+function holdLock(
   directory: SharedDirectory,
   ourRecord: OwnerRecord,
   { release, lost, isOurs, hasRecord }: Holding,

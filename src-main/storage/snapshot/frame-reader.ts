@@ -99,7 +99,7 @@ export class FrameReader {
     const checked = checkPreamble(bytes, 'QUIRESNP')
     if (!checked.ok) {
       const isNewer = checked.error.kind === 'newer-format'
-      throw this.#damaged(isNewer ? 'a newer format' : 'not the beginning of a part', isNewer)
+      throw this.#damageError(isNewer ? 'a newer format' : 'not the beginning of a part', isNewer)
     }
     this.#previous = bytes.readUInt32LE(preambleBytes - 4)
     this.#ordinal = 0
@@ -110,9 +110,9 @@ export class FrameReader {
     const head = readFrameHead(
       this.#here(frameHeaderBytes) ?? (await this.#fetch(frameHeaderBytes)),
     )
-    if (head === null) throw this.#damaged('the header of a record does not match its checksum')
+    if (head === null) throw this.#damageError('the header of a record does not match its checksum')
     if (head.ordinal !== this.#ordinal || head.previous !== this.#previous) {
-      throw this.#damaged('a record out of order')
+      throw this.#damageError('a record out of order')
     }
     const length = frameHeaderBytes + head.length + frameTrailerBytes
     return this.#consume(head, this.#here(length) ?? (await this.#fetch(length)))
@@ -120,10 +120,10 @@ export class FrameReader {
 
   #consume(head: FrameHead, bytes: Buffer): SnapshotFileFrame {
     const end = frameHeaderBytes + head.length
-    if (bytes.length < end + frameTrailerBytes) throw this.#damaged('the file ends too early')
+    if (bytes.length < end + frameTrailerBytes) throw this.#damageError('the file ends too early')
     const checksum = bytes.readUInt32LE(end)
     if (crc32(bytes.subarray(frameHeaderBytes, end), head.checksum) !== checksum) {
-      throw this.#damaged('a record does not match its checksum')
+      throw this.#damageError('a record does not match its checksum')
     }
     const bodyAt = frameHeaderBytes + head.keyLength
     this.#at += end + frameTrailerBytes
@@ -180,7 +180,7 @@ export class FrameReader {
     return { from, to, bytes }
   }
 
-  #damaged(message: string, isNewer = false): SnapshotDamaged {
+  #damageError(message: string, isNewer = false): SnapshotDamaged {
     return new SnapshotDamaged({ file: this.#file, offset: this.#at }, message, isNewer)
   }
 }

@@ -1,6 +1,6 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Disk, DiskEntry } from '../disk/disk.ts'
-import { damaged, type JournalError, newerFormat } from '../framing/errors.ts'
+import { failDamaged, type JournalError, newerFormat } from '../framing/errors.ts'
 import { type Chain, type RecordSink, readChain, type SnapshotFile } from './chain.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import { parseSnapshotName, type SnapshotPointers, snapshotName } from './snapshot-set.ts'
@@ -57,7 +57,7 @@ export async function readSnapshotSet(
   const [first] = damagedSnapshots
   if (first !== undefined && base > begin) {
     const message = `The snapshot is damaged: ${first.message}. The log alone does not reach back far enough to do without it.`
-    return damaged(first, message)
+    return failDamaged(first, message)
   }
   const needed = new Set([...files.keys(), ...damagedSnapshots.map((one) => one.file)])
   const orphans = [...sizes.keys()].filter(

@@ -132,7 +132,7 @@ export class StagedFile implements StagedSnapshot {
   }
 
   /** After this call `discard` does nothing. */
-  installed(): void {
+  markInstalled(): void {
     this.#state = 'installed'
   }
 

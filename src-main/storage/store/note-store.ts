@@ -107,7 +107,7 @@ export class NoteStore {
   }
 
   /** The note was purged by the command at this index. Returns at once. */
-  purged(noteId: NoteId, index: number): void {
+  onPurged(noteId: NoteId, index: number): void {
     this.#reach(index)
     this.#put(noteId, null, index)
   }
@@ -210,7 +210,7 @@ export class NoteStore {
     for (const id of ids) if (!present.has(id)) this.#put(id, null, firstIndex)
   }
 
-  #scanned(): Promise<StoreDirectory> {
+  #scanOnce(): Promise<StoreDirectory> {
     this.#scanning ??= this.#scan().catch((cause: unknown) => {
       if (isTransient(cause)) this.#scanning = null
       throw cause
@@ -297,7 +297,7 @@ export class NoteStore {
 
   async #writeBehind(isAll: boolean): Promise<void> {
     if (this.#isHurried) return
-    const directory = await this.#scanned()
+    const directory = await this.#scanOnce()
     if (this.#isHurried) return
     const ids = isAll ? this.#waiting.ids() : this.#waiting.due(this.#clock.now())
     await directory.tidy()

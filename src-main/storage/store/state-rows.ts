@@ -41,7 +41,7 @@ export function noteOfRow(row: Row, knownFields = new Map<string, FieldMap>()): 
     chain: row[3],
     title: row[4],
     tags: shared.list(row[5]),
-    fields: sharedFields(row[6], knownFields),
+    fields: internFields(row[6], knownFields),
     trashed: row[7],
     createdAt,
     updatedAt,
@@ -61,7 +61,7 @@ export function noteOfRow(row: Row, knownFields = new Map<string, FieldMap>()): 
 }
 
 /** Most notes of a notebook have equal fields. One object for them also shares what is cached for it, as by `fieldsWithDefaults`. */
-function sharedFields(fields: FieldMap, known: Map<string, FieldMap>): FieldMap {
+function internFields(fields: FieldMap, known: Map<string, FieldMap>): FieldMap {
   const key = JSON.stringify(fields)
   const found = known.get(key)
   if (found === undefined) known.set(key, fields)

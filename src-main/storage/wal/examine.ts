@@ -36,7 +36,7 @@ export async function examineJournal(disk: Disk): Promise<Examination> {
   const notes = await unknownFiles(disk)
   if (!scanned.ok) {
     const errors = [scanned.error, ...(await otherDamage(disk, scanned.error))]
-    return examination([...errors.map(damagedBy), ...notes], null)
+    return examination([...errors.map(toDamageFinding), ...notes], null)
   }
   const found = scanned.value
   const notices = found.kind === 'log' ? noticesOf(found.scan) : found.leftovers.map(cleanedNotice)
@@ -69,7 +69,7 @@ export function repairable(file: string, message: string): JournalFinding {
   return { ...note(file, message), severity: 'repairable' }
 }
 
-function damagedBy({ kind: _, ...error }: JournalError): JournalFinding {
+function toDamageFinding({ kind: _, ...error }: JournalError): JournalFinding {
   return { severity: 'damaged', ...error }
 }
 

@@ -171,7 +171,7 @@ export class DiskJournal implements Journal {
       await staged.nameOnce((file) => snapshotStore.name(file, snapshotName(staged.metadata)))
       const chains = snapshotStore.with(staged.chain, true)
       await log.append({ kind: 'snapshots', snapshotSet: snapshotSetOf(chains), isInstalled: true })
-      staged.installed()
+      staged.markInstalled()
       snapshotStore.adopt(chains)
       await this.#release(staged.metadata.index)
       await snapshotStore.sweep()

@@ -1,7 +1,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readIfThere, replaceFile, syncOrFail, unlessTransient, writeAll } from '../disk/durable.ts'
-import { damaged, type JournalError, newerFormat } from '../framing/errors.ts'
+import { failDamaged, type JournalError, newerFormat } from '../framing/errors.ts'
 import { bufferOf } from '../framing/u64.ts'
 import {
   decodeMark,
@@ -40,10 +40,10 @@ export async function readMark(disk: Disk): Promise<Outcome<MarkRead | null, Jou
   const [first, second = first] = marks
   if (first === undefined || second === undefined || bytes.length !== markFileBytes) {
     const message = 'It has a wrong length, or neither of its two copies matches its checksum.'
-    return damaged(markStart, message)
+    return failDamaged(markStart, message)
   }
   if (!first.journal.equals(second.journal)) {
-    return damaged(markStart, 'Its two copies belong to different directories.')
+    return failDamaged(markStart, 'Its two copies belong to different directories.')
   }
   return ok({
     mark: first.sequence >= second.sequence ? first : second,

@@ -7,6 +7,7 @@ import { isTransient, syncDirOrFail, unlessTransient } from '../disk/durable.ts'
 import { type JournalError, type JournalNotice, journalError } from '../framing/errors.ts'
 import { segmentBytesMax } from '../framing/limits.ts'
 import type { Restore } from '../snapshot/read-snapshot-set.ts'
+import { readSnapshotSet } from '../snapshot/read-snapshot-set.ts'
 import { SnapshotStore, snapshotSetOf } from '../snapshot/snapshot-store.ts'
 import { Batch } from './batch.ts'
 import { DiskJournal, type JournalParts } from './journal.ts'
@@ -14,13 +15,18 @@ import { createSegment, JournalWriter } from './journal-writer.ts'
 import { emptyLog, endOf, type LogEnd, markOf } from './log-end.ts'
 import { createMark, JournalMarkFile } from './mark-file.ts'
 import { MarkScheduler } from './mark-scheduler.ts'
-import { nothingRecovered, recoveredFrom } from './recovered.ts'
-import { clean, noticesOf, repairDirectory, repairReserve } from './repair.ts'
+import { nothingRecovered, toRecovered } from './recovered.ts'
+import {
+  clean,
+  noticesOf,
+  quarantineSnapshot,
+  repairDirectory,
+  repairReserve,
+  snapshotNotices,
+} from './repair.ts'
+import type { Replay } from './replay.ts'
 import { type JournalScan, scanDirectory } from './scan.ts'
 import { journalIdBytes } from './segment.ts'
-import { readSnapshotSet } from '../snapshot/read-snapshot-set.ts'
-import { quarantineSnapshot, snapshotNotices } from './repair.ts'
-import type { Replay } from './replay.ts'
 
 export interface JournalOptions {
   readonly clock: Clock
@@ -121,7 +127,7 @@ async function reopen(
   if (isRepaired && scan.chains.length > 0 && scan.damagedSnapshots.length > 0) {
     await dropDamagedSnapshot(writer, scan)
   }
-  return { id: scan.log.journal.toString('hex'), journal, recovered: recoveredFrom(scan), notices }
+  return { id: scan.log.journal.toString('hex'), journal, recovered: toRecovered(scan), notices }
 }
 
 /**
@@ -129,7 +135,7 @@ async function reopen(
  * evidence of the commit index, so the hard state is written in the same batch.
  */
 async function dropDamagedSnapshot(writer: JournalWriter, scan: JournalScan): Promise<void> {
-  const { hardState } = recoveredFrom(scan)
+  const { hardState } = toRecovered(scan)
   const snapshotSet = snapshotSetOf(scan.chains)
   const saved = writer.append({ kind: 'save', hardState, entries: [] })
   const recorded = writer.append({ kind: 'snapshots', snapshotSet, isInstalled: false })

@@ -1,6 +1,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
-import { damaged, type JournalError, journalError } from '../framing/errors.ts'
+import { failDamaged, type JournalError, journalError } from '../framing/errors.ts'
+import { tornSectorBytes } from '../framing/limits.ts'
 import { bufferOf } from '../framing/u64.ts'
 import {
   type RecordHead,
@@ -13,7 +14,6 @@ import {
 } from './record.ts'
 import { beginReplay, lastIndexOf, type Replay, replayRecord } from './replay.ts'
 import { readSegmentHeader, type SegmentHeader, segmentHeaderBytes } from './segment.ts'
-import { tornSectorBytes } from '../framing/limits.ts'
 
 export interface SegmentFile {
   /** With its directory. */
@@ -80,7 +80,7 @@ export async function readLog(
     before = { header: header.value, cursor }
   }
   if (before === null || replay === null) {
-    return { replay, log: damaged({ file: 'wal' }, 'The log has no file.') }
+    return { replay, log: failDamaged({ file: 'wal' }, 'The log has no file.') }
   }
   const { at: end, markedEnd, link, isSealed, file: last } = before.cursor
   const log = { journal: before.header.journal, replay, last, end, markedEnd, link, isSealed }
@@ -98,10 +98,10 @@ function checkHeader(
     const message = `It has format ${read.error.version}, which this version does not know.`
     return fail(journalError('newer-format', location, message))
   }
-  if (!read.ok) return damaged(location, 'Its header does not match its checksum.')
+  if (!read.ok) return failDamaged(location, 'Its header does not match its checksum.')
   const header = read.value
   if (header.number !== file.number || header.firstIndex !== file.firstIndex) {
-    return damaged(location, 'Its name and its header do not agree.')
+    return failDamaged(location, 'Its name and its header do not agree.')
   }
   if (before === null) return read
   const { cursor } = before
@@ -111,7 +111,7 @@ function checkHeader(
     header.link.sequence === cursor.link.sequence &&
     header.link.checksum === cursor.link.checksum
   if (isNext) return read
-  return damaged(location, `It does not continue ${cursor.file.name}.`)
+  return failDamaged(location, `It does not continue ${cursor.file.name}.`)
 }
 
 function readSegment(cursor: Cursor, replay: Replay, durable: number): JournalError | null {

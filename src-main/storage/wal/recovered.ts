@@ -10,12 +10,12 @@ export const nothingRecovered: Recovered = {
 }
 
 /** What raft starts from. */
-export function recoveredFrom(scan: JournalScan): Recovered {
+export function toRecovered(scan: JournalScan): Recovered {
   const { replay } = scan.log
   const snapshot = scan.chains[0]?.[0]?.metadata ?? null
   const start = snapshot?.index ?? 0
   return {
-    hardState: settledHardState(scan),
+    hardState: settleHardState(scan),
     snapshot,
     entries: replay.entries.slice(start - replay.base),
   }
@@ -26,7 +26,7 @@ export function recoveredFrom(scan: JournalScan): Recovered {
  * would be stored; so the term is raised and the vote cleared. The commit index is at least the snapshot's index and at most
  * the last index.
  */
-function settledHardState({ log: { replay } }: JournalScan): HardState {
+function settleHardState({ log: { replay } }: JournalScan): HardState {
   const newest = replay.snapshotSet[0]
   const { hardState } = replay
   const term = Math.max(hardState.term, lastTermOf(replay), newest?.term ?? 0)

@@ -3,7 +3,7 @@ import type { SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
 import { temporarySuffix } from '../disk/durable.ts'
 import {
-  damaged,
+  failDamaged,
   type JournalError,
   journalError,
   newerFormat,
@@ -62,7 +62,7 @@ async function scan(
   if (!mark.ok) return mark
   if (segments.length === 0) return judgeEmpty(mark.value, snap, leftovers)
   if (mark.value === null) {
-    return damaged({ file: markName }, 'It is missing, though there is a log.')
+    return failDamaged({ file: markName }, 'It is missing, though there is a log.')
   }
   const durable = mark.value.mark.sequence
   const expected = Math.max(0, ...snap.map(({ name }) => parseSnapshotName(name)?.index ?? 0))
@@ -120,7 +120,7 @@ function judgeEmpty(
     return ok({ kind: 'empty', leftovers })
   }
   const entryIndex = mark?.mark.lastIndex ?? null
-  return damaged(
+  return failDamaged(
     { file: 'wal', entryIndex },
     'The files of the log are missing, though there was one.',
   )

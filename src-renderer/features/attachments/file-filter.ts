@@ -1,5 +1,5 @@
 /** Which files the Attachments page shows, and in which order. */
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { isEditedInQuire, isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale } from '../../../src-shared/i18n/translate.ts'
@@ -28,8 +28,8 @@ export function filterFiles(
   { choice, query }: FileFilter,
   titleOf: (note: NoteId) => string,
 ): readonly ListedFile[] {
-  const wanted = folded(query.trim().normalize())
-  const matches = (name: string): boolean => folded(name.normalize()).includes(wanted)
+  const wanted = foldCase(query.trim().normalize())
+  const matches = (name: string): boolean => foldCase(name.normalize()).includes(wanted)
   const isFound = (file: ListedFile): boolean =>
     wanted === '' || matches(nameOf(file)) || file.notes.some((id) => matches(titleOf(id)))
   const isChosen = (file: ListedFile): boolean =>

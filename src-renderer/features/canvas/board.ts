@@ -16,10 +16,10 @@ import {
   copyOf,
   placing,
   removing,
-  rounded,
+  roundBox,
   type Selection,
   selectionOf,
-  shifted,
+  shiftNodes,
 } from '../../../src-shared/canvas/edits.ts'
 import { freePlace } from '../../../src-shared/canvas/free-place.ts'
 import {
@@ -160,12 +160,12 @@ export function createBoard(source: DataText, notify: (text: string) => void) {
     addGroup: (at: Point): void => {
       const boxes = selected('nodes').map(boxOf)
       const box = boxes.length === 0 ? freeBox(at, groupSize) : around(boxes, gridStep)
-      add([newItem({ type: 'group', ...rounded(box) })])
+      add([newItem({ type: 'group', ...roundBox(box) })])
     },
     connect: (from: End, to: End): void => void change(adding([], [newEdge(from, to)])),
     removeSelected: (): void => void change(removing(state.get().selection)),
     moveSelected: (by: Point, gesture: object): void =>
-      void change(placing(shifted(canvas(), state.get().selection.nodes, by)), gesture),
+      void change(placing(shiftNodes(canvas(), state.get().selection.nodes, by)), gesture),
     growSelected: (by: Point, gesture: object): void => {
       const sizes = selected('nodes').map((node) => {
         const { width, height } = boxOf(node)

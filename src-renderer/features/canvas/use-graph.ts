@@ -10,7 +10,7 @@ import {
 import { useMemo } from 'react'
 import type { Canvas } from '../../../src-shared/canvas/canvas.ts'
 import { kindOf } from '../../../src-shared/canvas/cards.ts'
-import { type Selection, shifted } from '../../../src-shared/canvas/edits.ts'
+import { type Selection, shiftNodes } from '../../../src-shared/canvas/edits.ts'
 import { boxOf, contains, sides } from '../../../src-shared/canvas/geometry.ts'
 import { type Readable, useStore } from '../../ui/store.ts'
 import type { Board, BoardState } from './board.ts'
@@ -41,7 +41,7 @@ export function useGraph(board: Board) {
       if (node === undefined || move?.position === undefined) return
       const start = boxOf(node)
       const by = { x: move.position.x - start.x, y: move.position.y - start.y }
-      board.drag(shifted(board.canvas(), new Set(moves.map(({ id }) => id)), by))
+      board.drag(shiftNodes(board.canvas(), new Set(moves.map(({ id }) => id)), by))
     }
     // A connection ends anywhere on a card. On free ground it gets a new one.
     const onConnectEnd: OnConnectEnd = (event, { fromHandle, toHandle }) => {

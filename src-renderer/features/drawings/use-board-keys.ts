@@ -1,6 +1,6 @@
 /** Shares the keyboard between the window and Excalidraw. */
 import { type KeyboardEvent as ReactKeyboardEvent, type RefObject, useEffect, useMemo } from 'react'
-import { type CommandId, isCommandId, neededBy } from '../../../src-shared/ipc/commands.ts'
+import { type CommandId, isCommandId, needsOf } from '../../../src-shared/ipc/commands.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { pressedShortcuts } from '../../commands/pressed-shortcuts.ts'
@@ -40,7 +40,7 @@ export function useBoardKeys(box: RefObject<HTMLElement | null>) {
     )?.id
     if (id === undefined || !isCommandId(id) || !has(id)) return
     // The keys that pin a note duplicate an element here.
-    if (id in ofBoard || id === 'note.pin' || neededBy(id) === 'text') return
+    if (id in ofBoard || id === 'note.pin' || needsOf(id) === 'text') return
     event.preventDefault()
     event.stopPropagation()
     run(id)

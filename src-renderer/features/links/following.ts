@@ -8,7 +8,7 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
 import type { Anchor } from '../../../src-shared/links/anchors.ts'
 import { anchorOf } from '../../../src-shared/links/note-links.ts'
-import { fileNameOf, joinedPath } from '../../../src-shared/markdown/paths.ts'
+import { fileNameOf, joinPath } from '../../../src-shared/markdown/paths.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
@@ -50,7 +50,7 @@ export function createFollowing(
   const create = async (from: NoteId | null, name: string): Promise<NoteId | string> => {
     const here = (from === null ? null : summary(from)?.notebook) ?? ''
     const isRelative = /^\.\.?\//.test(name) || !name.includes('/')
-    const path = joinedPath(isRelative ? here : '', name.replace(/\.md$/i, ''))
+    const path = joinPath(isRelative ? here : '', name.replace(/\.md$/i, ''))
     const title = fileNameOf(path ?? '').trim()
     const notebook = notebookOfPath(path ?? '')
     if (path === null) return t('Couldn’t create the note: its path is outside your notebooks.')

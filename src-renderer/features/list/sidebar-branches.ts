@@ -1,5 +1,5 @@
 /** Which notebooks and tags are expanded in this device's sidebar. All start collapsed. */
-import { folded } from '../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../src-shared/notes/scope.ts'
 import type { Filter } from '../../notes/browse.ts'
 import type { NameFollower } from '../../notes/name-changes.ts'
 import { type TreeRow, visibleRows } from '../../notes/sidebar-tree.ts'
@@ -13,7 +13,7 @@ type Kind = Pin['kind']
 const expandedRows = createStoredList('quire.expanded', (value) => typeof value === 'string')
 
 function keyOf(kind: Kind, path: string): string {
-  return `${kind}:${folded(path)}`
+  return `${kind}:${foldName(path)}`
 }
 
 function expand(keys: readonly string[]): void {

@@ -69,7 +69,7 @@ class Converter {
     if (isAlias(node)) return this.#repeat(node.source, span)
     const sizeBefore = this.#size++
     if (node.anchor !== undefined) this.#anchors.delete(node.anchor)
-    const value = this.#unmarked(node, span)
+    const value = this.#convertUnmarked(node, span)
     if (node.anchor === undefined) return node.tag === undefined ? value : { ...value, mark: 'tag' }
     this.#anchors.set(node.anchor, { value, size: this.#size - sizeBefore })
     return { ...value, mark: 'anchor' }
@@ -85,7 +85,7 @@ class Converter {
     return plainScalar('', span.from)
   }
 
-  #unmarked(
+  #convertUnmarked(
     node: Exclude<ParsedNode, { source: string; resolve: unknown }>,
     span: Span,
   ): YamlValue {

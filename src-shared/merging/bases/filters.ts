@@ -1,6 +1,6 @@
 /** A filter is an expression, or exactly one of `and`, `or` and `not` with a list of filters. */
 import { mapThree, type Three } from '../three.ts'
-import { indentOf, markerOf, type Part, shifted, writeBlock } from './yaml-parts.ts'
+import { indentOf, markerOf, type Part, shiftIndent, writeBlock } from './yaml-parts.ts'
 
 const groupKeys: readonly unknown[] = ['and', 'or', 'not']
 
@@ -38,8 +38,8 @@ function inGroup(part: Part, group: string): Part {
   const value = first.slice(marker.length)
   const item =
     value.trim() === ''
-      ? writeBlock(dash, '', shifted(rest, dash.length + 1 - indentOf(rest[0])))
-      : [dash + value, ...shifted(rest, 4)]
+      ? writeBlock(dash, '', shiftIndent(rest, dash.length + 1 - indentOf(rest[0])))
+      : [dash + value, ...shiftIndent(rest, 4)]
   const lines = [marker, `${indent}  ${group}:`, ...item]
   return { ...part, lines, data: { [group]: [part.data] } }
 }

@@ -6,7 +6,7 @@
  */
 import type { LineRange, MergedLines } from '../structures/merged-lines.ts'
 import { orderOf } from '../structures/order.ts'
-import { areAllDifferent, changedOrKept, mapThree, type Three } from '../three.ts'
+import { areAllDifferent, mapThree, pickChangedOrKept, type Three } from '../three.ts'
 import { asGroups } from './filters.ts'
 import { byId, nameOf } from './part-ids.ts'
 import {
@@ -18,7 +18,7 @@ import {
   type Part,
   parseYaml,
   readBlock,
-  shifted,
+  shiftIndent,
   writeBlock,
   writeFlow,
 } from './yaml-parts.ts'
@@ -62,7 +62,7 @@ export function mergeBase(
   )
   if (parseYaml(merged.lines) === null)
     return { lines: fences[2], conflicts: [], isAmbiguous: true }
-  const whole = { lines: [open, ...merged.lines, close], conflicts: movedBy(merged, 1) }
+  const whole = { lines: [open, ...merged.lines, close], conflicts: shiftConflicts(merged, 1) }
   return merged.isAmbiguous ? { ...whole, isAmbiguous: true } : whole
 }
 
@@ -83,7 +83,7 @@ function mergeRemarks(versions: Three<readonly string[]>): readonly string[] {
   ]
 }
 
-function movedBy({ conflicts }: Merged, by: number): Merged['conflicts'] {
+function shiftConflicts({ conflicts }: Merged, by: number): Merged['conflicts'] {
   return conflicts.map(({ sides, merged: [from, to] }) => ({ sides, merged: [from + by, to + by] }))
 }
 
@@ -94,13 +94,13 @@ function mergeCollections(
   depth: number,
 ): Merged {
   const indent =
-    changedOrKept(mapThree(versions, (each) => each.indent ?? undefined)) ?? defaultIndent
+    pickChangedOrKept(mapThree(versions, (each) => each.indent ?? undefined)) ?? defaultIndent
   const sides = mapThree(versions, (each) => {
     const by = indent - (each.indent ?? 0)
     const parts = each.parts.map((part) => ({
       ...part,
-      lead: shifted(part.lead, by),
-      lines: shifted(part.lines, by),
+      lead: shiftIndent(part.lead, by),
+      lines: shiftIndent(part.lines, by),
     }))
     return byId(versions[0].parts, parts, parent)
   })
@@ -116,10 +116,10 @@ function mergeCollections(
       (part) => (merged.lines.length > 0 ? (part ?? parts[0]) : part)?.lead ?? [],
     )
     lines.push(...mergeRemarks(leads))
-    conflicts.push(...movedBy(merged, lines.length))
+    conflicts.push(...shiftConflicts(merged, lines.length))
     lines.push(...merged.lines)
     if (parent === 'views' && merged.lines.length > 0)
-      names.push(changedOrKept(mapThree(parts, (part) => part && nameOf(part))) ?? '')
+      names.push(pickChangedOrKept(mapThree(parts, (part) => part && nameOf(part))) ?? '')
   }
   lines.push(...mergeRemarks(mapThree(versions, ({ tail }) => tail)))
   const isMoved = versions.slice(1).some((each) => each.parts.length > 0 && each.indent !== indent)
@@ -180,7 +180,7 @@ function mergeValues(given: Versions, key: string | null, depth: number): Merged
   const [kind, otherKind] = new Set(opened.flatMap((each) => each?.kind ?? []))
   if (kind === undefined || otherKind !== undefined) return null
   const pick = <T>(read: (each: Opened) => T) =>
-    changedOrKept(mapThree(opened, (each) => each && read(each)))
+    pickChangedOrKept(mapThree(opened, (each) => each && read(each)))
   const marker = pick((each) => each.marker) ?? ''
   const collections = mapThree(opened, (each) => each ?? emptyCollection)
   const inner = mergeCollections(collections, key, indentOf(marker) + 2, depth + 1)
@@ -200,7 +200,7 @@ function mergeValues(given: Versions, key: string | null, depth: number): Merged
       ? [marker + brackets + remark, ...inner.lines]
       : writeBlock(marker, remark, inner.lines))
 
-  const conflicts = movedBy(inner, lines.length - inner.lines.length)
+  const conflicts = shiftConflicts(inner, lines.length - inner.lines.length)
   // A line with the item's dash can stand in only for another such line.
   const mixesDashes = conflicts.some(
     ({ sides, merged }) =>

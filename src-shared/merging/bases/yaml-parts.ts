@@ -69,7 +69,7 @@ export function parseYaml(
 
 export const indentOf = (line = ''): number => line.search(/[^ ]|$/)
 
-export function shifted(lines: readonly string[], by: number): readonly string[] {
+export function shiftIndent(lines: readonly string[], by: number): readonly string[] {
   return lines.map((line) =>
     by > 0 && line !== '' ? ' '.repeat(by) + line : line.slice(Math.min(-by, indentOf(line))),
   )

@@ -49,7 +49,7 @@ export function withBothVersions(
   }
   return stretches.reduceRight<MergedText>(
     (result, [from, to]) =>
-      replaced(result, merged, versions, anchors[from] as Anchor, anchors[to] as Anchor),
+      replaceWithBoth(result, merged, versions, anchors[from] as Anchor, anchors[to] as Anchor),
     { text: merged.text, conflicts },
   )
 }
@@ -123,7 +123,7 @@ function losesText(
 }
 
 /** Blocks that begin or end both versions alike stand once. */
-function replaced(
+function replaceWithBoth(
   result: MergedText,
   merged: Outline,
   versions: Three<Outline>,
@@ -142,14 +142,15 @@ function replaced(
   const [one, other] = [there, here].map((blocks) =>
     spanOf(blocks.slice(start, blocks.length - end)),
   ) as [Span, Span]
-  const blank = (lineBreakOf(merged.text)).repeat(2)
-  const joined = (...parts: readonly string[]) => parts.filter((part) => part !== '').join(blank)
+  const blank = lineBreakOf(merged.text).repeat(2)
+  const joinBlocks = (...parts: readonly string[]) =>
+    parts.filter((part) => part !== '').join(blank)
   const before = slice(committed, spanOf(there.slice(0, start)))
-  const both = joined(slice(committed, one), slice(ours, other))
-  const put = joined(before, both, slice(committed, spanOf(there.slice(there.length - end))))
+  const both = joinBlocks(slice(committed, one), slice(ours, other))
+  const put = joinBlocks(before, both, slice(committed, spanOf(there.slice(there.length - end))))
   const old = spanOf(merged.blocks.slice(first.at + 1, last.at))
   const growth = put.length - (old.to - old.from)
-  const to = old.from + joined(before, both).length
+  const to = old.from + joinBlocks(before, both).length
   const conflict = {
     base: spanOf(base),
     committed: one,

@@ -32,7 +32,7 @@ export function withDoublesListed(
 ): readonly MergeConflict[] {
   let conflicts = listed
   const spansIn = (name: keyof MergeConflict) => conflicts.map((conflict) => conflict[name])
-  for (const find of [editedTwice, addedTwice]) {
+  for (const find of [findEditedTwice, findAddedTwice]) {
     const found = find({
       base: outside(base, spansIn('base')),
       committed: outside(committed, spansIn('committed')),
@@ -45,7 +45,7 @@ export function withDoublesListed(
 }
 
 /** New segments that both sides put between the same old ones, and that other changes nearby made look like two additions. */
-function addedTwice({ base, committed, ours, merged }: Segments): readonly MergeConflict[] {
+function findAddedTwice({ base, committed, ours, merged }: Segments): readonly MergeConflict[] {
   const old = new Set(['', ...base.map(unnumberedText)])
   const newOnes = (segments: readonly Segment[]) => {
     const texts = ['', ...segments.map(unnumberedText), '']
@@ -76,7 +76,7 @@ function addedTwice({ base, committed, ours, merged }: Segments): readonly Merge
 }
 
 /** Segments of the base that stand in both sides' versions. They are found by their words. */
-function editedTwice({ base, committed, ours, merged }: Segments): readonly MergeConflict[] {
+function findEditedTwice({ base, committed, ours, merged }: Segments): readonly MergeConflict[] {
   const surplus = surplusOf(merged, [base, committed, ours])
   if (surplus.size === 0) return []
   const known = new Map<string, ReadonlySet<string>>()

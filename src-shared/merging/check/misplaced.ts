@@ -18,12 +18,12 @@ interface Fact {
   readonly parent: string
 }
 
-/** `followed` gives the facts that follow from a side's renames and moves. It is asked only if a fact stands in no version. */
-function misplaced(
+/** `inferFacts` gives the facts that follow from a side's renames and moves. It is asked only if a fact stands in no version. */
+function findMisplaced(
   merged: readonly (Fact & Span)[],
   given: readonly Fact[],
   knownParents: readonly string[],
-  followed: () => readonly Fact[],
+  inferFacts: () => readonly Fact[],
 ): readonly Span[] {
   const parents = new Map<string, Set<string>>()
   const allow = (facts: readonly Fact[]) => {
@@ -35,7 +35,7 @@ function misplaced(
   const isMisplaced = ({ value, parent }: Fact) =>
     known.has(parent) && parents.get(value)?.has(parent) === false
   const suspects = merged.filter(isMisplaced)
-  if (suspects.length > 0) allow(followed())
+  if (suspects.length > 0) allow(inferFacts())
   return suspects.filter(isMisplaced)
 }
 
@@ -59,7 +59,7 @@ function cellsOf({ lines, from, to }: Structure, nameAt?: (column: number) => st
 
 export function misplacedCells(merged: Outline, versions: Three<Outline>): readonly Span[] {
   const factsOf = ({ tables }: Outline) => tables.flatMap((table) => cellsOf(table))
-  const followed = () =>
+  const inferFacts = () =>
     counterpartsOf(
       mapThree(versions, ({ text }) => text),
       mapThree(versions, ({ tables }) => tables),
@@ -81,11 +81,11 @@ export function misplacedCells(merged: Outline, versions: Three<Outline>): reado
   const headers = versions.flatMap(({ tables }) =>
     tables.flatMap(({ lines }) => rowOf(lines[0] ?? '').values),
   )
-  return misplaced(
+  return findMisplaced(
     factsOf(merged),
     [...factsOf(versions[1]), ...factsOf(versions[2])],
     headers,
-    followed,
+    inferFacts,
   )
 }
 
@@ -121,24 +121,24 @@ export function misplacedItems(merged: Outline, versions: Three<Outline>): reado
   const facts = merged.lists.flatMap((list) =>
     itemsOf(treeOf([list])).map((fact) => ({ ...fact, from: list.from, to: list.to })),
   )
-  const followed = () => {
+  const inferFacts = () => {
     const lists = counterpartsOf(
       mapThree(versions, ({ text }) => text),
       mapThree(versions, (each) => each.lists),
     )
     const single = lists.map((each) => mapThree(each, (list) => treeOf([list])))
-    return [trees, ...single].flatMap(followedItems)
+    return [trees, ...single].flatMap(inferItemFacts)
   }
-  return misplaced(
+  return findMisplaced(
     facts,
     [...itemsOf(trees[1]), ...itemsOf(trees[2])],
     trees.flat().map(parentWordsOf),
-    followed,
+    inferFacts,
   )
 }
 
 /** Each item with either side's text, under either side's name of its parent. A parent that was split is known by each part. */
-function followedItems([base, committed, ours]: Three<List>): readonly Fact[] {
+function inferItemFacts([base, committed, ours]: Three<List>): readonly Fact[] {
   const across = acrossSides(
     listReadings(base, committed)[0].pairs,
     listReadings(base, ours)[0].pairs,

@@ -6,7 +6,7 @@ import { firstWhere, pushTo } from '../../base/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import type { MergeConflict } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'
-import { movedIn, uncrossed } from '../structures/order.ts'
+import { findMoved, markUncrossed } from '../structures/order.ts'
 import { otherSide, type Side } from '../three.ts'
 import { outside, type Segments } from './compared.ts'
 
@@ -47,8 +47,8 @@ export function withDisorderListed(
 ): readonly MergeConflict[] {
   const lines = uniqueLines(segments, listed)
   const anchors = mapTexts((name) => lines[name].filter(isAnchor))
-  const movedBy = (side: Side) => [...movedIn(lines.base, lines[side])]
-  const moved = new Set([...movedBy('committed'), ...movedBy('ours')])
+  const findMovedBy = (side: Side) => [...findMoved(lines.base, lines[side])]
+  const moved = new Set([...findMovedBy('committed'), ...findMovedBy('ours')])
   const runs = [...runsOf(lines, 'committed'), ...runsOf(lines, 'ours')]
   const inOtherSection = new Set([
     ...underOtherHeading(lines, 'committed'),
@@ -56,8 +56,8 @@ export function withDisorderListed(
   ])
   const misplaced = [
     ...outOfOrder(anchors.base.filter((line) => !moved.has(line))),
-    ...runs.flatMap((run) => strayed(run, anchors, inOtherSection)),
-    ...swapped(runs, lines, anchors),
+    ...runs.flatMap((run) => findStrayed(run, anchors, inOtherSection)),
+    ...findSwapped(runs, lines, anchors),
   ]
   if (misplaced.length === 0) return listed
   const found = conflictsAround(misplaced, segments, anchors)
@@ -117,7 +117,7 @@ function runsOf(lines: Lines, side: Side): readonly Run[] {
 
 /** Those of `lines` that have changed places in the merged text. */
 function outOfOrder(lines: readonly Line[]): readonly Line[] {
-  const isInPlace = uncrossed(lines.map(({ merged }) => merged))
+  const isInPlace = markUncrossed(lines.map(({ merged }) => merged))
   return lines.filter((_, at) => !isInPlace[at])
 }
 
@@ -141,7 +141,7 @@ function underOtherHeading(lines: Lines, side: Side): readonly Line[] {
 }
 
 /** The lines that lost both neighbors. A reworded line may also stand where the other side moved its original. */
-function strayed(
+function findStrayed(
   { side, lines, replaced }: Run,
   anchors: Lines,
   inOtherSection: ReadonlySet<Line>,
@@ -162,13 +162,13 @@ function strayed(
 }
 
 /** Between two anchors, reworded lines keep the order that their originals have in the base and on the other side. */
-function swapped(runs: readonly Run[], lines: Lines, anchors: Lines): readonly Line[] {
-  const keptInPlace = (side: Side) => {
+function findSwapped(runs: readonly Run[], lines: Lines, anchors: Lines): readonly Line[] {
+  const findKeptInPlace = (side: Side) => {
     const kept = lines[side].filter(({ base }) => base >= 0)
-    const isInPlace = uncrossed(kept.map(({ base }) => base))
+    const isInPlace = markUncrossed(kept.map(({ base }) => base))
     return kept.filter((_, at) => isInPlace[at])
   }
-  const unmoved = new Set([...keptInPlace('committed'), ...keptInPlace('ours')])
+  const unmoved = new Set([...findKeptInPlace('committed'), ...findKeptInPlace('ours')])
   const reworded = runs
     .filter(({ replaced }) => replaced.length > 0 && replaced.every((line) => unmoved.has(line)))
     .sort((a, b) => (a.replaced[0] as Line).base - (b.replaced[0] as Line).base)
@@ -184,7 +184,7 @@ function conflictsAround(
   segments: Segments,
   anchors: Lines,
 ): readonly MergeConflict[] {
-  const isInPlace = textNames.map((name) => uncrossed(anchors.base.map((line) => line[name])))
+  const isInPlace = textNames.map((name) => markUncrossed(anchors.base.map((line) => line[name])))
   const borders = anchors.base.filter((_, at) => isInPlace.every((each) => each[at]))
   const ranges = misplaced.map((line) => {
     const positions = textNames

@@ -4,7 +4,7 @@ import { mergeBase } from '../bases/merge-base.ts'
 import { inBlockStyle } from '../bases/yaml-parts.ts'
 import type { MergedText } from '../merged-text.ts'
 import type { LineConflict, LineRange } from '../structures/merged-lines.ts'
-import { changed, changedOrKept, mapThree, type Three } from '../three.ts'
+import { mapThree, pickChanged, pickChangedOrKept, type Three } from '../three.ts'
 import { isReadableData, linesOfBase } from './readable.ts'
 
 const allLines: LineRange = [0, Number.POSITIVE_INFINITY]
@@ -25,9 +25,9 @@ export function mergeBaseFile([base, committed, ours]: Three<string>): MergedTex
 }
 
 function joinLines(lines: readonly string[], texts: Three<string>): string {
-  const hasMark = changed(mapThree(texts, (text) => text.startsWith('\ufeff')))
-  const isLastOpen = changed(mapThree(texts, (text) => /[^\r\n]$/.test(text)))
-  const lineEnd = changedOrKept(mapThree(texts, (text) => /\r\n?|\n/.exec(text)?.[0])) ?? '\n'
+  const hasMark = pickChanged(mapThree(texts, (text) => text.startsWith('\ufeff')))
+  const isLastOpen = pickChanged(mapThree(texts, (text) => /[^\r\n]$/.test(text)))
+  const lineEnd = pickChangedOrKept(mapThree(texts, (text) => /\r\n?|\n/.exec(text)?.[0])) ?? '\n'
   return (hasMark ? '\ufeff' : '') + (isLastOpen ? lines : [...lines, '']).join(lineEnd)
 }
 

@@ -15,7 +15,7 @@ import { freePlace, overlaps } from '../../canvas/free-place.ts'
 import { boxOf } from '../../canvas/geometry.ts'
 import type { Span } from '../../markdown/span.ts'
 import type { MergeConflict, MergedText } from '../merged-text.ts'
-import { areAllDifferent, changed, mapThree, type Three } from '../three.ts'
+import { areAllDifferent, mapThree, pickChanged, type Three } from '../three.ts'
 import {
   type ItemList,
   isProse,
@@ -64,8 +64,8 @@ export function mergeCanvasFile(texts: Three<string>, mergeProse: MergeProse): M
     return { text: texts[2], conflicts: [] }
   if (isSameValue(ours, base)) return { text: texts[1], conflicts: [] }
   const disputed: string[] = []
-  const canvas = merged(canvases, { mergeProse, disputed })
-  const mark = changed(mapThree(texts, (text) => text.startsWith('\ufeff'))) ? '\ufeff' : ''
+  const canvas = mergeParsed(canvases, { mergeProse, disputed })
+  const mark = pickChanged(mapThree(texts, (text) => text.startsWith('\ufeff'))) ? '\ufeff' : ''
   const text = isSameValue(canvas, theirs) ? texts[1] : mark + writeCanvas(canvas)
   return { text, conflicts: disputed.length === 0 ? [] : locateConflicts(disputed, texts, text) }
 }
@@ -84,7 +84,7 @@ function locateConflicts(
   })
 }
 
-function merged([base, theirs, ours]: Three<Canvas>, merging: Merging): Canvas {
+function mergeParsed([base, theirs, ours]: Three<Canvas>, merging: Merging): Canvas {
   const versionsOf = (list: ItemList): Versions => ({
     list,
     base: byId(base[list]),
@@ -95,7 +95,7 @@ function merged([base, theirs, ours]: Three<Canvas>, merging: Merging): Canvas {
   const edges = versionsOf('edges')
   const editedEdges = [...theirs.edges, ...ours.edges].filter((edge) => isEdited(edges, edge))
   const connected = new Set(editedEdges.flatMap(endsOf))
-  const keptNodes = mergedItems(nodes, merging, ({ id }) => connected.has(id))
+  const keptNodes = mergeItems(nodes, merging, ({ id }) => connected.has(id))
   const kept = byId(keptNodes)
   // An edge that went with its node comes back with it.
   const isBack = (edge: Item): boolean => {
@@ -105,13 +105,13 @@ function merged([base, theirs, ours]: Three<Canvas>, merging: Merging): Canvas {
   }
   return {
     nodes: withNewCardsApart(keptNodes, nodes),
-    edges: mergedItems(edges, merging, isBack),
-    rest: mergedFields([base.rest, theirs.rest, ours.rest], merging.mergeProse).fields,
+    edges: mergeItems(edges, merging, isBack),
+    rest: mergeFields([base.rest, theirs.rest, ours.rest], merging.mergeProse).fields,
   }
 }
 
 /** `isRestored` is asked about an item that one side has deleted, and the other has left alone. */
-function mergedItems(
+function mergeItems(
   versions: Versions,
   { mergeProse, disputed }: Merging,
   isRestored: (item: Item) => boolean,
@@ -124,7 +124,7 @@ function mergedItems(
     const own = ours.get(id)
     if (other && own) {
       if (isSameValue(other, own)) return other
-      const { fields, hasConflict } = mergedFields([base.get(id) ?? {}, other, own], mergeProse)
+      const { fields, hasConflict } = mergeFields([base.get(id) ?? {}, other, own], mergeProse)
       if (hasConflict) disputed.push(itemKeyOf(list, own))
       return { ...fields, id }
     }
@@ -134,7 +134,7 @@ function mergedItems(
   })
 }
 
-function mergedFields(
+function mergeFields(
   versions: Three<Fields>,
   mergeProse: MergeProse,
 ): { readonly fields: Fields; readonly hasConflict: boolean } {
@@ -149,7 +149,7 @@ function mergedFields(
     const [before, other, own] = values
     let value = isOursChanged ? own : other
     if (isProse(key) && areAllDifferent(values)) {
-      const prose = mergedText(values, mergeProse)
+      const prose = mergeCardText(values, mergeProse)
       value = prose.value
       hasConflict ||= prose.hasConflict
     } else if (typeof other === 'string' && other !== before && other !== value) {
@@ -161,7 +161,7 @@ function mergedFields(
 }
 
 /** If the merge drops a word that one side has typed, both versions stay: a canvas that is an attachment has no review. */
-function mergedText(
+function mergeCardText(
   [base, theirs, ours]: Three<unknown>,
   mergeProse: MergeProse,
 ): { readonly value: unknown; readonly hasConflict: boolean } {

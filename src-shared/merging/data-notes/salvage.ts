@@ -1,7 +1,7 @@
 /** Keeps the new words of an unreadable canvas or base in the readable one. */
 
-import { lineBreakOrCrOf } from '../../base/line-break.ts'
 import type { DataKind } from '../../base/data-kind.ts'
+import { lineBreakOrCrOf } from '../../base/line-break.ts'
 import { emptyCanvas, readCanvas, writeCanvas } from '../../canvas/canvas.ts'
 import { freePlace } from '../../canvas/free-place.ts'
 import type { Span } from '../../markdown/span.ts'
@@ -42,10 +42,13 @@ const valueOrProse = new RegExp(
 
 /** The values that a person wrote, and the lines that are no JSON. */
 function passagesOfCanvas(text: string): readonly string[] {
-  return Array.from(text.matchAll(valueOrProse), ([, value = '', line]) => line ?? unescaped(value))
+  return Array.from(
+    text.matchAll(valueOrProse),
+    ([, value = '', line]) => line ?? unescapeJson(value),
+  )
 }
 
-function unescaped(value: string): string {
+function unescapeJson(value: string): string {
   return value
     .replace(/(?<!\\)\\u[\da-fA-F]{0,3}$/, '')
     .replace(/\\(?:u[\da-fA-F]{4}|["\\/bfnrt])/g, (sequence) => JSON.parse(`"${sequence}"`))

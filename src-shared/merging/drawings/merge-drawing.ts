@@ -1,6 +1,7 @@
 /** Merges a drawing: its scene and sections as data, and the Markdown around them as text. */
-import { lineBreakOrCrOf } from '../../base/line-break.ts'
+
 import { isFields, isSameValue } from '../../base/json.ts'
+import { lineBreakOrCrOf } from '../../base/line-break.ts'
 import { fileIdsIn } from '../../drawings/element.ts'
 import { layoutOf } from '../../drawings/layout.ts'
 import type { Section } from '../../drawings/sections.ts'
@@ -8,7 +9,7 @@ import { type Fields, parseDrawing, printData, type StoredDrawing } from '../../
 import type { Span } from '../../markdown/span.ts'
 import type { MergedText } from '../merged-text.ts'
 import { orderOf } from '../structures/order.ts'
-import { areAllDifferent, changed, mapThree, type Three } from '../three.ts'
+import { areAllDifferent, mapThree, pickChanged, type Three } from '../three.ts'
 import { mergeElements } from './merge-elements.ts'
 
 type MergeMarkdown = (texts: Three<string>) => MergedText
@@ -27,28 +28,31 @@ export function mergeDrawing(texts: Three<string>, mergeMarkdown: MergeMarkdown)
   const sources = mapThree(parts, (each) => each.data)
   const { data, damaged } = areAllDifferent(sources)
     ? mergeData(texts, sources, mergeMarkdown)
-    : { data: changed(sources), damaged: '' }
+    : { data: pickChanged(sources), damaged: '' }
   const head = mergeMarkdown(mapThree(parts, (each) => each.head))
   // A side that removed the scene has not thereby removed the end of its comment.
   const tail = mergeMarkdown(
     mapThree(parts, (each) => (data !== '' && each.data === '' ? parts[0].tail : each.tail)),
   )
   const lineEnd = lineBreakOrCrOf(texts[2])
-  const joined = (one: string, other: string) =>
+  const joinLines = (one: string, other: string) =>
     /[^\r\n]$/.test(one) && /^[^\r\n]/.test(other) ? one + lineEnd + other : one + other
-  const text = joined(joined(head.text, data), tail.text)
-  const shifted = ({ from, to }: Span, by: number): Span => ({ from: from + by, to: to + by })
+  const text = joinLines(joinLines(head.text, data), tail.text)
+  const shiftSpan = ({ from, to }: Span, by: number): Span => ({ from: from + by, to: to + by })
   const inTail = tail.conflicts.map((each) => ({
-    base: shifted(each.base, parts[0].tailAt),
-    committed: shifted(each.committed, parts[1].tailAt),
-    ours: shifted(each.ours, parts[2].tailAt),
-    merged: shifted(each.merged, text.length - tail.text.length),
+    base: shiftSpan(each.base, parts[0].tailAt),
+    committed: shiftSpan(each.committed, parts[1].tailAt),
+    ours: shiftSpan(each.ours, parts[2].tailAt),
+    merged: shiftSpan(each.merged, text.length - tail.text.length),
   }))
-  return { text: joined(text, quoted(damaged, lineEnd)), conflicts: [...head.conflicts, ...inTail] }
+  return {
+    text: joinLines(text, toBlockQuote(damaged, lineEnd)),
+    conflicts: [...head.conflicts, ...inTail],
+  }
 }
 
 /** In a quote, its headings and fences are not taken for the drawing's own. */
-function quoted(source: string, lineEnd: string): string {
+function toBlockQuote(source: string, lineEnd: string): string {
   if (source === '') return ''
   return source.split(/\r\n?|\n/).reduce((all, line) => `${all}> ${line}${lineEnd}`, '')
 }
@@ -107,7 +111,7 @@ function mergeStored(all: Three<StoredDrawing>, mergeMarkdown: MergeMarkdown): S
     ),
     sections: { texts: section('texts'), links: section('links'), files: section('files') },
     listed: orderOf(mapThree(all, ({ listed }) => [...new Set(listed)])),
-    opening: changed(mapThree(all, ({ opening }) => opening)),
+    opening: pickChanged(mapThree(all, ({ opening }) => opening)),
   }
 }
 

@@ -12,7 +12,7 @@ import {
   withTypedText,
 } from '../../drawings/element.ts'
 import { orderOf } from '../structures/order.ts'
-import { areAllDifferent, changed, mapThree, type Three } from '../three.ts'
+import { areAllDifferent, mapThree, pickChanged, type Three } from '../three.ts'
 
 type Versions = Three<DrawingElement | undefined>
 
@@ -46,7 +46,8 @@ function mergeElement([base, committed, ours]: Versions): readonly DrawingElemen
   if (isSameValue(ours, base)) return only(committed)
   const edited = [committed, ours].filter(isLive).filter((side) => isEdited(base, side))
   const [winner, loser] = edited.sort(byPrecedence)
-  if (winner !== undefined) return loser === undefined ? [winner] : combined(base, winner, loser)
+  if (winner !== undefined)
+    return loser === undefined ? [winner] : combineVersions(base, winner, loser)
   if (!isLive(committed) || !isLive(ours)) return only(isLive(committed) ? ours : committed)
   return [committed, ours].sort(byPrecedence).slice(0, 1)
 }
@@ -62,22 +63,22 @@ function isEdited(base: DrawingElement | undefined, side: DrawingElement): boole
 }
 
 /** The winner, with the text, link and attached elements that only the loser changed. */
-function combined(
+function combineVersions(
   base: DrawingElement | undefined,
   winner: DrawingElement,
   loser: DrawingElement,
 ): readonly DrawingElement[] {
   const versions = [base ?? { id: winner.id, type: winner.type }, loser, winner] as const
   const texts = mapThree(versions, typedTextOf)
-  let result = withTypedText(winner, changed(texts))
-  const link = changed(mapThree(versions, (each) => stringIn(each, 'link')))
+  let result = withTypedText(winner, pickChanged(texts))
+  const link = pickChanged(mapThree(versions, (each) => stringIn(each, 'link')))
   if (link !== stringIn(winner, 'link')) result = { ...result, link: link || null }
-  const [old, lost, kept] = mapThree(versions, boundTo)
+  const [old, lost, kept] = mapThree(versions, boundElementsOf)
   const attached = lost.filter((one) => ![...old, ...kept].some((each) => isSameValue(each, one)))
   if (attached.length > 0) result = { ...result, boundElements: [...kept, ...attached] }
   return areAllDifferent(texts) && texts[1] !== '' ? [result, copyBelow(result, loser)] : [result]
 }
 
-function boundTo({ boundElements }: DrawingElement): readonly unknown[] {
+function boundElementsOf({ boundElements }: DrawingElement): readonly unknown[] {
   return Array.isArray(boundElements) ? boundElements : []
 }

@@ -2,7 +2,7 @@
 import { pushTo } from '../../base/collections.ts'
 import type { Hunk } from '../align.ts'
 import type { Pair } from '../matching.ts'
-import { uncrossed } from '../structures/order.ts'
+import { markUncrossed } from '../structures/order.ts'
 
 export interface LineChange extends Hunk {
   readonly hasMoves: boolean
@@ -49,7 +49,7 @@ export function lineChanges(base: Lines, side: Lines): readonly LineChange[] {
 /** The parts of `range` that differ, between the paired lines that stayed in place. */
 function divide(base: Lines, side: Lines, range: Hunk, pass: Pass): readonly LineChange[] {
   const pairs = pairEqualKeys(base, side, range, pass)
-  const isInPlace = uncrossed(pairs.map(([, otherAt]) => otherAt))
+  const isInPlace = markUncrossed(pairs.map(([, otherAt]) => otherAt))
   const gaps: LineChange[] = []
   let start = { from: range.from, otherFrom: range.otherFrom, hasMoves: false }
   const endGap = (to: number, otherTo: number) => {

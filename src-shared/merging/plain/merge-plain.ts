@@ -2,7 +2,7 @@
 import { firstWhere } from '../../base/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import { lineStart, type Outline } from '../outline.ts'
-import { replaced } from '../replacements.ts'
+import { applyReplacements } from '../replacements.ts'
 import { mapThree, type Side, type Three } from '../three.ts'
 import { itemComparisonKey } from '../tokens.ts'
 import { type Lines, lineChanges, splitLines } from './line-changes.ts'
@@ -36,7 +36,7 @@ export function mergePlain(versions: Three<Outline>): string | null {
   if (byList.some((group) => addSameLine(group, Infinity))) return null
   // Outside a list, additions that begin differently stay whole, whatever lines they share.
   if (neighboring(old.text, edits).some((group) => addSameLine(group, 1))) return null
-  return replaced(old.text, edits).text
+  return applyReplacements(old.text, edits).text
 }
 
 function editsOf(base: Lines, changed: Lines, side: Side): readonly Edit[] {
@@ -103,9 +103,9 @@ function haveBothSides(edits: readonly Edit[]): boolean {
 /** Whether the other side also adds one of the first `count` lines of an edit. */
 function addSameLine(edits: readonly Edit[], count: number): boolean {
   if (!haveBothSides(edits)) return false
-  const addedBy = (side: Side) =>
+  const additionsOf = (side: Side) =>
     new Set(edits.flatMap((edit) => (edit.side === side ? edit.added.map(itemComparisonKey) : [])))
-  const byOther = { committed: addedBy('ours'), ours: addedBy('committed') }
+  const byOther = { committed: additionsOf('ours'), ours: additionsOf('committed') }
   return edits.some(({ side, added }) =>
     added.slice(0, count).some((line) => byOther[side].has(itemComparisonKey(line))),
   )

@@ -2,7 +2,7 @@
 import { applyEdits } from '../../markdown/edits.ts'
 import { fieldsIn, without } from '../../tasks/fields.ts'
 import { withReminder } from '../../tasks/writing.ts'
-import { changed, mapThree, type Three } from '../three.ts'
+import { mapThree, pickChanged, type Three } from '../three.ts'
 
 /** The next occurrence has these with other dates. Their times are wording. */
 const datedNames = ['due', 'scheduled', 'start', 'alarm'] as const
@@ -29,10 +29,10 @@ export function haveOneState(one: string, other: string): boolean {
 }
 
 /** Part by part. Where both changed one, the last text wins. */
-export function mergedState(texts: Three<string>): LineState {
+export function mergeLineState(texts: Three<string>): LineState {
   const states = mapThree(texts, stateOf)
   const state: LineState = {}
-  for (const name of names) state[name] = changed(mapThree(states, (each) => each[name]))
+  for (const name of names) state[name] = pickChanged(mapThree(states, (each) => each[name]))
   return state
 }
 

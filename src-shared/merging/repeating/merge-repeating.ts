@@ -1,10 +1,11 @@
 /** The rule for repeating tasks [M6]: their merged lines are written into all three texts, so the merge by lines sees no check. */
-import { lineBreakOf } from '../../base/line-break.ts'
+
 import { pushTo } from '../../base/collections.ts'
+import { lineBreakOf } from '../../base/line-break.ts'
 import { mayRepeat } from '../../tasks/fields.ts'
 import { diffLines } from '../diff.ts'
 import type { MergedText } from '../merged-text.ts'
-import { inOriginals, type Replacement, replaced } from '../replacements.ts'
+import { applyReplacements, inOriginals, type Replacement } from '../replacements.ts'
 import { mapThree, type Three } from '../three.ts'
 import { doubledTasks } from './doubled-tasks.ts'
 import { haveOneState, stateOf, withState } from './line-state.ts'
@@ -32,7 +33,7 @@ export function withSettledTasks(texts: Three<string>): Three<string> {
 
 function settle(texts: Three<string>) {
   const base = occurrencesIn(texts[0])
-  if (base.length === 0) return mapThree(texts, (text) => replaced(text, []))
+  if (base.length === 0) return mapThree(texts, (text) => applyReplacements(text, []))
   const read = (text: string) => successorsOf(base, occurrencesIn(text), diffLines(texts[0], text))
   const committed = read(texts[1])
   const ours = read(texts[2])
@@ -43,7 +44,7 @@ function settle(texts: Three<string>) {
     const breakAt = (at: number) => /^\r?\n/.exec(text.slice(at, at + 2))?.[0] ?? lineBreak
     const written = tasks.flatMap((slots) => replacementsFor(slots, side, breakAt))
     const copies = copiesAmong(added[side], tasks.flat(), side)
-    return replaced(text, [...written, ...copies.map((line) => removalOf(line, text))])
+    return applyReplacements(text, [...written, ...copies.map((line) => removalOf(line, text))])
   })
 }
 

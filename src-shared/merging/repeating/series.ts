@@ -1,8 +1,8 @@
 /** Decides which lines one repeating task has after a merge, and what each says. */
 import { pushTo } from '../../base/collections.ts'
 import { compareCodeUnits } from '../../base/compare.ts'
-import { areAllDifferent, changed, mapThree, type Three } from '../three.ts'
-import { mergedState, stateOf, withState } from './line-state.ts'
+import { areAllDifferent, mapThree, pickChanged, type Three } from '../three.ts'
+import { mergeLineState, stateOf, withState } from './line-state.ts'
 import type { Occurrence } from './occurrences.ts'
 
 /** One line of the result. */
@@ -106,12 +106,12 @@ function textsOf(
 ): Three<string> {
   const [old] = wordings
   const rival = rivals.find((line) => line !== model && line?.day === model.day) ?? old
-  const state = mergedState([old.text, rival.text, model.text])
+  const state = mergeLineState([old.text, rival.text, model.text])
   const usual = withState(model.text, stateOf(model.text))
   const texts = mapThree(wordings, ({ text }) => {
     const written = withState(text, state)
     // The model's fields keep their order.
     return written === usual ? model.text : written
   })
-  return areAllDifferent(texts) ? texts : mapThree(texts, () => changed(texts))
+  return areAllDifferent(texts) ? texts : mapThree(texts, () => pickChanged(texts))
 }

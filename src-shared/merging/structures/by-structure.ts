@@ -7,8 +7,8 @@ import type { Span } from '../../markdown/span.ts'
 import { fenceLengthMax, mergeBase } from '../bases/merge-base.ts'
 import type { MergeConflict, MergedText } from '../merged-text.ts'
 import { type Outline, prefixAt, type Structure } from '../outline.ts'
-import { inOriginals, type Replacement, replaced } from '../replacements.ts'
-import { changed, mapThree, type Three } from '../three.ts'
+import { applyReplacements, inOriginals, type Replacement } from '../replacements.ts'
+import { mapThree, pickChanged, type Three } from '../three.ts'
 import { counterpartsOf, crossingsIn } from './counterparts.ts'
 import { nameOf } from './list-readings.ts'
 import { isWrittenAs, type List, listOf } from './list-text.ts'
@@ -115,7 +115,9 @@ function nameFor(kind: string, at: number): string {
 
 function oneSided(versions: Three<Structure>): MergedLines | null {
   const contents = mapThree(versions, ({ lines }) => lines.join('\n'))
-  return new Set(contents).size < 3 ? { lines: changed(contents).split('\n'), conflicts: [] } : null
+  return new Set(contents).size < 3
+    ? { lines: pickChanged(contents).split('\n'), conflicts: [] }
+    : null
 }
 
 function withPlaceholders(
@@ -125,16 +127,16 @@ function withPlaceholders(
 ): MergedText {
   if (all.length === 0) return mergeRest(texts)
   const short = mapThree(texts, (text, side) =>
-    replaced(
+    applyReplacements(
       text,
       all.map(({ versions, placeholder }) => ({ ...versions[side], text: placeholder })),
     ),
   )
   const rest = mergeRest(mapThree(short, ({ text }) => text))
-  const lineEnd = changed(mapThree(texts, lineBreakOf))
+  const lineEnd = pickChanged(mapThree(texts, lineBreakOf))
   const placed = all.map((each) => replacementIn(rest.text, each, lineEnd))
   if (!placed.every((each) => each !== null)) return mergeRest(texts)
-  const whole = replaced(rest.text, placed)
+  const whole = applyReplacements(rest.text, placed)
   const outer = rest.conflicts.map((each) => ({
     ...inOriginals(each, short),
     merged: whole.forwards(each.merged),

@@ -22,8 +22,8 @@ export function counterpartsOf(
       return { structure, content: structure.lines.join('\n'), label }
     }),
   )
-  const there = paired(base, committed)
-  const here = paired(base, ours)
+  const there = pairStructures(base, committed)
+  const here = pairStructures(base, ours)
   return base.flatMap((old, at) => {
     const one = committed[there.get(at) ?? -1]
     const other = ours[here.get(at) ?? -1]
@@ -42,7 +42,10 @@ function labelOf(text: string, from: number): string {
 const isTable = ({ structure }: Known) => structure.items.length === 0
 
 /** Pairs only those that are more like each other than like any third. */
-function paired(olds: readonly Known[], news: readonly Known[]): ReadonlyMap<number, number> {
+function pairStructures(
+  olds: readonly Known[],
+  news: readonly Known[],
+): ReadonlyMap<number, number> {
   const keysOf = (all: readonly Known[]) => all.map(({ label, content }) => `${label}\n${content}`)
   const pairs = uniquePairs(keysOf(olds), keysOf(news), () => 1)
   const left = (all: readonly Known[], known: ReadonlySet<number>) =>

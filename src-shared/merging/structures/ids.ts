@@ -3,7 +3,7 @@
  * be the same on both sides.
  */
 import type { Three } from '../three.ts'
-import { movedIn } from './order.ts'
+import { findMoved } from './order.ts'
 import type { Pairs } from './pairing.ts'
 
 export type Id = number | string
@@ -26,10 +26,10 @@ export function idsOf(
 }
 
 /** The parts that a side deleted where it added others. Each may be the same part, rewritten. */
-export function replacedIn(base: readonly Id[], side: readonly Id[]): ReadonlySet<Id> {
+export function findReplaced(base: readonly Id[], side: readonly Id[]): ReadonlySet<Id> {
   const isOld = new Set(base)
   const isLeft = new Set(side)
-  const moved = movedIn(base, side)
+  const moved = findMoved(base, side)
   const withGaps = (ids: readonly Id[]) => {
     let gap: Id = -1
     return ids.map((id) => {
@@ -53,5 +53,5 @@ export function isReplacementSplit([base, committed, ours]: Three<readonly Id[]>
       return at > last + 1 && replaced.has(side[last] as Id) && replaced.has(side[at] as Id)
     })
   }
-  return splits(committed, replacedIn(base, ours)) || splits(ours, replacedIn(base, committed))
+  return splits(committed, findReplaced(base, ours)) || splits(ours, findReplaced(base, committed))
 }

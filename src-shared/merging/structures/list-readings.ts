@@ -34,7 +34,7 @@ interface Known {
   readonly key: string
 }
 
-function knownOf(list: List): readonly Known[] {
+function describeItems(list: List): readonly Known[] {
   const keyOf = ({ text, items }: Item): string => `${text}(${items.map(keyOf).join()})`
   return list.map((item) => {
     const below = item.items.flatMap((each) => [nameOf(each), `\n${each.text}`])
@@ -44,11 +44,11 @@ function knownOf(list: List): readonly Known[] {
 }
 
 export function listReadings(base: List, side: List): readonly [ListReading, ...ListReading[]] {
-  const olds = knownOf(base)
-  const news = knownOf(side)
+  const olds = describeItems(base)
+  const news = describeItems(side)
   const counts = [olds, news].map((all) => countsOf(all.map(({ name }) => name)))
   const read = (banned: ReadonlySet<string>): ListReading => {
-    const pairs = paired(olds, news, banned)
+    const pairs = pairItems(olds, news, banned)
     const cost = costOf(base, side, pairs)
     const doubts = [...pairs].flatMap(([old, now]) => {
       const one = olds[old] as Known
@@ -97,7 +97,7 @@ function scoreOf(one: Known, other: Known, isMoved: boolean): number {
   return isKnown ? name + below + (boxOf(one.item) === boxOf(other.item) ? 0.25 : 0) : 0
 }
 
-function paired(
+function pairItems(
   olds: readonly Known[],
   news: readonly Known[],
   banned: ReadonlySet<string>,
@@ -132,9 +132,9 @@ function paired(
   const left = [...olds.keys()].filter((at) => !pairs.has(at))
   const fresh = [...news.keys()].filter((at) => !taken.has(at))
   // Parents come first, so that their sub-items are looked for under them.
-  const moved = (old: number, now: number) =>
+  const scoreMove = (old: number, now: number) =>
     score(old, now, true) * (olds[old]?.below.length && news[now]?.below.length ? 4 : 1)
-  for (const [old, now] of bestFirst(left, fresh, moved)) add(old, now)
+  for (const [old, now] of bestFirst(left, fresh, scoreMove)) add(old, now)
   return pairs
 }
 

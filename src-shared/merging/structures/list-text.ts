@@ -99,12 +99,12 @@ export function listOf(lines: readonly string[], starts: readonly ItemStart[]): 
 
 /** Whether writing the list gives these lines again. Only then may it be merged as a tree. */
 export function isWrittenAs([root]: List, lines: readonly string[]): boolean {
-  return written(root).lines.join('\n') === lines.join('\n')
+  return writeList(root).lines.join('\n') === lines.join('\n')
 }
 
 const plain: Style = { indent: '', marker: '- ', start: null, step: 1 }
 
-export function written(root: WrittenItem) {
+export function writeList(root: WrittenItem) {
   const lines: string[] = []
   const ranges = new Map<WrittenItem, LineRange>()
   const write = ({ style = plain, items }: WrittenItem, above: string, width: number) => {

@@ -1,11 +1,11 @@
 /** Merges three versions of a list as trees: each item's words, its parent, and its place among its siblings. */
 import { mergeWords } from '../merge-words.ts'
-import { areAllDifferent, changed, changedOrKept, mapThree, type Three } from '../three.ts'
-import { type Id, idsOf, isReplacementSplit, replacedIn } from './ids.ts'
+import { areAllDifferent, mapThree, pickChanged, pickChangedOrKept, type Three } from '../three.ts'
+import { findReplaced, type Id, idsOf, isReplacementSplit } from './ids.ts'
 import { boxOf, type ListReading, listReadings, nameOf } from './list-readings.ts'
-import { type Item, type List, type Style, type WrittenItem, written } from './list-text.ts'
+import { type Item, type List, type Style, type WrittenItem, writeList } from './list-text.ts'
 import type { LineConflict, LineRange, MergedLines } from './merged-lines.ts'
-import { movedIn, orderOf } from './order.ts'
+import { findMoved, orderOf } from './order.ts'
 import { byReadings, likeness, wordsOf } from './pairing.ts'
 
 interface TreeItem extends Item {
@@ -20,7 +20,7 @@ type Versions = Three<Version>
 export function mergeList([base, committed, ours]: Three<List>): MergedLines | null {
   const old = versionOf(base, { pairs: new Map(base.map((_, at) => [at, at])) })
   return byReadings(listReadings(base, committed), listReadings(base, ours), (one, other) =>
-    merged([old, versionOf(committed, one), versionOf(ours, other)]),
+    mergeVersions([old, versionOf(committed, one), versionOf(ours, other)]),
   )
 }
 
@@ -53,11 +53,11 @@ const itemsOf = (versions: Versions, id: Id) => mapThree(versions, (each) => eac
 /** If both sides moved the item, the committed move wins. */
 function parentOf(versions: Versions, id: Id): Id | undefined {
   const [base, committed, ours] = mapThree(itemsOf(versions, id), (each) => each?.parentId)
-  return changedOrKept([base, ours, committed])
+  return pickChangedOrKept([base, ours, committed])
 }
 
 /** An edit wins over a deletion and restores the item's parents. A move to another parent is an edit. Null: a cycle. */
-function keptOf(versions: Versions): ReadonlySet<Id> | null {
+function selectKept(versions: Versions): ReadonlySet<Id> | null {
   const kept = new Set<Id>([0])
   const wordsIn = ({ text }: TreeItem) => text.replace(/\s+/g, ' ').trim()
   for (const id of new Set([...versions[1].keys(), ...versions[2].keys()])) {
@@ -76,22 +76,22 @@ function keptOf(versions: Versions): ReadonlySet<Id> | null {
   return kept
 }
 
-function merged(versions: Versions): MergedLines | null {
-  const kept = keptOf(versions)
+function mergeVersions(versions: Versions): MergedLines | null {
+  const kept = selectKept(versions)
   if (kept === null) return null
   const disputed: { sides: Three<LineRange>; items: readonly WrittenItem[] }[] = []
   let isAmbiguous = false
   const build = (id: Id, gap: number, box: string): readonly WrittenItem[] => {
     const each = itemsOf(versions, id)
-    const { texts, isConflict } = mergedText(each)
+    const { texts, isConflict } = mergeItemText(each)
     const sides = mapThree(each, (item) => item?.lines ?? ([0, 0] as const))
     const items: WrittenItem[] = []
-    const style = mergedStyle(each)
+    const style = mergeStyle(each)
     // The sub-items stand under the second of two versions.
     const made = texts.map((text, at) => ({
       text: boxOf({ text }) === '' ? box + text : text,
       gap: at === 0 ? gap : 0,
-      isBare: changedOrKept(mapThree(each, (item) => item?.isBare)) === true,
+      isBare: pickChangedOrKept(mapThree(each, (item) => item?.isBare)) === true,
       style,
       items: at === texts.length - 1 ? items : [],
     }))
@@ -106,7 +106,7 @@ function merged(versions: Versions): MergedLines | null {
     }
     return made
   }
-  const { lines, ranges } = written(build(0, 0, '')[0] as WrittenItem)
+  const { lines, ranges } = writeList(build(0, 0, '')[0] as WrittenItem)
   const conflicts = disputed.map(({ sides, items }): LineConflict => {
     const [first, last] = [items[0], items.at(-1)].map((item) => ranges.get(item as WrittenItem))
     return { sides, merged: [first?.[0] ?? 0, last?.[1] ?? 0] }
@@ -124,8 +124,8 @@ function mayBeRewritten(
   const isGone = (id: Id, side: 1 | 2) => !versions[side].has(id)
   if (!base.some((id) => isGone(id, 1) || isGone(id, 2))) return false
   if (isReplacementSplit(ids)) return true
-  const replaced = [replacedIn(base, committed), replacedIn(base, ours)] as const
-  const moved = new Set([...movedIn(base, committed), ...movedIn(base, ours)])
+  const replaced = [findReplaced(base, committed), findReplaced(base, ours)] as const
+  const moved = new Set([...findMoved(base, committed), ...findMoved(base, ours)])
   const isReplaced = (id: Id, side: 1 | 2) =>
     isGone(id, side) && replaced[side - 1]?.has(id) === true
   const isReworded = (id: Id, side: 1 | 2) => {
@@ -146,7 +146,7 @@ function mayBeRewritten(
 }
 
 /** One text, or both versions. */
-function mergedText(items: Three<TreeItem | undefined>): {
+function mergeItemText(items: Three<TreeItem | undefined>): {
   texts: readonly string[]
   isConflict: boolean
 } {
@@ -157,16 +157,16 @@ function mergedText(items: Three<TreeItem | undefined>): {
   // An item that both added is ticked if either ticked it.
   if (base === undefined) return one(/[^[\]\s]/.test(boxOf(ours)) ? ours.text : committed.text)
   const texts = [base.text, committed.text, ours.text] as const
-  if (!areAllDifferent(texts)) return one(changed(texts))
+  if (!areAllDifferent(texts)) return one(pickChanged(texts))
   const text = mergeWords(...texts)
   if (text === null) return { texts: [committed.text, ours.text], isConflict: true }
   return one(text, text !== committed.text && text !== ours.text)
 }
 
-function mergedStyle(items: Three<TreeItem | undefined>): Style | undefined {
+function mergeStyle(items: Three<TreeItem | undefined>): Style | undefined {
   const styles = mapThree(items, (item) => item?.style)
   const field = <Key extends keyof Style>(key: Key) =>
-    changedOrKept(mapThree(styles, (style) => style && JSON.stringify(style[key])))
+    pickChangedOrKept(mapThree(styles, (style) => style && JSON.stringify(style[key])))
   const newest = styles.findLast((style) => JSON.stringify(style?.marker) === field('marker'))
   if (newest === undefined) return undefined
   // A single item does not show how the numbers go on.
@@ -175,10 +175,10 @@ function mergedStyle(items: Three<TreeItem | undefined>): Style | undefined {
   )
   const starts = mapThree(styles, (style) => style?.start ?? undefined)
   return {
-    indent: changedOrKept(mapThree(styles, (style) => style?.indent)) ?? '',
+    indent: pickChangedOrKept(mapThree(styles, (style) => style?.indent)) ?? '',
     marker: newest.marker,
-    start: newest.start === null ? null : (changedOrKept(starts) ?? newest.start),
-    step: changedOrKept(steps) ?? 1,
+    start: newest.start === null ? null : (pickChangedOrKept(starts) ?? newest.start),
+    step: pickChangedOrKept(steps) ?? 1,
   }
 }
 
@@ -196,7 +196,7 @@ function boxForNew([base, ...sides]: Three<TreeItem | undefined>): string {
 /** The blank lines before an item. Those before a first sub-item belong to the parent. */
 function gapOf(versions: Versions, parent: Id, id: Id, isFirst: boolean): number {
   const gapsAt = (position: (ids: readonly Id[]) => number) =>
-    changedOrKept(
+    pickChangedOrKept(
       mapThree(versions, (version) => {
         const siblings = version.get(parent)
         return siblings?.items[position(siblings.itemIds)]?.gap

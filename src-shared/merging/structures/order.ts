@@ -17,7 +17,7 @@ export function ascending(numbers: readonly number[]): ReadonlySet<number> {
 }
 
 /** For each of the distinct numbers, whether all before it are smaller and all after it are greater. */
-export function uncrossed(numbers: readonly number[]): readonly boolean[] {
+export function markUncrossed(numbers: readonly number[]): readonly boolean[] {
   const sorted = numbers.toSorted((a, b) => a - b)
   let greatest = -Infinity
   return numbers.map((number, at) => {
@@ -27,7 +27,7 @@ export function uncrossed(numbers: readonly number[]): readonly boolean[] {
 }
 
 /** The fewest ids whose moves explain the side's order. */
-export function movedIn<Id>(base: readonly Id[], side: readonly Id[]): ReadonlySet<Id> {
+export function findMoved<Id>(base: readonly Id[], side: readonly Id[]): ReadonlySet<Id> {
   const positions = new Map(base.map((id, at) => [id, at]))
   const old = side.flatMap((id) => positions.get(id) ?? [])
   const staying = ascending(old)
@@ -52,8 +52,8 @@ function withDeleted<Id>(base: readonly Id[], side: readonly Id[], moved: Readon
 
 /** The ids of all versions, each once. Both sides' moves apply; at one place, and for one id, the committed side comes first. */
 export function orderOf<Id>([base, committed, ours]: Three<readonly Id[]>): readonly Id[] {
-  const movedThere = movedIn(base, committed)
-  const movedHere = movedIn(base, ours)
+  const movedThere = findMoved(base, committed)
+  const movedHere = findMoved(base, ours)
   const stays = (id: Id) => movedThere.has(id) || !movedHere.has(id)
   const fixed = withDeleted(base, committed, movedThere).filter(stays)
   const isFixed = new Set(fixed)

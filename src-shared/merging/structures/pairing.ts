@@ -19,7 +19,7 @@ export function pairsOf(keys: readonly string[], others: readonly string[], scor
   const pairs = uniquePairs(keys, others, score)
   const anchors = ascending([...pairs.values()])
   const taken = new Set(pairs.values())
-  const unpaired = (from: number, to: number, known: { has(at: number): boolean }) =>
+  const listUnpaired = (from: number, to: number, known: { has(at: number): boolean }) =>
     Array.from({ length: to - from }, (_, at) => from + at).filter((at) => !known.has(at))
   const add = (old: number, now: number) => {
     if (pairs.has(old) || taken.has(now)) return
@@ -32,16 +32,16 @@ export function pairsOf(keys: readonly string[], others: readonly string[], scor
   let otherFrom = 0
   const ends = [...pairs].filter(([, now]) => anchors.has(now))
   for (const [to, otherTo] of [...ends, [keys.length, others.length] as const]) {
-    const olds = unpaired(from, to, pairs)
-    const news = unpaired(otherFrom, otherTo, taken)
+    const olds = listUnpaired(from, to, pairs)
+    const news = listUnpaired(otherFrom, otherTo, taken)
     while (isSame(olds[0], news[0])) add(olds.shift() as number, news.shift() as number)
     while (isSame(olds.at(-1), news.at(-1))) add(olds.pop() as number, news.pop() as number)
-    for (const [old, now] of aligned(olds, news, score)) add(old, now)
+    for (const [old, now] of alignByScore(olds, news, score)) add(old, now)
     from = to + 1
     otherFrom = otherTo + 1
   }
-  const olds = unpaired(0, keys.length, pairs)
-  const news = unpaired(0, others.length, taken)
+  const olds = listUnpaired(0, keys.length, pairs)
+  const news = listUnpaired(0, others.length, taken)
   for (const [old, now] of bestFirst(olds, news, score)) add(old, now)
   return pairs
 }
@@ -65,7 +65,11 @@ export function uniquePairs(
 type Pair = readonly [old: number, now: number]
 
 /** The pairs in order with the highest sum of scores. Too many parts are compared by position only. */
-function aligned(olds: readonly number[], news: readonly number[], score: Score): readonly Pair[] {
+function alignByScore(
+  olds: readonly number[],
+  news: readonly number[],
+  score: Score,
+): readonly Pair[] {
   if (olds.length * news.length > cellsMax) {
     const pairs = olds.slice(0, news.length).map((old, at): Pair => [old, news[at] as number])
     return pairs.filter((pair) => score(...pair) > 0)
@@ -126,16 +130,16 @@ export function readingsOf<R extends Reading>(
   read: (banned: ReadonlySet<string>) => R,
 ): readonly [R, ...R[]] {
   let found: [R, ...R[]] = [read(new Set())]
-  const untried = (reading: R, banned: readonly string[]) =>
+  const listNextBans = (reading: R, banned: readonly string[]) =>
     reading.doubts.map((doubt) => [...banned, doubt])
-  let queue = untried(found[0], [])
+  let queue = listNextBans(found[0], [])
   for (let effort = size ** 1.5; effort < effortMax; effort += size ** 1.5) {
     const banned = queue.shift()
     if (banned === undefined) break
     const reading = read(new Set(banned))
     if (reading.cost < found[0].cost) {
       found = [reading]
-      queue = untried(reading, banned)
+      queue = listNextBans(reading, banned)
     } else if (reading.cost === found[0].cost && found.length < readingsMax) found.push(reading)
   }
   return found

@@ -57,7 +57,7 @@ export function tableReadings(
   }
   const size = base.rows.length + side.rows.length + base.head.cells.length
   return readingsOf(size, (banned) => {
-    const columns = pairedColumns(base, side, banned, alike)
+    const columns = pairColumns(base, side, banned, alike)
     const cellsOf = ({ rows }: Table, positions: readonly number[]) =>
       rows.map(({ values }) => positions.map((at) => values[at] ?? ''))
     const order = [...columns].sort(([one], [other]) => one - other)
@@ -69,7 +69,7 @@ export function tableReadings(
       side,
       order.map(([, now]) => now),
     )
-    const rows = pairedRows(olds, news, banned, alike)
+    const rows = pairRows(olds, news, banned, alike)
     const isRenamed = ([old, now]: readonly [number, number]) =>
       base.head.values[old] !== side.head.values[now]
     const renamed = order.filter(isRenamed)
@@ -120,7 +120,7 @@ function isAgainstHeaders({ head }: Table, side: Table, old: number, now: number
 }
 
 /** A column is known by its cells and its header. An equal header counts for more than one cell. */
-function pairedColumns(base: Table, side: Table, banned: ReadonlySet<string>, alike: Alike): Pairs {
+function pairColumns(base: Table, side: Table, banned: ReadonlySet<string>, alike: Alike): Pairs {
   const columnsOf = ({ head, rows }: Table) =>
     head.values.map((name, at) => ({
       name,
@@ -164,13 +164,13 @@ function namesOf(olds: Cells, news: Cells): readonly (readonly (string | undefin
 }
 
 /** A row is known by half of its cells, or by its first. */
-function pairedRows(olds: Cells, news: Cells, banned: ReadonlySet<string>, alike: Alike) {
+function pairRows(olds: Cells, news: Cells, banned: ReadonlySet<string>, alike: Alike) {
   const keys = olds.map((row) => row.join('|'))
   const otherKeys = news.map((row) => row.join('|'))
   const names = namesOf(olds, news)
-  const named = (all: readonly string[], side: 0 | 1) =>
+  const applyNames = (all: readonly string[], side: 0 | 1) =>
     all.map((key, at) => names[side]?.[at] ?? key)
-  const pairs = pairsOf(named(keys, 0), named(otherKeys, 1), (old, now) => {
+  const pairs = pairsOf(applyNames(keys, 0), applyNames(otherKeys, 1), (old, now) => {
     if (banned.size > 0 && banned.has(`row ${old} ${now}`)) return 0
     if (olds[old]?.length === 0) return 0
     if (keys[old] === otherKeys[now]) return 1.25

@@ -1,9 +1,9 @@
 /** Merges three versions of a table by columns, rows and cells. */
 import { mergeWords } from '../merge-words.ts'
-import { areAllDifferent, changed, changedOrKept, mapThree, type Three } from '../three.ts'
-import { type Id, idsOf, isReplacementSplit, replacedIn } from './ids.ts'
+import { areAllDifferent, mapThree, pickChanged, pickChangedOrKept, type Three } from '../three.ts'
+import { findReplaced, type Id, idsOf, isReplacementSplit } from './ids.ts'
 import type { LineConflict, MergedLines } from './merged-lines.ts'
-import { movedIn, orderOf } from './order.ts'
+import { findMoved, orderOf } from './order.ts'
 import { byReadings } from './pairing.ts'
 import {
   type Row,
@@ -30,7 +30,7 @@ export function mergeTable(lines: Three<readonly string[]>): MergedLines | null 
   const [base, committed, ours] = tables
   if (tables.some(({ head }) => head.cells.length > columnsMax)) return null
   return byReadings(tableReadings(base, committed), tableReadings(base, ours), (one, other) =>
-    merged(versionsOf(tables, one, other)),
+    mergeVersions(versionsOf(tables, one, other)),
   )
 }
 
@@ -68,17 +68,17 @@ function isWritten(base: Version, side: Version, row: Id, column: Id): boolean {
   return now !== '' && now !== old
 }
 
-function merged(versions: Three<Version>): MergedLines {
+function mergeVersions(versions: Three<Version>): MergedLines {
   const [base, committed, ours] = versions
   const sides = [committed, ours]
   const nameIn = (side: Version, id: Id) => cellIn(side, side.head, id)?.trim()
-  const columns = keptOf(
+  const columns = selectKept(
     mapThree(versions, (each) => each.columnIds),
     (id, side) =>
       nameIn(versions[side], id) !== nameIn(base, id) ||
       versions[side].rowIds.some((row) => isWritten(base, versions[side], row, id)),
   )
-  const rows = keptOf(
+  const rows = selectKept(
     mapThree(versions, (each) => each.rowIds),
     (id, side) =>
       versions[side].columnIds.some((column) => isWritten(base, versions[side], id, column)) ||
@@ -89,7 +89,7 @@ function merged(versions: Three<Version>): MergedLines {
   const lines: string[] = []
   const conflicts: LineConflict[] = []
   const add = (each: Three<Row | undefined>, positions: Three<number | undefined>) => {
-    const row = mergedRow(versions, each, columns.ids, lines.length)
+    const row = mergeRow(versions, each, columns.ids, lines.length)
     const sides = mapThree(positions, (at) =>
       at === undefined ? ([0, 0] as const) : ([at, at + 1] as const),
     )
@@ -129,7 +129,7 @@ function merged(versions: Three<Version>): MergedLines {
 }
 
 /** The rows or columns of the result. It is ambiguous if a side may have rewritten one that the other side changed, moved or rewrote. */
-function keptOf(ids: Three<readonly Id[]>, isEdited: (id: Id, side: 1 | 2) => boolean) {
+function selectKept(ids: Three<readonly Id[]>, isEdited: (id: Id, side: 1 | 2) => boolean) {
   const [base, committed, ours] = ids
   const has = mapThree(ids, (each) => new Set(each))
   const restorerOf = (id: Id) =>
@@ -139,8 +139,8 @@ function keptOf(ids: Three<readonly Id[]>, isEdited: (id: Id, side: 1 | 2) => bo
   const isKept = (id: Id) =>
     !has[0].has(id) || (has[1].has(id) && has[2].has(id)) || restorerOf(id) !== undefined
   const kept = orderOf(ids).filter(isKept)
-  const replaced = [replacedIn(base, committed), replacedIn(base, ours)] as const
-  const touched = new Set([...kept, ...movedIn(base, committed), ...movedIn(base, ours)])
+  const replaced = [findReplaced(base, committed), findReplaced(base, ours)] as const
+  const touched = new Set([...kept, ...findMoved(base, committed), ...findMoved(base, ours)])
   const hasNew = mapThree(ids, (each) => each.some((id) => !has[0].has(id)))
   const mayBeRewritten = (id: Id, side: 1 | 2) => !has[side].has(id) && hasNew[side]
   const isAmbiguous =
@@ -164,7 +164,7 @@ function surplusOf({ head }: Version, row: Row | undefined): string {
 }
 
 /** Both versions if a cell cannot be merged. A table has only one header and one delimiter row, so there ours, the later edit, wins. */
-function mergedRow(
+function mergeRow(
   versions: Three<Version>,
   rows: Three<Row | undefined>,
   columns: readonly Id[],
@@ -177,10 +177,10 @@ function mergedRow(
     const same = mapThree(rows, (row, side) =>
       row && standsFor(row, versions[side], text) ? row.line : undefined,
     )
-    return changedOrKept(same) ?? `|${text}`
+    return pickChangedOrKept(same) ?? `|${text}`
   }
   const cells = all.map((each) =>
-    position === 1 ? (changedOrKept(each) ?? '-') : mergedCell(each),
+    position === 1 ? (pickChangedOrKept(each) ?? '-') : mergeCell(each),
   )
   const own = (side: 1 | 2) => all.map((each, at) => each[side] ?? cells[at] ?? '  ')
   const isWhole =
@@ -194,7 +194,7 @@ function mergedRow(
       (each, at) => each[0] === undefined || (each[side] ?? each[0]).trim() === result[at]?.trim(),
     )
   const isMixed = position !== 1 && !isOf(1) && !isOf(2)
-  return { lines: [lineOf(result, changedOrKept(surplus))], isConflict: !isWhole || isMixed }
+  return { lines: [lineOf(result, pickChangedOrKept(surplus))], isConflict: !isWhole || isMixed }
 }
 
 /** Whether a row says the same as `cells`, which are joined by bars. A short row stays short, and a line without a bar gets none. */
@@ -205,11 +205,11 @@ function standsFor(row: Row, { head }: Table, cells: string): boolean {
 }
 
 /** Null on a conflict. */
-export function mergedCell([old, there, here]: Three<string | undefined>): string | null {
+export function mergeCell([old, there, here]: Three<string | undefined>): string | null {
   const base = old ?? '  '
   const cells = [base, there ?? base, here ?? base] as const
   const values = mapThree(cells, (cell) => cell.trim())
-  if (values[1] === values[2]) return changed(cells)
+  if (values[1] === values[2]) return pickChanged(cells)
   if (!areAllDifferent(values)) return values[2] === values[0] ? cells[1] : cells[2]
   const isAddedTwice = values[0] === '' && values[1].toLowerCase() === values[2].toLowerCase()
   return isAddedTwice ? cells[1] : mergeWords(...cells)

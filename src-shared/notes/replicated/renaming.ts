@@ -5,7 +5,7 @@
  * [A8] A rename applies once. It redirects a command only if another device made that command before seeing the rename.
  */
 
-import { folded } from '../../base/fold.ts'
+import { foldCase } from '../../base/fold.ts'
 import { type DeviceId, isDeviceId } from '../../base/ids.ts'
 import { isCount, isWallTime } from '../../base/json.ts'
 import type { HeldNote } from '../evicted-text.ts'
@@ -46,12 +46,12 @@ export function validateNameChange({ what, from, to }: NameChange): string | nul
 
 /** Ignores case by a fixed table, as every member must. The dotless ı is a letter of its own. */
 function equalIgnoringCase(one: string, other: string): boolean {
-  const fold = (name: string) => name.split('ı').map(folded).join('ı')
+  const fold = (name: string) => name.split('ı').map(foldCase).join('ı')
   return one === other || fold(one) === fold(other)
 }
 
 /** The new form of `from` or of a name nested in it; any other name is returned unchanged. */
-export function renamedName(
+export function applyRename(
   name: string,
   { from, to }: Pick<NameChange, 'from' | 'to'>,
   isSame = equalIgnoringCase,
@@ -66,7 +66,7 @@ export function renamedName(
 /** Follows the renames in order. A name that would become too long stays as it is. */
 function follow(name: string, what: NameChange['what'], renames: readonly NameChange[]): string {
   return renames.reduce((before, rename) => {
-    const after = rename.what === what ? renamedName(before, rename) : before
+    const after = rename.what === what ? applyRename(before, rename) : before
     return after.length > lengthsMax[what] ? before : after
   }, name)
 }
@@ -81,7 +81,7 @@ export function unseenRenames(
 }
 
 /** The command as its author would have made it after these renames. */
-export function redirected(command: NoteCommand, renames: readonly NameChange[]): NoteCommand {
+export function redirectCommand(command: NoteCommand, renames: readonly NameChange[]): NoteCommand {
   if (renames.length === 0) return command
   const tags = (names: readonly string[]) => names.map((name) => follow(name, 'tag', renames))
   switch (command.kind) {
@@ -104,12 +104,12 @@ export function redirected(command: NoteCommand, renames: readonly NameChange[])
 }
 
 /** A rename follows renames of its parents. Of two renames of the same name, the first wins. */
-export function redirectedRename(change: NameChange, renames: readonly NameChange[]): NameChange {
+export function redirectRename(change: NameChange, renames: readonly NameChange[]): NameChange {
   return renames.reduce((before, rename) => {
     const { what, from, to } = before
-    const nested = (name: string) =>
+    const renameIfNested = (name: string) =>
       equalIgnoringCase(name, rename.from) ? name : follow(name, what, [rename])
-    return { what, from: nested(from), to: nested(to) }
+    return { what, from: renameIfNested(from), to: renameIfNested(to) }
   }, change)
 }
 
@@ -117,10 +117,10 @@ export function redirectedRename(change: NameChange, renames: readonly NameChang
 export function moveOf(note: HeldNote, rename: RenameNames): SetField | EditTags | null {
   const header = { noteId: note.id, client: rename.client, seq: 1, at: rename.at }
   if (rename.what === 'tag') {
-    const renamed = (tag: string) => follow(tag, 'tag', [rename])
-    const remove = note.tags.filter((tag) => renamed(tag) !== tag)
+    const renameTag = (tag: string) => follow(tag, 'tag', [rename])
+    const remove = note.tags.filter((tag) => renameTag(tag) !== tag)
     if (remove.length === 0) return null
-    return { kind: 'note.tags', ...header, add: remove.map(renamed), remove }
+    return { kind: 'note.tags', ...header, add: remove.map(renameTag), remove }
   }
   const { notebook } = note.fields
   if (typeof notebook !== 'string') return null

@@ -64,7 +64,7 @@ export function normalize(changes: Changes): Changes {
   const sections: Section[] = []
   for (const section of changes) {
     if (typeof section === 'number') retain(sections, section)
-    else replace(sections, section[0], insertedBy(section))
+    else replace(sections, section[0], insertedTextOf(section))
   }
   return sections
 }
@@ -91,7 +91,7 @@ export function replacing(length: number, from: number, to: number, text: string
   return sections
 }
 
-export function insertedBy(section: readonly [number, ...string[]]): string {
+export function insertedTextOf(section: readonly [number, ...string[]]): string {
   if (section.length === 2) return section[1] as string
   const text = joinedLines.get(section) ?? section.slice(1).join('\n')
   if (section.length > linesUncachedMax) joinedLines.set(section, text)
@@ -162,7 +162,7 @@ export function insertsWithin(changes: Changes, bytesMax: number): boolean {
   const inserted = changes.filter((section) => typeof section !== 'number')
   const length = inserted.reduce((sum, section) => sum + insertedLength(section), 0)
   if (length * 3 <= bytesMax) return true
-  return inserted.reduce((sum, section) => sum + utf8Length(insertedBy(section)), 0) <= bytesMax
+  return inserted.reduce((sum, section) => sum + utf8Length(insertedTextOf(section)), 0) <= bytesMax
 }
 
 /** Estimates the storage cost: the inserted length plus one per section. */
@@ -200,7 +200,7 @@ export function splice(text: string, changes: Changes): string {
       out += text.slice(at, at + section)
       at += section
     } else {
-      out += insertedBy(section)
+      out += insertedTextOf(section)
       at += section[0]
     }
   }
@@ -209,7 +209,7 @@ export function splice(text: string, changes: Changes): string {
 }
 
 /** The removed text, concatenated. `invert` needs it. */
-export function removedBy(text: string, changes: Changes): string {
+export function removedTextOf(text: string, changes: Changes): string {
   let at = 0
   let removed = ''
   for (const section of changes) {
@@ -222,7 +222,7 @@ export function removedBy(text: string, changes: Changes): string {
   return removed
 }
 
-/** `removed` comes from `removedBy`. */
+/** `removed` comes from `removedTextOf`. */
 export function invert(changes: Changes, removed: string): Changes {
   const sections: Section[] = []
   let at = 0

@@ -11,14 +11,16 @@ export function withTexts(
   base: Fields,
   change: (text: string, isExpression: boolean) => string,
 ): Fields {
-  const changed = (value: unknown, path: string): unknown => {
+  const changeValue = (value: unknown, path: string): unknown => {
     if (typeof value === 'string') return change(value, expressionPaths.test(path))
-    if (Array.isArray(value)) return value.map((item) => changed(item, path))
+    if (Array.isArray(value)) return value.map((item) => changeValue(item, path))
     if (!isFields(value)) return value
     const entries = Object.entries(value)
-    return Object.fromEntries(entries.map(([key, item]) => [key, changed(item, `${path}.${key}`)]))
+    return Object.fromEntries(
+      entries.map(([key, item]) => [key, changeValue(item, `${path}.${key}`)]),
+    )
   }
-  return fieldsIn(changed(base, ''))
+  return fieldsIn(changeValue(base, ''))
 }
 
 /** The edits after which each fence of a note holds what `change` makes of its YAML. A fence that would not read as that stays. */
@@ -39,6 +41,6 @@ export function baseFenceEdits(note: string, change: (yaml: string) => string): 
 export const stringLiteral = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/gs
 
 /** The text as it stands between these quotes in an expression. */
-export function escapedIn(quote: string, text: string): string {
+export function escapeInQuotes(quote: string, text: string): string {
   return text.replaceAll('\\', '\\\\').replaceAll(quote, `\\${quote}`)
 }

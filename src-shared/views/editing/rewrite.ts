@@ -39,7 +39,7 @@ export function rewrite(source: string, change: BaseChange): string | null {
   const after = change(before)
   if (isSameData(before, after)) return source
   const mark = source.startsWith('\ufeff') ? '\ufeff' : ''
-  const lines = mark + rewritten(withoutLoneCr(source.slice(mark.length)), before, after)
+  const lines = mark + rewriteText(withoutLoneCr(source.slice(mark.length)), before, after)
   const text =
     source.includes('\r') && !source.includes('\n') ? lines.replaceAll('\n', '\r') : lines
   return isSameData(readData(text), after) ? text : null
@@ -68,7 +68,7 @@ interface Part {
   readonly text: string
 }
 
-function rewritten(text: string, before: Fields, after: Fields): string {
+function rewriteText(text: string, before: Fields, after: Fields): string {
   const source = { text, lineEnd: text.includes('\r\n') ? '\r\n' : '\n' }
   const root = parseDocument(text, { keepSourceTokens: true, logLevel: 'silent' }).contents
   if (!isMap(root)) {

@@ -80,10 +80,10 @@ export function removeView(index: number): BaseChange {
 }
 
 export function moveView(index: number, to: number): BaseChange {
-  return (base) => ({ ...base, views: moved(viewsIn(base), index, to) })
+  return (base) => ({ ...base, views: moveItem(viewsIn(base), index, to) })
 }
 
-export function moved<Item>(items: readonly Item[], from: number, to: number): readonly Item[] {
+export function moveItem<Item>(items: readonly Item[], from: number, to: number): readonly Item[] {
   return items.toSpliced(from, 1).toSpliced(to, 0, ...items.slice(from, from + 1))
 }
 
@@ -95,8 +95,9 @@ export function columnsIn(view: Fields, shown: readonly string[]): readonly stri
 
 export function setColumns(ids: readonly string[]): ViewChange {
   return (view) => {
-    const written = (id: string) => itemsIn(view.order).find((key) => idOf(key) === id) ?? keyOf(id)
-    return { ...view, order: ids.map(written) }
+    const writtenKeyOf = (id: string) =>
+      itemsIn(view.order).find((key) => idOf(key) === id) ?? keyOf(id)
+    return { ...view, order: ids.map(writtenKeyOf) }
   }
 }
 

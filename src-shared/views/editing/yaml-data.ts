@@ -82,9 +82,9 @@ export function isBlock(value: unknown): boolean {
 
 const unprintable = /[\p{Cc}\u2028\u2029\ufeff\ufffe\uffff]/gu
 
-function quoted(text: string): string {
-  const escaped = (sign: string) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`
-  return JSON.stringify(text).replace(unprintable, escaped)
+function quote(text: string): string {
+  const escapeSign = (sign: string) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`
+  return JSON.stringify(text).replace(unprintable, escapeSign)
 }
 
 /** Always one line, which never looks like a Markdown fence. `isInFlow`: between brackets or braces. */
@@ -100,7 +100,7 @@ export function inlineText(value: unknown, isInFlow = false): string {
     !/^(?![`~]|---|\.\.\.|%)/.test(value) ||
     (isInFlow && /[[\]{},:]/.test(value))
   const text = isRisky ? '' : stringify(value, { lineWidth: 0, blockQuote: false }).slice(0, -1)
-  return text === '' || text.includes('\n') ? quoted(value) : text
+  return text === '' || text.includes('\n') ? quote(value) : text
 }
 
 /** `newline` is a line end with the indentation of the text's first line. */

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { checkUp } from '../../../src-main/app/doctor/inspect.ts'
-import { salvaged } from '../../../src-main/app/doctor/salvage.ts'
+import { salvageNotes } from '../../../src-main/app/doctor/salvage.ts'
 import type { Entry } from '../../../src-main/consensus/raft/entry.ts'
 import { settingsFile, writeSettings } from '../../../src-main/core/data-dir/device-settings.ts'
 import { staleFilesIn } from '../../../src-main/core/data-dir/stale-files.ts'
@@ -241,7 +241,7 @@ test('an unknown file is mentioned, and an unreadable disk is not reported as in
 
 test('salvage exports the readable notes of a damaged directory, with their pending edits', async () => {
   const texts = async (disk: LyingDisk): Promise<string[]> =>
-    (await salvaged(disk)).notes.map(({ body }) => body).sort()
+    (await salvageNotes(disk)).notes.map(({ body }) => body).sort()
   const disk = await used()
   const all = ['text of note 1', 'text of note 2', 'text of note 3, edited']
   expect(await texts(disk)).toEqual(all)

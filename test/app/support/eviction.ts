@@ -120,7 +120,7 @@ export class EvictionBench {
     for (const { noteId } of commands) {
       const note = this.machine.state.notes.get(noteId)
       if (note === undefined) await this.files.stateFile.remove()
-      if (note === undefined) store.purged(noteId, index)
+      if (note === undefined) store.onPurged(noteId, index)
       else if (isLoaded(note)) store.reflect(note)
     }
   }

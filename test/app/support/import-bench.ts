@@ -6,7 +6,7 @@ import {
   exportedNote,
   exportPaths,
 } from '../../../src-main/core/note-files/export-paths.ts'
-import { encodedMarkdown } from '../../../src-main/core/note-files/markdown-file.ts'
+import { encodeMarkdown } from '../../../src-main/core/note-files/markdown-file.ts'
 import { textAt } from '../../../src-main/core/notes/writes/based-edit.ts'
 import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
 import { AttachmentImporter } from '../../../src-main/features/import/apply/attachment-importer.ts'
@@ -203,7 +203,7 @@ export class ImportBench {
     return Object.fromEntries(
       exportPaths(this.notes()).map(({ path, note }) => [
         path,
-        Buffer.from(encodedMarkdown(note.body, note.origin?.bom ?? false)).toString('latin1'),
+        Buffer.from(encodeMarkdown(note.body, note.origin?.bom ?? false)).toString('latin1'),
       ]),
     )
   }

@@ -39,10 +39,10 @@ test(`an added device is joining until it has finished, or had no link for ${joi
 test(`after its switch a device is joining until it first has a leader, for at most ${joinGapMs} ms`, () => {
   const { arrivals, after } = member()
   expect(after(0)).toEqual([])
-  arrivals.switched()
+  arrivals.onSwitched()
   expect(after(joinGapMs - 1)).toEqual(['1'])
   expect(after(1)).toEqual([])
-  arrivals.switched()
+  arrivals.onSwitched()
   expect(after(0, { isLed: true })).toEqual([])
   expect(after(1, { isLed: false })).toEqual([])
 })

@@ -119,7 +119,7 @@ test.each([1, 2])(
       JSON.stringify({ version, listener: null, guests }),
     )
     const host = await house.start('Laptop', dir)
-    expect(host.guests.outdated()).toEqual([{ name: 'In use', reads: 4 }])
+    expect(host.guests.listOutdated()).toEqual([{ name: 'In use', reads: 4 }])
     expect((await host.member()).machine.state.members.get(host.id).reads).toBe(4)
   },
 )

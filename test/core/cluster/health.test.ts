@@ -7,34 +7,34 @@ const agreed = { kind: 'agreed', index: 12, with: ['2'] } as const
 
 test('a diverged device still rejects edits when it also becomes outdated', () => {
   const health = new Health()
-  health.judged(outvoted, String)
-  health.outdated()
+  health.recordVerdict(outvoted, String)
+  health.markOutdated()
   expect(health.failure?.kind).toBe('differs')
   expect(health.failure?.message).toContain('update Quire on this device')
 })
 
 test('an outdated device reports a full disk, and the needed update again once there is space', () => {
   const health = new Health()
-  health.outdated()
-  health.blocked('outbox', 'full')
+  health.markOutdated()
+  health.markBlocked('outbox', 'full')
   expect(health.failure?.kind).toBe('full')
-  health.blocked('outbox', null)
+  health.markBlocked('outbox', null)
   expect(health.failure?.kind).toBe('outdated')
 })
 
 test('a disk that filled up during a repair is still full after it', () => {
   const health = new Health()
-  health.judged(outvoted, String)
-  health.blocked('log', 'full')
-  health.judged(agreed, String)
+  health.recordVerdict(outvoted, String)
+  health.markBlocked('log', 'full')
+  health.recordVerdict(agreed, String)
   expect(health.failure?.kind).toBe('full')
 })
 
 test('no later event makes a cloned device a member again', () => {
   const health = new Health()
   health.stop(clone)
-  health.outdated()
-  health.judged(agreed, String)
-  health.blocked('log', null)
+  health.markOutdated()
+  health.recordVerdict(agreed, String)
+  health.markBlocked('log', null)
   expect(health.failure).toBe(clone)
 })

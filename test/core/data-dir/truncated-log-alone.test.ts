@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { openDevice } from '../../../src-main/app/device/open-device.ts'
-import { salvaged } from '../../../src-main/app/doctor/salvage.ts'
+import { salvageNotes } from '../../../src-main/app/doctor/salvage.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { applied, Household, wait } from '../../app/support/devices.ts'
 
@@ -33,7 +33,7 @@ test('[scenario 22] a lone device with a truncated log does not continue, and it
   }
   expect(readFileSync(segment)).toEqual(early)
   const disk = new NodeDisk(dataDir)
-  const texts = (await salvaged(disk)).notes.map(({ body }) => body)
+  const texts = (await salvageNotes(disk)).notes.map(({ body }) => body)
   await disk.close()
   expect(texts).toContain('early')
 })

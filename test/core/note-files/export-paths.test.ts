@@ -5,7 +5,7 @@ import {
   fileNameOf,
   titleBytesMax,
 } from '../../../src-main/core/note-files/export-paths.ts'
-import { checkedPath } from '../../../src-main/core/note-files/markdown-file.ts'
+import { checkNotePath } from '../../../src-main/core/note-files/markdown-file.ts'
 import { originAt } from '../../logic/replicated/commands.ts'
 import { from, exampleNote as note } from './example-notes.ts'
 
@@ -138,7 +138,7 @@ test('every exported path is unique and valid for import', () => {
       expect(made).toHaveLength(parts.length)
       expect(new Set(made.map((each) => each.path)).size).toBe(made.length)
       for (const each of made)
-        expect(checkedPath(each.path)).toEqual({ ok: true, value: each.path })
+        expect(checkNotePath(each.path)).toEqual({ ok: true, value: each.path })
     }),
   )
 })

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  checkedPath,
-  decodedMarkdown,
-  encodedMarkdown,
+  checkNotePath,
+  decodeMarkdown,
+  encodeMarkdown,
 } from '../../../src-main/core/note-files/markdown-file.ts'
 import { nameBytesMax } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax, pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -27,9 +27,9 @@ test('valid UTF-8 round-trips byte for byte', () => {
   fc.assert(
     fc.property(text, (written) => {
       const bytes = new TextEncoder().encode(written)
-      const decoded = decodedMarkdown(bytes)
+      const decoded = decodeMarkdown(bytes)
       if (!decoded.ok) return false
-      expect(encodedMarkdown(decoded.value.text, decoded.value.bom)).toEqual(bytes)
+      expect(encodeMarkdown(decoded.value.text, decoded.value.bom)).toEqual(bytes)
       expect(decoded.value.bom).toBe(written.startsWith('\ufeff'))
       return true
     }),
@@ -39,10 +39,10 @@ test('valid UTF-8 round-trips byte for byte', () => {
 test('arbitrary bytes either round-trip or are rejected', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
-      const decoded = decodedMarkdown(bytes)
+      const decoded = decodeMarkdown(bytes)
       return (
         !decoded.ok ||
-        Buffer.compare(encodedMarkdown(decoded.value.text, decoded.value.bom), bytes) === 0
+        Buffer.compare(encodeMarkdown(decoded.value.text, decoded.value.bom), bytes) === 0
       )
     }),
     { numRuns: 2_000 },
@@ -50,9 +50,9 @@ test('arbitrary bytes either round-trip or are rejected', () => {
 })
 
 test('a byte order mark is stored separately from the text, and a second one counts as text', () => {
-  const once = decodedMarkdown(Buffer.from('\ufeff# Title'))
+  const once = decodeMarkdown(Buffer.from('\ufeff# Title'))
   expect(once).toEqual({ ok: true, value: { text: '# Title', bom: true } })
-  const twice = decodedMarkdown(Buffer.from('\ufeff\ufeffx'))
+  const twice = decodeMarkdown(Buffer.from('\ufeff\ufeffx'))
   expect(twice).toEqual({ ok: true, value: { text: '\ufeffx', bom: true } })
 })
 
@@ -64,7 +64,7 @@ test.each([
   ['UTF-16, little-endian', [0xff, 0xfe, 0x61, 0], 'UTF-16'],
   ['UTF-16, big-endian', [0xfe, 0xff, 0, 0x61], 'UTF-16'],
 ])('%s is rejected', (_, bytes, reason) => {
-  const decoded = decodedMarkdown(Uint8Array.from(bytes))
+  const decoded = decodeMarkdown(Uint8Array.from(bytes))
   expect(decoded).toEqual({
     ok: false,
     error: expect.objectContaining({ text: expect.stringContaining(reason) }),
@@ -72,11 +72,11 @@ test.each([
 })
 
 test('a file may be as long as a note, and not a byte longer', () => {
-  expect(decodedMarkdown(new Uint8Array(mergedBodyBytesMax).fill(0x61)).ok).toBe(true)
+  expect(decodeMarkdown(new Uint8Array(mergedBodyBytesMax).fill(0x61)).ok).toBe(true)
   const withMark = new Uint8Array(mergedBodyBytesMax + 3).fill(0x61)
   withMark.set([0xef, 0xbb, 0xbf])
-  expect(decodedMarkdown(withMark).ok).toBe(true)
-  const longer = decodedMarkdown(new Uint8Array(mergedBodyBytesMax + 1).fill(0x61))
+  expect(decodeMarkdown(withMark).ok).toBe(true)
+  const longer = decodeMarkdown(new Uint8Array(mergedBodyBytesMax + 1).fill(0x61))
   expect(longer).toEqual({
     ok: false,
     error: expect.objectContaining({ text: 'It is larger than 32 MiB.' }),
@@ -94,11 +94,11 @@ test.each([
   'con.md',
   ' leading and trailing .md',
 ])('%j is kept as it is', (path) => {
-  expect(checkedPath(path)).toEqual({ ok: true, value: path })
+  expect(checkNotePath(path)).toEqual({ ok: true, value: path })
 })
 
 test('superfluous dots and slashes are left out', () => {
-  expect(checkedPath('./a//b/./c.md')).toEqual({ ok: true, value: 'a/b/c.md' })
+  expect(checkNotePath('./a//b/./c.md')).toEqual({ ok: true, value: 'a/b/c.md' })
 })
 
 /** Names that have broken out of folders elsewhere, and names that are no notes. */
@@ -125,7 +125,7 @@ test.each([
   ['notes.md.exe', 'not Markdown'],
   ['.DS_Store', 'not Markdown'],
 ])('%j is rejected, saying why', (path, reason) => {
-  expect(checkedPath(path)).toEqual({
+  expect(checkNotePath(path)).toEqual({
     ok: false,
     error: expect.objectContaining({ text: expect.stringContaining(reason) }),
   })
@@ -133,10 +133,10 @@ test.each([
 
 test('a path and each name in it are accepted at their length limits and rejected above them', () => {
   const name = (bytes: number) => `${'é'.repeat((bytes - 3) / 2)}.md`
-  expect(checkedPath(name(nameBytesMax)).ok).toBe(true)
-  expect(checkedPath(name(nameBytesMax + 2)).ok).toBe(false)
+  expect(checkNotePath(name(nameBytesMax)).ok).toBe(true)
+  expect(checkNotePath(name(nameBytesMax + 2)).ok).toBe(false)
   const path = (length: number) => `${'a/'.repeat((length - 4) / 2)}x.md`.slice(-length)
   expect(path(pathLengthMax)).toHaveLength(pathLengthMax)
-  expect(checkedPath(path(pathLengthMax)).ok).toBe(true)
-  expect(checkedPath(`b/${path(pathLengthMax)}`).ok).toBe(false)
+  expect(checkNotePath(path(pathLengthMax)).ok).toBe(true)
+  expect(checkNotePath(`b/${path(pathLengthMax)}`).ok).toBe(false)
 })

@@ -30,7 +30,7 @@ test('hashes are kept at the newest indexes, and before those at indexes that al
   const digest = newDigest()
   for (let index = 0; index <= last; index++) {
     digest[7] = index
-    hashes.passed(index, digest)
+    hashes.recordDigest(index, digest)
   }
   const indexes = hashes.all.map(({ index }) => index)
   const newest = Array.from({ length: newestRetained }, (_, n) => last - newestRetained + 1 + n)

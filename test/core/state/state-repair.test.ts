@@ -75,7 +75,7 @@ test('a diverged device that is elected transfers leadership, then takes the new
   now.leader = '2'
   await tick()
   expect(took()).toEqual(requestSteps)
-  repair.restored(10)
+  repair.onRestored(10)
   await turns()
   expect(took()).toEqual(['let in', 'mended'])
 })

@@ -14,7 +14,7 @@ async function started() {
   saver.start()
   const write = async (number) => {
     await bench.run(create({ noteId: noteId(number) }))
-    saver.changed()
+    saver.scheduleSave()
   }
   const after = async (ms) => {
     clock.advance(ms)
@@ -30,7 +30,7 @@ test('the state is written after the delay, and an unchanged one is not', async 
   expect(await after(saveAfterMs - 1)).toBe(null)
   expect(await after(1)).toBe(1)
   const { calls } = bench.disk
-  saver.changed()
+  saver.scheduleSave()
   await after(saveAfterMs)
   expect(bench.disk.calls).toBe(calls)
 })

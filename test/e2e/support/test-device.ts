@@ -206,7 +206,7 @@ export class TestDevice {
   /** With a phone of an earlier release, canvases and bases stay attachments. Call it before the first one is added. */
   async setOlderPhone(isOlder: boolean): Promise<void> {
     const { machine } = await this.api.member()
-    this.api.guests.outdated = () =>
+    this.api.guests.listOutdated = () =>
       isOlder ? [{ name: 'Phone', reads: dataNotesFormat - 1 }] : []
     await until('the format is announced', () => usesDataNotes(machine.state) !== isOlder)
   }

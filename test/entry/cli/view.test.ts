@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { alignedLines, csvLine } from '../../../src-main/entry/cli/grid-text.ts'
+import { alignGrid, csvLine } from '../../../src-main/entry/cli/grid-text.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
 import { Household } from '../../app/support/devices.ts'
 import { quire } from './support.ts'
@@ -148,7 +148,7 @@ test('any text comes back from CSV whole, and never starts as a formula', () => 
 
 test('wide columns are cut to the terminal, counting wide characters twice', () => {
   expect(
-    alignedLines(
+    alignGrid(
       [
         ['Name', 'Pages'],
         ['三体三体三体三体', 1_234_567_890],

@@ -2,15 +2,15 @@ import type { ServerResponse } from 'node:http'
 import { PassThrough } from 'node:stream'
 import { expect, test } from 'vitest'
 import {
-  boundedConnections,
   connectionsMax,
+  limitConnections,
   pipelinedMax,
 } from '../../../src-main/entry/serve/connections.ts'
 
 function connection() {
-  const connections = boundedConnections()
+  const connections = limitConnections()
   const socket = new PassThrough()
-  connections.opened(socket)
+  connections.onOpened(socket)
   const responses: PassThrough[] = []
   const request = (): boolean => {
     responses.push(new PassThrough())
@@ -38,7 +38,7 @@ test('beyond `connectionsMax` the oldest connection that is not authenticated is
   const { connections, socket } = connection()
   connections.proven(socket)
   const others = Array.from({ length: connectionsMax }, () => new PassThrough())
-  for (const other of others) connections.opened(other)
+  for (const other of others) connections.onOpened(other)
   expect(
     [socket, ...others].flatMap(({ writableEnded }, at) => (writableEnded ? [at] : [])),
   ).toEqual([1])

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { z } from 'zod'
-import { publicFields, streamed } from '../../../src-main/entry/serve/responses.ts'
+import { publicFields, toBodyStream } from '../../../src-main/entry/serve/responses.ts'
 
 test('canceling a body that was never read releases its source', async () => {
   let isReleased = false
@@ -12,7 +12,7 @@ test('canceling a body that was never read releases its source', async () => {
       isReleased = true
     }
   }
-  const body = streamed(source())
+  const body = toBodyStream(source())
   await setImmediate()
   await body.cancel()
   expect(isReleased).toBe(true)

@@ -39,7 +39,7 @@ function start(disk: LyingDisk, index = 0, members: readonly object[] = []) {
   const edit = (id: string, at: number, client = '7') => {
     const command = { kind: 'note.change', noteId: id, client }
     const note = { id, index: at, conflicts: [], seqs: {} }
-    activity.applied({ kind: 'note', command, note, result: { kind: 'applied' } }, at)
+    activity.onApplied({ kind: 'note', command, note, result: { kind: 'applied' } }, at)
   }
   /** Lets time pass, and waits for what that has started. */
   const pass = async (ms: number) => {
@@ -124,8 +124,8 @@ test('a snapshot reports what other devices changed since the last entry', async
   put(3, 13, { 7: { index: 9 }, 1: { index: 13 } })
   machine.state.purged.set(noteId(4), { id: noteId(4), index: 14, client: '8' })
   machine.index = 14
-  activity.restored()
-  activity.restored()
+  activity.onRestored()
+  activity.onRestored()
   expect((await activity.list()).events.toReversed()).toMatchObject([
     { kind: 'arrived', device: '7', notes: [noteId(2)] },
     { kind: 'arrived', device: '8', notes: [noteId(2)] },

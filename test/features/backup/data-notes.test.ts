@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib'
 import { strFromU8, unzipSync } from 'fflate'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import { salvaged } from '../../../src-main/app/doctor/salvage.ts'
+import { salvageNotes } from '../../../src-main/app/doctor/salvage.ts'
 import { addText } from '../../../src-main/core/attachments/text-files.ts'
 import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
 import { withDisk } from '../../../src-main/storage/host/node-disk.ts'
@@ -126,7 +126,7 @@ test('the doctor’s export has a canvas once, as its file', async () => {
   await saveLettered(device, 'Plan.canvas', 'ab')
   await house.stop(device)
   await withDisk(dir, async (disk) => {
-    const { notes, files } = await salvaged(disk)
+    const { notes, files } = await salvageNotes(disk)
     const zip = unzipSync(await buffer(zipOfNotes(notes, files)))
     expect(Object.keys(zip)).toEqual(['Plan.canvas', 'quire.json'])
     expect(strFromU8(zip['Plan.canvas'])).toBe(lettered('ab'))

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { expired } from '../../../src-main/features/backup/folder.ts'
+import { findExpired } from '../../../src-main/features/backup/folder.ts'
 
 const dayMs = 86_400_000
 const retainedOf = (all) => {
-  const expiredBackups = expired(all)
+  const expiredBackups = findExpired(all)
   return all.filter((each) => !expiredBackups.includes(each))
 }
 
@@ -21,5 +21,5 @@ test('two years of daily backups leave seven days, four weeks and twelve months'
 
 test('a long pause expires nothing', () => {
   const times = ['2020-01-01', '2020-01-02', '2026-05-03']
-  expect(expired(times.map((day) => ({ createdAt: `${day}T04:10:00.000Z` })))).toEqual([])
+  expect(findExpired(times.map((day) => ({ createdAt: `${day}T04:10:00.000Z` })))).toEqual([])
 })

@@ -46,7 +46,7 @@ function start(more = {}, hosts?: () => string[]) {
     const seen = { socket, lengths: [], isClosed: false }
     sockets.push(seen)
     return {
-      received: (data) => seen.lengths.push(data.length),
+      receive: (data) => seen.lengths.push(data.length),
       close: () => Object.assign(seen, { isClosed: true }),
     }
   }
@@ -190,7 +190,7 @@ function counted() {
   const open = (remoteAddress: string) => {
     const destroy = () => Object.assign(socket, { destroyed: true })
     const socket = { remoteAddress, destroyed: false, on: nothing, once: nothing, destroy }
-    return { socket, stranger: connections.opened(socket as unknown as Socket) }
+    return { socket, stranger: connections.admit(socket as unknown as Socket) }
   }
   return { clock, open }
 }

@@ -92,7 +92,7 @@ export class Rig {
     if (session === undefined) hangUp()
     else deliver('open', () => events.dispatchEvent(new Event('open')))
     return Object.assign(events, {
-      send: (data) => deliver(data, () => session.received(data)),
+      send: (data) => deliver(data, () => session.receive(data)),
       close: () => deliver('close', () => session?.close()),
     })
   }

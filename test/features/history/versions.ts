@@ -1,6 +1,6 @@
 /** A note's history made of texts, without a device. */
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { removedBy } from '../../../src-shared/notes/replicated/splice.ts'
+import { removedTextOf } from '../../../src-shared/notes/replicated/splice.ts'
 
 export interface Written {
   readonly text: string
@@ -18,7 +18,7 @@ export function historyOfTexts(written: readonly (string | Written)[], oldest = 
     time += afterMs
     const changes = at < oldest ? null : diff(all[at - 1].text, text)
     const version = { rev: at + 1, deviceId: by, at: new Date(time).toISOString() }
-    const removed = changes === null ? '' : removedBy(all[at - 1].text, changes)
+    const removed = changes === null ? '' : removedTextOf(all[at - 1].text, changes)
     if (at + 1 >= oldest) known.set(at + 1, { version, changes, removed })
   })
   const rev = all.length

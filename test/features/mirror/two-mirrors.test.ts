@@ -1,6 +1,6 @@
 /** Two mirrors that another tool keeps in sync: a file, and the note that the other device has made of it, race to this device. */
 import { beforeEach, expect, test } from 'vitest'
-import { derivedId } from '../../../src-main/logic/matching/derived-id.ts'
+import { deriveId } from '../../../src-main/logic/matching/derived-id.ts'
 import { mirrorSource } from '../../../src-main/logic/matching/mirror-twins.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
@@ -18,7 +18,7 @@ beforeEach(async () => {
 
 const live = () => device.ids().filter((id) => device.note(id)?.trashed === false)
 const files = () => device.files.paths(root).map((at) => [at, device.files.text(`${root}/${at}`)])
-const idOf = (body: string) => derivedId(path, body, () => false)
+const idOf = (body: string) => deriveId(path, body, () => false)
 
 /** The note that the other device has made of the file. The mirror hears of it only when it is committed. */
 function arrive(body: string, id: string, createdAt = device.desk.clock.wall()) {

@@ -64,7 +64,7 @@ test('Activity names the author of a parcel under an alias, and reports no secon
   const machine = { index: 1, state: { members } }
   const arrivals = new Arrivals({ selfId: '3', machine, documents: { get: () => ({ pending }) } })
   const applied = { kind: 'note', result: { kind: 'applied' }, note: { ...note, rev: 2, index: 2 } }
-  arrivals.applied({ ...applied, command: { ...command, client: aliasOf('2') } }, 2)
+  arrivals.onApplied({ ...applied, command: { ...command, client: aliasOf('2') } }, 2)
   expect(arrivals.take(0)).toMatchObject([{ kind: 'arrived', device: '2' }])
 })
 
@@ -72,6 +72,6 @@ test('Activity names the author of an attachment under an alias', () => {
   const machine = { index: 1, state: { members } }
   const arrivals = new Arrivals({ selfId: '3', machine, documents: new Map() })
   const command = { kind: 'files.add', client: aliasOf('2'), at: '' }
-  arrivals.applied({ kind: 'files', command, result: { kind: 'applied', changed: [{}] } }, 2)
+  arrivals.onApplied({ kind: 'files', command, result: { kind: 'applied', changed: [{}] } }, 2)
   expect(arrivals.take(0)).toMatchObject([{ kind: 'attachments', device: '2', count: 1 }])
 })

@@ -1,6 +1,6 @@
 /** The conversion of release 7101224's directories on a simulated disk: crashes, a full disk, and damage. */
 import { describe, expect, test } from 'vitest'
-import { salvaged } from '../../../src-main/app/doctor/salvage.ts'
+import { salvageNotes } from '../../../src-main/app/doctor/salvage.ts'
 import { settleLayout } from '../../../src-main/core/data-dir/layout.ts'
 import { convertDirectory } from '../../../src-main/features/upgrade/convert.ts'
 import { notebookFrom } from '../../../src-main/features/upgrade/old-commands.ts'
@@ -54,7 +54,7 @@ async function contentOf(disk: LyingDisk) {
   return {
     isLogSound: (await scanDirectory(disk)).ok,
     isIdentitySound: (await readIdentity(disk, fileVault)).ok,
-    notes: (await salvaged(disk)).notes,
+    notes: (await salvageNotes(disk)).notes,
     history: filesIn(disk, 'history/'),
     aside: filesIn(disk, 'old/before-upgrade/'),
     notice: await readUpgradeNotice(disk),
@@ -140,7 +140,7 @@ test('a device that lacks a history is told to join the other', async () => {
   await start(disk)
   const notice = { ...(await readUpgradeNotice(disk)), others: ['Tablet'] }
   expect(upgradeMessage(notice).text).toContain('show the code here')
-  expect((await salvaged(disk)).notes.map((note) => note.id)).toContain(id)
+  expect((await salvageNotes(disk)).notes.map((note) => note.id)).toContain(id)
 })
 
 test('the new key is sealed by the key ring, and the old key is not asked for', async () => {

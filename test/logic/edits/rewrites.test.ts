@@ -11,7 +11,7 @@ import {
   rewritesMax,
 } from '../../../src-main/logic/edits/rewrites/records.ts'
 import { push } from '../../../src-main/logic/edits/window-steps.ts'
-import { renamedTag, retaggingEdits } from '../../../src-shared/links/inline-tags.ts'
+import { renameInlineTag, retaggingEdits } from '../../../src-shared/links/inline-tags.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -47,8 +47,10 @@ const retag =
   (from: string, to: string): Step =>
   (desk) => {
     const { text, document, now } = desk
-    const edits = retaggingEdits(text, (tag) => renamedTag(tag, from, to), true)
-    desk.document = value(withRewrites(document, edits, now, (tag) => renamedTag(tag, from, to)))
+    const edits = retaggingEdits(text, (tag) => renameInlineTag(tag, from, to), true)
+    desk.document = value(
+      withRewrites(document, edits, now, (tag) => renameInlineTag(tag, from, to)),
+    )
   }
 
 /** Renames a heading of the note Garden, which may be named Yard or Plot by now. */

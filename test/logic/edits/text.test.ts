@@ -20,7 +20,7 @@ import {
   normalize,
   parseChanges,
   readChanges,
-  removedBy,
+  removedTextOf,
   replacing,
   splice,
   split,
@@ -66,7 +66,7 @@ test('[X1] generated change sets are canonical, and the canonical form parses to
 test('inverting a change with its removed text restores the original', () => {
   fc.assert(
     fc.property(edit(), ({ before, changes }) => {
-      const back = invert(changes, removedBy(before, changes))
+      const back = invert(changes, removedTextOf(before, changes))
       expect(splice(splice(before, changes), back)).toBe(before)
       expect(parseChanges(back)).toEqual(back)
     }),

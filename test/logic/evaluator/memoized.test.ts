@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import {
-  memoized,
+  memoize,
   memoizedLengthMax,
   memoizedNamesMax,
 } from '../../../src-main/logic/evaluator/memoized.ts'
@@ -10,7 +10,7 @@ function conversionsOf(names: readonly string[]): number {
   const upper = (name: string) => name.toUpperCase()
   const convert = vi.fn(upper)
   const all = [...names, names[0]]
-  expect(all.map(memoized(convert))).toEqual(all.map(upper))
+  expect(all.map(memoize(convert))).toEqual(all.map(upper))
   return convert.mock.calls.filter(([name]) => name === names[0]).length
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { derivedId } from '../../../src-main/logic/matching/derived-id.ts'
+import { deriveId } from '../../../src-main/logic/matching/derived-id.ts'
 import {
   comparedPairsMax,
   type FileToMatch,
@@ -108,16 +108,16 @@ test('texts under other names are compared up to the limit of pairs', async () =
 })
 
 test('a derived id follows from path and text, avoids given ids, and never changes', () => {
-  const id = derivedId('caf\u00e9.md', 'Tea', () => false)
+  const id = deriveId('caf\u00e9.md', 'Tea', () => false)
   expect(id).toBe('c3b10b57e33331ca121289bf302c47ad')
-  expect(derivedId('cafe\u0301.md', 'Tea', () => false)).toBe(id)
+  expect(deriveId('cafe\u0301.md', 'Tea', () => false)).toBe(id)
   const others = [
-    derivedId('a/caf\u00e9.md', 'Tea', () => false),
-    derivedId('caf\u00e9.md', 'Tea\n', () => false),
-    derivedId('caf\u00e9.md', 'Tea', (each) => each === id),
+    deriveId('a/caf\u00e9.md', 'Tea', () => false),
+    deriveId('caf\u00e9.md', 'Tea\n', () => false),
+    deriveId('caf\u00e9.md', 'Tea', (each) => each === id),
   ]
   expect(new Set([id, ...others]).size).toBe(4)
-  expect(derivedId('Untitled.md', ' \n', () => false)).toBe(null)
+  expect(deriveId('Untitled.md', ' \n', () => false)).toBe(null)
 })
 
 test('an attachment has a twin only across the mirror’s source, and where no third file could take its links', () => {

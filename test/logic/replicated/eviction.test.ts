@@ -3,7 +3,7 @@ import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
 import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
 import { exchangeNote, freeze, recount } from '../../../src-main/logic/replicated/state.ts'
-import { asEvicted, asLoaded, loadedFrom } from '../../../src-shared/notes/evicted-text.ts'
+import { asEvicted, asLoaded, loadFromCopy } from '../../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { change, create, Log, noteId } from './commands.ts'
 
@@ -74,7 +74,7 @@ test('recent changes leave memory with the text, and come back only from a copy 
   const { note } = log
   const asleep = asEvicted(note)
   expect(asleep.recent).toEqual({ length: 1 })
-  expect(loadedFrom(asleep, note)).toEqual(note)
-  expect(loadedFrom(asleep, { ...older, recent: note.recent })).toBeNull()
-  expect(loadedFrom(asleep, { ...note, recent: [] })).toBeNull()
+  expect(loadFromCopy(asleep, note)).toEqual(note)
+  expect(loadFromCopy(asleep, { ...older, recent: note.recent })).toBeNull()
+  expect(loadFromCopy(asleep, { ...note, recent: [] })).toBeNull()
 })

@@ -17,9 +17,9 @@ function started(work = async () => undefined) {
   const pass = async (seconds, changesPerSecond = 0) => {
     for (let second = 0; second < seconds; second++) {
       clock.advance(499)
-      for (let change = 1; change < changesPerSecond; change++) timer.changed()
+      for (let change = 1; change < changesPerSecond; change++) timer.onChanged()
       clock.advance(500)
-      if (changesPerSecond > 0) timer.changed()
+      if (changesPerSecond > 0) timer.onChanged()
       clock.advance(1)
       await new Promise(setImmediate)
     }
@@ -50,7 +50,7 @@ test('a change during the work starts it again afterwards, unless the timer is s
   finish()
   await pass(3)
   expect(runs).toHaveLength(2)
-  timer.changed()
+  timer.onChanged()
   timer.stop()
   finish()
   await pass(9, 2)

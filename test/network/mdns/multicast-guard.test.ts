@@ -6,7 +6,7 @@ import {
   pointersMax,
   questionsMax,
   recordsMax,
-  trimmed,
+  trimPacket,
 } from '../../../src-main/network/mdns/multicast-guard.ts'
 import { ManualClock } from '../transport/manual-clock.ts'
 
@@ -29,12 +29,12 @@ const many = <T>(length: number, make: (at: number) => T) =>
 test('the filter passes a device’s records in any letter case and drops a printer’s', () => {
   const printer = recordsOf('printer', '_ipp._tcp.local').slice(0, 3)
   const packet = { answers: printer, additionals: recordsOf('Ab12', '_Quire._tcp.local') }
-  expect(trimmed(packet, service).answers).toEqual(recordsOf('ab12'))
+  expect(trimPacket(packet, service).answers).toEqual(recordsOf('ab12'))
 })
 
 test('a packet gives `pointersMax` devices and `recordsMax` records at most', () => {
   const retained = (devices: number) =>
-    trimmed({ answers: many(devices, (at) => recordsOf(`d${at}`)).flat() }, service).answers
+    trimPacket({ answers: many(devices, (at) => recordsOf(`d${at}`)).flat() }, service).answers
   expect(retained(pointersMax)).toHaveLength(4 * pointersMax)
   expect(retained(pointersMax + 1).filter(({ type }) => type === 'PTR')).toHaveLength(pointersMax)
   expect(retained(2 * pointersMax)).toHaveLength(recordsMax)
@@ -43,7 +43,7 @@ test('a packet gives `pointersMax` devices and `recordsMax` records at most', ()
 test('questions are deduplicated and capped at `questionsMax`, keeping ours', () => {
   const ours = { type: 'PTR', name: service }
   const others = many(questionsMax, (at) => ({ type: 'PTR', name: `_s${at}._tcp.local` }))
-  const { questions } = trimmed({ questions: [...others, ours, ours] }, service)
+  const { questions } = trimPacket({ questions: [...others, ours, ours] }, service)
   expect(questions).toEqual([ours, ...others.slice(0, -1)])
 })
 

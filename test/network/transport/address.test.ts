@@ -4,7 +4,7 @@ import {
   hostHeader,
   isLiteralHost,
   isLoopback,
-  masked,
+  maskAddress,
   onOurLinks,
   parseAddress,
 } from '../../../src-main/network/transport/address.ts'
@@ -101,9 +101,9 @@ test('a Host header must be an IP address, to prevent DNS rebinding', () => {
 })
 
 test('addresses are masked in the log', () => {
-  expect(masked('192.168.178.23:4711')).toBe('…23:4711')
-  expect(masked('[fe80::1:2%eth0]:4711')).toBe('…2%eth0:4711')
-  expect(masked('nonsense')).toBe('…')
+  expect(maskAddress('192.168.178.23:4711')).toBe('…23:4711')
+  expect(maskAddress('[fe80::1:2%eth0]:4711')).toBe('…2%eth0:4711')
+  expect(maskAddress('nonsense')).toBe('…')
 })
 
 test('a link-local address is tried on each link, and a name that begins like one stays as it is', () => {

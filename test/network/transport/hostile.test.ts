@@ -335,7 +335,7 @@ test('[45] a network change pings every link: responsive ones stay, others are r
   const other = await rawPeer(a.address, {}, memberProtocol, '3')
   other.send({ kind: 'hello', hello: hello('3') })
   await until(() => a.network.isOnline('3'))
-  a.network.moved()
+  a.network.onNetworkChanged()
   await pass(clock, suspectMs)
   expect(a.network.isOnline('2')).toBe(false)
   expect(a.network.isOnline('3')).toBe(true)

@@ -16,7 +16,7 @@ function fill(pace: SendWindow): { bytes: number; marks: readonly number[] } {
   const marks: number[] = []
   let bytes = 0
   while (pace.hasRoom) {
-    const mark = pace.sent(1_024)
+    const mark = pace.recordSent(1_024)
     bytes += 1_024
     if (mark !== null) marks.push(mark)
   }
@@ -30,7 +30,7 @@ function windows(pace: SendWindow, clock: ManualClock, count: number, ms: number
     const { bytes, marks } = fill(pace)
     last = bytes
     clock.advance(ms)
-    for (const mark of marks) pace.arrived(mark)
+    for (const mark of marks) pace.onPong(mark)
   }
   return last
 }
@@ -60,11 +60,11 @@ test('a moderate delay leaves the window unchanged', () => {
 test('sending stops without acknowledgements, and unsolicited ones are ignored', () => {
   const pace = new SendWindow(new ManualClock())
   const { marks } = fill(pace)
-  for (const mark of [0, 1, 2 ** 40, Number.NaN]) pace.arrived(mark)
+  for (const mark of [0, 1, 2 ** 40, Number.NaN]) pace.onPong(mark)
   expect(pace.hasRoom).toBe(false)
-  pace.arrived(marks.at(-1) ?? 0)
+  pace.onPong(marks.at(-1) ?? 0)
   expect(pace.hasRoom).toBe(true)
-  pace.arrived(marks[0] ?? 0) // a second time, and out of turn
+  pace.onPong(marks[0] ?? 0) // a second time, and out of turn
   expect(pace.hasRoom).toBe(true)
 })
 
@@ -90,12 +90,12 @@ test('whatever the sizes and delays, a full window always has a ping to wait for
     const marks: number[] = []
     for (let step = 0; step < 100; step++) {
       while (pace.hasRoom && random.below(20) > 0) {
-        const mark = pace.sent(1 + random.below(pace.partBytes / 2))
+        const mark = pace.recordSent(1 + random.below(pace.partBytes / 2))
         if (mark !== null) marks.push(mark)
       }
       clock.advance(random.below(3) === 0 ? 2 * paceMs : 1)
       const mark = marks.shift()
-      if (mark !== undefined) pace.arrived(mark)
+      if (mark !== undefined) pace.onPong(mark)
       expect(pace.hasRoom || marks.length > 0, `seed ${seed}`).toBe(true)
     }
   }

@@ -79,8 +79,8 @@ function scene(size: number) {
     settled: (whole) => settled.push(whole),
   })
   const response = (frame: SnapshotFrame) => {
-    if (frame.kind === 'ack') sender.acknowledged(frame.offset, frame.isRewind)
-    if (frame.kind === 'done') sender.done(frame.arrived, frame.reason)
+    if (frame.kind === 'ack') sender.onAcknowledged(frame.offset, frame.isRewind)
+    if (frame.kind === 'done') sender.finish(frame.arrived, frame.reason)
   }
   return {
     clock,
@@ -379,15 +379,15 @@ test('an acknowledgement of unsent bytes ends the transfer', async () => {
   onWire((whole, frame) => (frame.kind === 'chunk' ? null : whole))
   sender.offer()
   await turns()
-  sender.acknowledged(6 * snapshotChunkBytes + 1, false)
+  sender.onAcknowledged(6 * snapshotChunkBytes + 1, false)
   expect(settled).toEqual([false])
 })
 
 test('chunks read before a rewind are not sent after it', async () => {
   const { sender, reader, sent } = slowScene()
   sender.offer()
-  sender.acknowledged(0, true)
-  sender.acknowledged(0, true)
+  sender.onAcknowledged(0, true)
+  sender.onAcknowledged(0, true)
   expect(reader.open).toHaveLength(2)
   reader.open[0]?.()
   await turns()

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { folded } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/base/fold.ts'
 
 test('upper and lower case of a letter fold to the same value', () => {
   const odd: string[] = []
@@ -10,13 +10,14 @@ test('upper and lower case of a letter fold to the same value', () => {
     const upper = letter.toUpperCase()
     const lower = letter.toLowerCase()
     if ([...upper].length > 1 || [...lower].length > 1) continue
-    const isOne = folded(upper) === folded(letter) && folded(lower) === folded(letter)
+    const isOne = foldCase(upper) === foldCase(letter) && foldCase(lower) === foldCase(letter)
     if (!isOne) odd.push(code.toString(16))
   }
   expect(odd).toEqual([])
 })
 
 test('caseless characters are unchanged, and folding is idempotent', () => {
-  expect(folded('Straße 東京 📷 №5.PNG')).toBe('straße 東京 📷 №5.png')
-  for (const name of ['ΣΑΣ', 'ǅ', 'İstanbul', 'K']) expect(folded(folded(name))).toBe(folded(name))
+  expect(foldCase('Straße 東京 📷 №5.PNG')).toBe('straße 東京 📷 №5.png')
+  for (const name of ['ΣΑΣ', 'ǅ', 'İstanbul', 'K'])
+    expect(foldCase(foldCase(name))).toBe(foldCase(name))
 })

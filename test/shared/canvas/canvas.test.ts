@@ -7,7 +7,7 @@ import {
   placing,
   removing,
   selectionOf,
-  shifted,
+  shiftNodes,
 } from '../../../src-shared/canvas/edits.ts'
 import { freePlace } from '../../../src-shared/canvas/free-place.ts'
 import { boxOf, coordinateMax, routeOf } from '../../../src-shared/canvas/geometry.ts'
@@ -94,7 +94,7 @@ test('a group moves what lies in it, to whole numbers, and deleting it leaves th
       [edge('g', 'across'), edge('in', 'across')],
     ),
   )
-  const moved = placing(shifted(canvas, new Set(['g']), { x: 10.4, y: 0 }))(canvas)
+  const moved = placing(shiftNodes(canvas, new Set(['g']), { x: 10.4, y: 0 }))(canvas)
   expect(moved.nodes.map(({ x }) => x)).toEqual([10, 10, 100])
   expect(removing(selectionOf(['g']))(canvas)).toMatchObject({
     nodes: [{ id: 'in' }, { id: 'across' }],

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { derivedId } from '../../../src-shared/drawings/element.ts'
+import { deriveId } from '../../../src-shared/drawings/element.ts'
 import { drawingStartLengthMax, isDrawing, layoutOf } from '../../../src-shared/drawings/layout.ts'
 import { readDrawing, readSceneFile } from '../../../src-shared/drawings/read.ts'
 import { sceneDepthMax } from '../../../src-shared/drawings/stored.ts'
@@ -158,11 +158,11 @@ test('new elements get ids of eight characters, in references and later edits to
     shape('', { id: arrow, type: 'arrow', endBinding: { elementId: box, gap: 1 } }),
   ]
   const text = drawingOf(loaded)
-  expect(derivedId(box)).toMatch(/^[A-Za-z\d]{8}$/)
+  expect(deriveId(box)).toMatch(/^[A-Za-z\d]{8}$/)
   expect(read(text).elements).toMatchObject([
-    { id: derivedId(box), boundElements: [{ id: derivedId(words) }] },
-    { id: derivedId(words), containerId: derivedId(box) },
-    { endBinding: { elementId: derivedId(box), gap: 1 } },
+    { id: deriveId(box), boundElements: [{ id: deriveId(words) }] },
+    { id: deriveId(words), containerId: deriveId(box) },
+    { endBinding: { elementId: deriveId(box), gap: 1 } },
   ])
   const later = writeDrawing(text, { loaded, elements: [{ ...loaded[0], x: 0 }, loaded[1]] }).value
   expect(read(later).elements.map(({ x }) => x)).toEqual([0, 10])

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { marked, numbered, portableFileName } from '../../../src-shared/files/choosing.ts'
+import {
+  addHashSuffix,
+  numberUntilFree,
+  portableFileName,
+} from '../../../src-shared/files/choosing.ts'
 import { validateFile } from '../../../src-shared/files/file.ts'
 
 test.each([
@@ -21,8 +25,8 @@ test.each([
 
 test('the longest name keeps its ending, and fits with a number too', () => {
   const name = portableFileName(`${'語'.repeat(300)}.jpeg`)
-  const path = marked(
-    numbered(name, () => false),
+  const path = addHashSuffix(
+    numberUntilFree(name, () => false),
     'f'.repeat(64),
   )
   const file = { source: '', path, hash: 'f'.repeat(64), size: 1, type: 'image/jpeg' }
@@ -31,6 +35,6 @@ test('the longest name keeps its ending, and fits with a number too', () => {
 
 test('a name that is taken gets the first number that is free', () => {
   const used = ['photo.png', 'photo-2.png']
-  expect(numbered('photo.png', (name) => used.includes(name))).toBe('photo-3.png')
-  expect(numbered('notes', () => false)).toBe('notes')
+  expect(numberUntilFree('photo.png', (name) => used.includes(name))).toBe('photo-3.png')
+  expect(numberUntilFree('notes', () => false)).toBe('notes')
 })

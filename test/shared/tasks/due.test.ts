@@ -3,10 +3,10 @@ import { expect, test } from 'vitest'
 import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
 import { rewriteTask } from '../../../src-main/features/tasks/task-changes.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
-import { postponed as postponedLine } from '../../../src-shared/tasks/schedule.ts'
+import { postponeLine } from '../../../src-shared/tasks/schedule.ts'
 
 const postponeEdits = (text: string, key: string, until: string) =>
-  rewriteTask(text, key, (line) => postponedLine(line, until))?.edits ?? null
+  rewriteTask(text, key, (line) => postponeLine(line, until))?.edits ?? null
 
 const day = '2027-05-01'
 

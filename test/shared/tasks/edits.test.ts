@@ -5,15 +5,15 @@ import { checkTask, undoTaskChange } from '../../../src-main/features/tasks/task
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { tasksOf } from '../../../src-shared/markdown/structure.ts'
-import { agendaScheduleOf, rescheduledInAgenda } from '../../../src-shared/tasks/agenda.ts'
+import { agendaScheduleOf, rescheduleInAgenda } from '../../../src-shared/tasks/agenda.ts'
 import { checkEdits, nextOccurrence } from '../../../src-shared/tasks/checking.ts'
 import { dueIn } from '../../../src-shared/tasks/due.ts'
 import { fieldsIn, wordsIn } from '../../../src-shared/tasks/fields.ts'
 import { nextDay } from '../../../src-shared/tasks/recurrence.ts'
 import {
-  postponed,
-  replanned,
-  rescheduled,
+  postponeLine,
+  replanLine,
+  rescheduleLine,
   scheduleOf,
 } from '../../../src-shared/tasks/schedule.ts'
 
@@ -90,8 +90,8 @@ test('a task in progress reminds, and a cancelled one does not', () => {
 })
 
 test('times go before the fields of the Tasks plug-in, and a snooze that it copies has no effect', () => {
-  const line = rescheduled('Pills ^p', { day: '2027-03-01', time: '09:00', rule: 'every day' })
-  const later = postponed(line, '2027-03-01T10:00')
+  const line = rescheduleLine('Pills ^p', { day: '2027-03-01', time: '09:00', rule: 'every day' })
+  const later = postponeLine(line, '2027-03-01T10:00')
   expect(later).toBe('Pills 💤 2027-03-01 10:00 ⏰ 09:00 🔁 every day 📅 2027-03-01 ^p')
   expect(dueIn(later)).toMatchObject({ due: '2027-03-01', dueTime: '10:00' })
   expect(dueIn(later.replace('01 ^p', '02')).remindAt).toBe('2027-03-02T09:00')
@@ -134,12 +134,12 @@ test('a rescheduled task reads as requested, and keeps its words and other field
   }
   fc.assert(
     fc.property(body, change, (line, parts) => {
-      const after = rescheduled(line, parts)
+      const after = rescheduleLine(line, parts)
       const was = scheduleOf(line)
       const { day = was.day, time = was.time, rule = was.rule } = parts
       expect(scheduleOf(after)).toMatchObject(day === null ? { day, rule } : { day, time, rule })
       expect(restOf(after)).toEqual(restOf(line))
-      expect(rescheduled(after, parts)).toBe(after)
+      expect(rescheduleLine(after, parts)).toBe(after)
     }),
     runs,
   )
@@ -148,9 +148,9 @@ test('a rescheduled task reads as requested, and keeps its words and other field
 test('postponing, also twice, does not affect the next occurrence', () => {
   fc.assert(
     fc.property(body, (line) => {
-      const once = postponed(line, '2027-03-07T10:00')
+      const once = postponeLine(line, '2027-03-07T10:00')
       if (once === null) return
-      const twice = postponed(once, '2027-03-08T11:00')
+      const twice = postponeLine(once, '2027-03-08T11:00')
       expect(dueIn(twice).remindAt).toBe('2027-03-08T11:00')
       expect(nextOccurrence(twice, calendar)).toBe(nextOccurrence(line, calendar))
     }),
@@ -191,7 +191,7 @@ test.each([
   ['start', '🛫'],
 ] as const)('the %s date takes a time', (name, sign) => {
   const change = { day: '2027-03-02', time: '15:00' }
-  expect(replanned(`Sow ${sign} 2027-03-01`, name, change)).toBe(`Sow ⏰ 15:00 ${sign} 2027-03-02`)
+  expect(replanLine(`Sow ${sign} 2027-03-01`, name, change)).toBe(`Sow ⏰ 15:00 ${sign} 2027-03-02`)
 })
 
 test('a task that is moved in the agenda stands on that day, and keeps its words', () => {
@@ -202,13 +202,13 @@ test('a task that is moved in the agenda stands on that day, and keeps its words
       fc.oneof({ arbitrary: body, weight: 9 }, remindsLater),
       fc.boolean(),
       (line, isPostponed) => {
-        const before = (isPostponed && postponed(line, '2027-03-07T10:00')) || line
-        const after = rescheduledInAgenda(before, { day })
+        const before = (isPostponed && postponeLine(line, '2027-03-07T10:00')) || line
+        const after = rescheduleInAgenda(before, { day })
         expect(agendaScheduleOf(openTasksOf(`- [ ] ${after}`)[0]).day).toBe(day)
         expect(wordsIn(after)).toBe(wordsIn(before))
       },
     ),
     runs,
   )
-  expect(rescheduledInAgenda('Sow ⏳ 2027-03-01', { day })).toBe(`Sow ⏳ ${day}`)
+  expect(rescheduleInAgenda('Sow ⏳ 2027-03-01', { day })).toBe(`Sow ⏳ ${day}`)
 })

@@ -42,7 +42,7 @@ export class Cable {
         if (!this[side].incarnation.isAlive) return
         if (side === 'host') this.onHostSends()
         const bytes = message.slice()
-        this.#carry(to, () => this.isSilent || to.listener?.received(bytes))
+        this.#carry(to, () => this.isSilent || to.listener?.receive(bytes))
       },
       close: () => this.close(),
     }

@@ -49,9 +49,9 @@ async function download(home: Home): Promise<string> {
   const { listener } = home.phone.cable.phone
   home.phone.cable.phone.listener = {
     close: () => listener.close(),
-    received: (bytes) => {
+    receive: (bytes) => {
       messages.push(bytes)
-      listener.received(bytes)
+      listener.receive(bytes)
     },
   }
   await home.sync()

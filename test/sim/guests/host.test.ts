@@ -129,7 +129,7 @@ test('a guest that asks too often is refused, also on a new connection, until ti
   const ask = async (count: number) => {
     const listener = home.guests.connect(home.phone.id, { send, close: () => undefined })
     for (let sent = 0; sent < count; sent++) {
-      listener.received(requestOf(0))
+      listener.receive(requestOf(0))
       await new Promise((resolve) => process.nextTick(resolve))
     }
     return [...new Set(kinds.splice(0))]
@@ -179,30 +179,30 @@ test.each([
   ['an empty message', new Uint8Array(0)],
 ])('%s closes the socket [V14]', (_, message) => {
   const { channel, seen } = silentChannel()
-  channel.received(requestOf(frameBytesMax))
+  channel.receive(requestOf(frameBytesMax))
   expect(seen).toEqual({ asked: 1, sent: [], isClosed: false })
-  channel.received(message)
-  channel.received(requestOf(0))
+  channel.receive(message)
+  channel.receive(requestOf(0))
   expect(seen).toEqual({ asked: 1, sent: [], isClosed: true })
 })
 
 test('only so many requests are answered at one time', () => {
   const { channel, seen } = silentChannel()
-  for (let count = 0; count <= requestsInFlightMax; count++) channel.received(requestOf(0))
+  for (let count = 0; count <= requestsInFlightMax; count++) channel.receive(requestOf(0))
   expect(seen.asked).toBe(requestsInFlightMax)
   expect(seen.sent).toMatchObject([{ response: { error: { kind: 'too-many' } } }])
 })
 
 test('a guest whose greeting names no format holds back format 5, until it is updated or revoked', async () => {
   const home = await Home.withNote('- tea\n')
-  expect(home.guests.outdated()).toEqual([])
+  expect(home.guests.listOutdated()).toEqual([])
   await home.leave()
   const { ask, greet } = home.wire()
   await greet()
-  expect(home.guests.outdated()).toMatchObject([{ reads: 4 }])
+  expect(home.guests.listOutdated()).toMatchObject([{ reads: 4 }])
   await ask('guest/hello', { follows: home.host.device.id, reads: 5 })
-  expect(home.guests.outdated()).toEqual([])
+  expect(home.guests.listOutdated()).toEqual([])
   await greet()
   await home.guests.revoke(home.guests.online()[0])
-  expect(home.guests.outdated()).toEqual([])
+  expect(home.guests.listOutdated()).toEqual([])
 })

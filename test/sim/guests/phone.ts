@@ -157,7 +157,7 @@ export class Phone {
       limits,
       fileBudget,
       events: {
-        notes: (ids) => badges.changed(ids),
+        notes: (ids) => badges.markChanged(ids),
         status: nothing,
         stepped: nothing,
         applied: nothing,

@@ -71,7 +71,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
       const { listener } = end
       let count = 0
       end.listener = {
-        received: (message) => ++count === lost || listener.received(message),
+        receive: (message) => ++count === lost || listener.receive(message),
         close: () => listener.close(),
       }
     }

@@ -87,8 +87,8 @@ const commits: readonly Mutant[] = [
   {
     name: 'commits by counting copies of an older term',
     file: 'src-main/consensus/raft/replicate.ts',
-    from: 'return raft.log.maybeCommit({ term: raft.term, index: leader.tracker.committed() })',
-    to: 'const index = leader.tracker.committed()\n  return raft.log.maybeCommit({ term: raft.log.termAt(index), index })',
+    from: 'return raft.log.maybeCommit({ term: raft.term, index: leader.tracker.quorumIndex() })',
+    to: 'const index = leader.tracker.quorumIndex()\n  return raft.log.maybeCommit({ term: raft.log.termAt(index), index })',
     tests: ['test/sim/scenarios/figure-8.test.ts'],
   },
   {

@@ -139,7 +139,7 @@ test.each(paths)(
     const { world, taker, third, giver } = await apart(over)
     const index = appliedAt(giver)
     const holds = (judge: Member, { id }: Member): boolean =>
-      judge.process.replication.confirmed(String(id)) >= index
+      judge.process.replication.confirmedIndex(String(id)) >= index
     expect([holds(giver, taker), holds(taker, giver)]).toEqual([false, false])
     meet(world, [taker, giver])
     expect(await world.until(() => holds(giver, taker), 2_000)).toBe(true)

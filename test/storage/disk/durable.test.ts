@@ -59,10 +59,10 @@ test.each([
   const write = () => replaceFile(disk, 'file', bytes('text'))
   const file = new RewrittenFile(write, (cause) => failures.push(cause))
   disk.fault = async ({ verb }) => (verb === failing ? { kind: 'fail', failure: 'broken' } : null)
-  file.changed()
+  file.scheduleWrite()
   await file.settled()
   disk.fault = async () => null
-  file.changed()
+  file.scheduleWrite()
   await file.settled()
   expect(await textOf(disk, 'file')).toBe(expected)
   expect(failures).toHaveLength(1)

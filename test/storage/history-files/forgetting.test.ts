@@ -275,7 +275,7 @@ test('a fully pruned file is deleted, and missing versions are fetched', async (
   const author = writeUpTo(begun(history), 5, history)
   await history.flush()
   const holder = await holderOf('cut')
-  history.replaced([holder.author.note])
+  history.onReplaced([holder.author.note])
   await history.flush()
   expect(await disk.list('history')).toEqual([])
   expect(await history.lacking(10)).toEqual([noteId])

@@ -19,7 +19,7 @@ import {
   waitingLengthMax,
 } from '../../../src-main/storage/history-files/history-writer.ts'
 import { textAt, versionsOf } from '../../../src-main/storage/history-files/note-history.ts'
-import { charsPerTurn, verified } from '../../../src-main/storage/history-files/verified.ts'
+import { charsPerTurn, verifyHistory } from '../../../src-main/storage/history-files/verified.ts'
 import { checkpointChanges } from '../../../src-main/storage/history-files/waiting-steps.ts'
 import { bodyBytesMax, recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { Dice } from '../../sim/editing/dice.ts'
@@ -102,7 +102,7 @@ test('verifying the history of a long text yields after copying `charsPerTurn`',
   const { rev, index, chain } = author.note
   let rests = 0
   const goal = { mark: { rev, index, chain }, historyStart: null }
-  expect(await verified(await fileOf(history), goal, async () => void rests++)).not.toBeNull()
+  expect(await verifyHistory(await fileOf(history), goal, async () => void rests++)).not.toBeNull()
   expect(rests).toBe(3)
 })
 
@@ -185,7 +185,7 @@ test.each([
 
 test('the history of a purged note is deleted without waiting for a pause or a sync', async () => {
   const ms = await firstCall('remove', (_, history, at) => {
-    if (at === 0) history.purged(noteId)
+    if (at === 0) history.onPurged(noteId)
     createAll(history, ['more'], 2 + at)
   })
   expect(ms).toBe(flushMs)
@@ -394,7 +394,7 @@ test('history of a note edited while this device was offline is caught up from a
   const author = new Author().begin('one', holder.history, history)
   await history.flush()
   manyEdits(author, 100, holder.history)
-  history.replaced([author.note])
+  history.onReplaced([author.note])
   expect((await history.read(author.note)).isComplete).toBe(false)
   expect(await history.lacking(10)).toEqual([noteId])
   expect(await history.adopt(noteId, await fileOf(holder.history))).toBe(true)
@@ -409,7 +409,7 @@ test('a note edited again before catching up has a gap, which a peer fills', asy
   const author = new Author().begin('one', holder.history, history)
   await history.flush()
   manyEdits(author, 100, holder.history)
-  history.replaced([author.note])
+  history.onReplaced([author.note])
   manyEdits(author, 3, holder.history, history)
   expect((await history.read(author.note)).isComplete).toBe(false)
   expect(await history.adopt(noteId, await fileOf(holder.history))).toBe(true)
@@ -422,7 +422,7 @@ test('a note purged while this device was offline leaves no history', async () =
   const { history } = openHistory(disk)
   new Author().begin('secret', history)
   await history.flush()
-  history.replaced([])
+  history.onReplaced([])
   await history.flush()
   expect(await disk.list('history')).toEqual([])
 })
@@ -446,7 +446,7 @@ test.each([
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   if (before !== 'nothing') await failOnce(disk, history)
-  if (before === 'remove') history.purged(noteId)
+  if (before === 'remove') history.onPurged(noteId)
   if (before === 'recover' || before === 'remove') await history.flush()
   const long = 'x'.repeat(bodyBytesMax)
   const bodies = [...Array(waitingLengthMax / bodyBytesMax).fill(long), 'x'.repeat(over)]
@@ -523,10 +523,10 @@ test('pending versions of a purged note do not count against the limit', async (
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   await failOnce(disk, history)
-  history.purged(noteId)
+  history.onPurged(noteId)
   for (let length = 0; length < waitingLengthMax; length += bodyBytesMax) {
     new Author().begin('x'.repeat(bodyBytesMax), history)
-    history.purged(noteId)
+    history.onPurged(noteId)
   }
   const author = new Author().begin('one', history)
   await history.flush()

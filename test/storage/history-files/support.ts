@@ -37,11 +37,11 @@ export class Author {
     const { result, note, change } = applyNote(this.state, command, position)
     if (result.kind !== 'applied') throw new Error(JSON.stringify(result))
     if (note === null) {
-      for (const history of listening) history.purged(noteId)
+      for (const history of listening) history.onPurged(noteId)
       return
     }
     if (note.rev === this.texts.length) this.texts.push(note.body)
-    for (const history of listening) history.applied({ command, note, change }, position)
+    for (const history of listening) history.onApplied({ command, note, change }, position)
   }
 
   seq(): number {
@@ -87,7 +87,7 @@ export function createAll(history: History, bodies: readonly string[], first: nu
     const command = create({ noteId: String(position.index).padStart(32, '0'), seq: 1, body })
     const { note, change } = applyNote(newState(), command, position)
     if (note === null) throw new Error('no note')
-    history.applied({ command, note, change }, position)
+    history.onApplied({ command, note, change }, position)
     return note
   })
 }

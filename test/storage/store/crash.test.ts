@@ -21,7 +21,7 @@ async function work(disk: WatchedDisk, seed: number, history: History): Promise<
     const isPurge = random.below(5) === 0
     const state = isPurge ? null : note(number, index, { body: 'x'.repeat(random.below(2_000)) })
     history.push({ number, index, state })
-    if (state === null) store.purged(noteId(number), index)
+    if (state === null) store.onPurged(noteId(number), index)
     else store.reflect(state)
     if (random.below(4) === 0) {
       clock.advance(settleMs)

@@ -45,7 +45,7 @@ test('postponed files wait for a pause, however late it comes and however long t
 
 test.each<[string, (store: NoteStore, resume: () => void) => void]>([
   ['resuming', (_, resume) => resume()],
-  ['a purge', (store) => store.purged(note(2, 1).id, 1)],
+  ['a purge', (store) => store.onPurged(note(2, 1).id, 1)],
   ['forgetting', (store) => store.reflect({ ...note(2, 1), historyStart: { rev: 1, text: '' } })],
 ])('%s ends a postponement', async (_, end) => {
   const { ms } = await firstWrite(2 * putOffMsMax, (store) => end(store, store.postpone()))

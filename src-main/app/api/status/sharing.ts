@@ -17,7 +17,7 @@ export function sharingIds({ self, selfId, roster }: StatusParts): readonly Devi
 }
 
 /** The number of pending edits that another member also holds. */
-export function carriedOf({
+export function countCarried({
   machine,
   proposer,
   selfId,

@@ -35,9 +35,9 @@ export interface StatusParts {
   readonly roster: Roster
   readonly arrivals: Pick<Arrivals, 'joining'>
   readonly chosenVoters: Pick<ChosenVoters, 'chosenAt'>
-  readonly replication: Pick<ReplicationStatus, 'held'>
-  readonly progress: Pick<ProgressReports, 'holdsAll' | 'heldOnlyHere'>
-  readonly byIndex: Pick<NotesByIndex, 'heldAt' | 'dataNotesHeldAt'>
+  readonly replication: Pick<ReplicationStatus, 'heldIndex'>
+  readonly progress: Pick<ProgressReports, 'holdsAll' | 'countHeldOnlyHere'>
+  readonly byIndex: Pick<NotesByIndex, 'countHeldAt' | 'dataNotesHeldAt'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
   readonly comparison: Pick<StateComparison, 'last'>
   readonly proposer: Pick<Proposer, 'sizes' | 'pending'>

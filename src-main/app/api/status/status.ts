@@ -24,7 +24,7 @@ import {
 import { cleanName } from '../../../network/identity/name.ts'
 import { awaitedUpdate } from './awaited-update.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
-import { carriedOf, sharingIds } from './sharing.ts'
+import { countCarried, sharingIds } from './sharing.ts'
 import type { StatusParts } from './status-parts.ts'
 
 export interface StatusInput {
@@ -62,8 +62,8 @@ export function createReports(member: StatusParts): Reports {
         members: member.roster.members(),
         targetId: id,
         leaderId: member.self.leaderId,
-        heldNowhereElse: id === member.selfId ? member.progress.heldOnlyHere() : 0,
-        pending: id === member.selfId ? pending() - carriedOf(member) : 0,
+        heldNowhereElse: id === member.selfId ? member.progress.countHeldOnlyHere() : 0,
+        pending: id === member.selfId ? pending() - countCarried(member) : 0,
         filesNowhereElse: member.attachments.whereabouts.onlyOn(id),
       }),
   }
@@ -89,7 +89,7 @@ function statusOf(input: StatusInput): Status {
   }))
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.proposer.sizes
-  const carried = carriedOf(member)
+  const carried = countCarried(member)
   const files = member.attachments.whereabouts.unsentCount
   const dataNotes = member.byIndex.dataNotesHeldAt() + member.view.uncreatedDataNotes
   const failure = failureText(member.self.failure)
@@ -188,7 +188,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
     fileBlocker: member.attachments.naming.replacements.blocker,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
-    carried: pending > 0 ? carriedOf(member) : 0,
+    carried: pending > 0 ? countCarried(member) : 0,
     failure: failureText(member.self.failure),
     removed: member.self.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
   }
@@ -222,7 +222,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
   return sortedMembers(member.machine.state.members).map((record) => {
     const { id, name, removedAt } = record
     const isSelf = id === selfId
-    const matchIndex = replication.held(id) ?? (isSelf ? member.machine.index : null)
+    const matchIndex = replication.heldIndex(id) ?? (isSelf ? member.machine.index : null)
     const knownAddresses = network.addressesOf(id)
     const version = isSelf ? input.version : roster.versionOf(id)
     return {
@@ -253,7 +253,10 @@ function heldNotesOf(
   const index = isSelf ? Number.POSITIVE_INFINITY : matchIndex
   if (index === null) return { holds: null }
   const dataNotes = member.byIndex.dataNotesHeldAt(index)
-  return { holds: member.byIndex.heldAt(index) - dataNotes, ...(dataNotes > 0 && { dataNotes }) }
+  return {
+    holds: member.byIndex.countHeldAt(index) - dataNotes,
+    ...(dataNotes > 0 && { dataNotes }),
+  }
 }
 
 /** The command format that each member reads; shows which member holds back a newer one. */

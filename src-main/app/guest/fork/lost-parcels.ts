@@ -22,7 +22,7 @@ export function lostParcels(
 ): { readonly list: ParcelList; readonly hasLost: boolean } {
   const { client } = document
   const stamps = new Stamps(sides.theirs)
-  const committed = sides.mine === null ? none : lostCommitted(sides.mine, sides, stamps, client)
+  const committed = sides.mine === null ? none : findLostCommits(sides.mine, sides, stamps, client)
   const all = appendParcels(committed, lackingPending(document, sides, stamps))
   const { start, parcels } = appendParcels(all, relinking(document, all, relink))
   const fitted = parcels.map((parcel) => ({
@@ -32,7 +32,12 @@ export function lostParcels(
   return { list: { start, parcels: fitted }, hasLost: committed.parcels.length > 0 }
 }
 
-function lostCommitted(mine: NoteSide, sides: Sides, stamps: Stamps, client: DeviceId): ParcelList {
+function findLostCommits(
+  mine: NoteSide,
+  sides: Sides,
+  stamps: Stamps,
+  client: DeviceId,
+): ParcelList {
   if (sides.theirs === null && staysDeleted(mine, sides, client)) return none
   const text = lostText(mine, sides, stamps)
   const first = text.parcels[0]?.command

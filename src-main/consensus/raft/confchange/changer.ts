@@ -29,7 +29,7 @@ export function changeSimply(basis: ChangeBasis, changes: readonly ConfChangeSin
   if (differences(configuration.voters.incoming, draft.incoming) > 1) {
     return fail({ kind: 'several-voters' })
   }
-  return checked(finish(draft, configuration.autoLeave))
+  return checkMembership(finish(draft, configuration.autoLeave))
 }
 
 /**
@@ -51,7 +51,7 @@ export function enterJoint(
   for (const id of draft.incoming) draft.outgoing.add(id)
   for (const change of changes) applyChange(draft, change)
   if (draft.incoming.size === 0) return fail({ kind: 'no-voters-left' })
-  return checked(finish(draft, autoLeave))
+  return checkMembership(finish(draft, autoLeave))
 }
 
 /** Keeps the incoming half. Members that were only in the outgoing half are removed. */
@@ -66,7 +66,7 @@ export function leaveJoint(basis: ChangeBasis): Changed {
   }
   draft.learnersNext.clear()
   forgetOutgoing(draft)
-  return checked(finish(draft, false))
+  return checkMembership(finish(draft, false))
 }
 
 function forgetOutgoing(draft: ConfigurationDraft): void {
@@ -76,7 +76,7 @@ function forgetOutgoing(draft: ConfigurationDraft): void {
   draft.outgoing.clear()
 }
 
-function checked(membership: Membership): Changed {
+function checkMembership(membership: Membership): Changed {
   const claim = brokenClaim(membership)
   return claim === null ? ok(membership) : fail({ kind: 'inconsistent', claim })
 }

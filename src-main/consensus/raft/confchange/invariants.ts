@@ -14,9 +14,9 @@ export function brokenClaim(membership: Membership): string | null {
 
 function missingProgress({ configuration, progress }: Membership): string | null {
   const { voters, learners, learnersNext } = configuration
-  const known = (id: NodeId) => progress.has(id)
+  const isKnown = (id: NodeId) => progress.has(id)
   for (const ids of [allVoters(voters), learners, learnersNext]) {
-    const missing = ids.find((id) => !known(id))
+    const missing = ids.find((id) => !isKnown(id))
     if (missing !== undefined) return `no progress for ${missing}`
   }
   return null

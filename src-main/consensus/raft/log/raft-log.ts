@@ -121,11 +121,11 @@ export class RaftLog {
     }
     // A short result means that the size limit was reached.
     if (high <= offset || stable.value.length < cut - low) return stable
-    return ok(this.#extended(stable.value, high, sizeMax))
+    return ok(this.#extendSlice(stable.value, high, sizeMax))
   }
 
   /** Extends the slice with unstable entries, up to the size limit. */
-  #extended(stable: readonly Entry[], high: number, sizeMax: number): readonly Entry[] {
+  #extendSlice(stable: readonly Entry[], high: number, sizeMax: number): readonly Entry[] {
     const isUnlimited = sizeMax === Number.POSITIVE_INFINITY
     const left = isUnlimited ? sizeMax : sizeMax - encodedSize(stable)
     const more = this.#unstable.slice(this.#unstable.offset, high, left)

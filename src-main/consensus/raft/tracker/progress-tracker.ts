@@ -37,7 +37,7 @@ export class ProgressTracker {
    * The largest index that is on a quorum. Whether it may be committed is for the leader to say
    * (paper §5.4.2).
    */
-  committed(): number {
+  quorumIndex(): number {
     return committedByJoint(this.#membership.configuration.voters, this.#matchOf, this.#scratch)
   }
 

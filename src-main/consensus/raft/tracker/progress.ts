@@ -102,7 +102,7 @@ export function commitSent(progress: Progress, commit: number): void {
 }
 
 /** The peer holds our log up to `index`. False if that was known: an old or repeated answer. */
-export function acknowledged(progress: Progress, index: number): boolean {
+export function acknowledge(progress: Progress, index: number): boolean {
   if (index <= progress.match) return false
   progress.match = index
   progress.next = Math.max(progress.next, index + 1)

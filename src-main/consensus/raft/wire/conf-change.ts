@@ -52,7 +52,7 @@ export function encodeConfChangeV2(change: AnyConfChangeV2): Uint8Array {
   for (const each of changes.toReversed()) {
     const end = writer.position
     writeSingle(writer, each)
-    writer.nested(0x12, end)
+    writer.writeNestedHeader(0x12, end)
   }
   writer.type(0x08, number)
   return writer.finish()

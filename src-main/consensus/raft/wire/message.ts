@@ -93,7 +93,7 @@ function writeNested<T>(
   if (part === undefined) return
   const end = writer.position
   write(writer, part)
-  writer.nested(tag, end)
+  writer.writeNestedHeader(tag, end)
 }
 
 /** Fields may come in any order. For a repeated scalar the last value wins; repeated snapshots are merged. */

@@ -69,7 +69,7 @@ export class Reader {
       return byte
     }
     const tag = this.#varint()
-    if (tag > tagMax || tag < 0x08) return this.#malformed('a field number is out of range', at)
+    if (tag > tagMax || tag < 0x08) return this.#failMalformed('a field number is out of range', at)
     return tag
   }
 
@@ -134,7 +134,7 @@ export class Reader {
   /** Skips an unknown field. A known field number (up to `lastField`) gets here only with a wrong wire type. */
   skip(tag: number, lastField: number): void {
     const at = this.#at
-    if (tag >>> 3 <= lastField) this.#malformed('a field has the wrong wire type', at)
+    if (tag >>> 3 <= lastField) this.#failMalformed('a field has the wrong wire type', at)
     else if ((tag & 7) === wireGroupStart) this.#skipGroup(tag >>> 3)
     else this.#skipValue(tag & 7, at)
   }
@@ -155,7 +155,7 @@ export class Reader {
       } else if ((tag & 7) !== wireGroupEnd) {
         this.#skipValue(tag & 7, at)
       } else if (open.pop() !== tag >>> 3) {
-        this.#malformed('a group ends that was not open', at)
+        this.#failMalformed('a group ends that was not open', at)
       }
     }
   }
@@ -165,8 +165,8 @@ export class Reader {
     else if (wireType === wireFixed64) this.#pass(8)
     else if (wireType === wireLength) this.#pass(this.#length())
     else if (wireType === wireFixed32) this.#pass(4)
-    else if (wireType === wireGroupEnd) this.#malformed('a group ends that was not open', at)
-    else this.#malformed('there is no such wire type', at)
+    else if (wireType === wireGroupEnd) this.#failMalformed('a group ends that was not open', at)
+    else this.#failMalformed('there is no such wire type', at)
   }
 
   #pass(length: number): void {
@@ -191,7 +191,7 @@ export class Reader {
       const byte = this.#bytes[at] ?? 0
       const position = at - first
       if (position === varintBytesMax - 1 && byte > 1) {
-        return this.#malformed('a varint has more than 64 bits', first)
+        return this.#failMalformed('a varint has more than 64 bits', first)
       }
       value += (byte & 0x7f) * scale
       scale *= 0x80
@@ -214,7 +214,7 @@ export class Reader {
     return value
   }
 
-  #malformed(claim: string, at: number): 0 {
+  #failMalformed(claim: string, at: number): 0 {
     return this.#fail({ kind: 'malformed', at, claim })
   }
 

@@ -49,7 +49,7 @@ export function snapshotSize({ data, metadata }: Snapshot): number {
 export function writeSnapshot(writer: Writer, { data, metadata }: Snapshot): void {
   const end = writer.position
   writeMetadata(writer, metadata)
-  writer.nested(0x12, end)
+  writer.writeNestedHeader(0x12, end)
   writer.bytes(0x0a, data)
 }
 
@@ -84,7 +84,7 @@ function writeMetadata(writer: Writer, { confState, index, term }: SnapshotMetad
   writer.number(0x10, index)
   const end = writer.position
   writeConfState(writer, confState)
-  writer.nested(0x0a, end)
+  writer.writeNestedHeader(0x0a, end)
 }
 
 function noMetadata(): MetadataParts {

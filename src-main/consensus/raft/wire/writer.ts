@@ -44,7 +44,7 @@ export class Writer {
     this.#at = size
   }
 
-  /** Record this before writing a nested message, and pass it to `nested`. */
+  /** Record this before writing a nested message, and pass it to `writeNestedHeader`. */
   get position(): number {
     return this.#at
   }
@@ -88,7 +88,7 @@ export class Writer {
   }
 
   /** Writes the tag and length of the nested message between the current position and `end`. */
-  nested(tag: number, end: number): void {
+  writeNestedHeader(tag: number, end: number): void {
     this.number(tag, end - this.#at)
   }
 

@@ -3,7 +3,11 @@
  * not coordinate: each decides from the file table alone whether to propose it, and under which name [P6].
  */
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
-import { marked, numbered, portableFileName } from '../../../../src-shared/files/choosing.ts'
+import {
+  addHashSuffix,
+  numberUntilFree,
+  portableFileName,
+} from '../../../../src-shared/files/choosing.ts'
 import type { FileTable } from '../../../../src-shared/files/file.ts'
 import {
   type FileRecord,
@@ -59,7 +63,7 @@ export function fallbackNameOf(file: NamedFile, isTaken: (key: string) => boolea
   const within = (folder: string, fileName: string): NamedFile => {
     const withName = (tried: string): NamedFile => ({ ...file, path: folder + tried })
     return withName(
-      numbered(marked(fileName, file.hash), (tried) => isTaken(fileKey(withName(tried)))),
+      numberUntilFree(addHashSuffix(fileName, file.hash), (tried) => isTaken(fileKey(withName(tried)))),
     )
   }
   const beside = within(file.path.slice(0, at), name)

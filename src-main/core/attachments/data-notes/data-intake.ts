@@ -15,7 +15,7 @@ import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import { type Slice, sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import { toUtf8 } from '../../../../src-shared/base/utf8.ts'
 import { readCanvas } from '../../../../src-shared/canvas/canvas.ts'
-import { numbered } from '../../../../src-shared/files/choosing.ts'
+import { numberUntilFree } from '../../../../src-shared/files/choosing.ts'
 import {
   addressOf,
   type FileRecord,
@@ -136,7 +136,7 @@ export class DataIntake {
     }
     if (file.state !== 'active' || !isTaken(file.path)) return null
     const folder = file.path.slice(0, -nameOf(file.path).length)
-    const name = numbered(
+    const name = numberUntilFree(
       nameOf(file.path),
       (tried) =>
         isTaken(folder + tried) || isBroughtName(fileKey({ ...file, path: folder + tried })),

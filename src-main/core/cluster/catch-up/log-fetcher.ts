@@ -139,7 +139,7 @@ export class LogFetcher {
       return false
     }
     if (!this.#mayTakeFrom(from)) return false
-    const committed = this.#decoded(from, response.value)
+    const committed = this.#decode(from, response.value)
     if (committed === null) return this.#backOff(from, 'its response is malformed')
     const taking =
       committed.type === 'MsgApp'
@@ -163,7 +163,7 @@ export class LogFetcher {
   }
 
   /** Checked as a leader's message would be [N2]. */
-  #decoded(from: DeviceId, value: unknown): Committed | null {
+  #decode(from: DeviceId, value: unknown): Committed | null {
     const { selfId, replica } = this.#ports
     const decoded = value instanceof Uint8Array ? decodeMessage(value) : null
     if (decoded?.ok !== true) return null

@@ -96,6 +96,6 @@ export class AddressHints {
   #save(): void {
     this.#stopTimer?.()
     this.#stopTimer = null
-    this.#file.changed()
+    this.#file.scheduleWrite()
   }
 }

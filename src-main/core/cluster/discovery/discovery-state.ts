@@ -26,7 +26,7 @@ import { UnreachedMembers } from './unreached-members.ts'
 interface DiscoveringMember {
   readonly identity: Pick<Identity, 'clusterId'>
   readonly roster: Pick<Roster, 'otherRecords'>
-  readonly network: Pick<PeerNetwork, 'isOnline' | 'moved' | 'hint'>
+  readonly network: Pick<PeerNetwork, 'isOnline' | 'onNetworkChanged' | 'hint'>
 }
 
 export interface DiscoveryStatePorts {
@@ -63,7 +63,11 @@ export class DiscoveryState {
     this.#switch =
       discovery &&
       new DiscoverySwitch({ clock, start: () => discovery.start(), stop: () => discovery.close() })
-    this.#unreachable = new UnreachedMembers({ clock, unlinked: () => this.#unlinked(), changed })
+    this.#unreachable = new UnreachedMembers({
+      clock,
+      unlinked: () => this.#listUnlinked(),
+      changed,
+    })
   }
 
   start(): void {
@@ -72,7 +76,7 @@ export class DiscoveryState {
     const fingerprint = () => JSON.stringify(localNetworks())
     this.#stopWatching = watchNetworks(clock, fingerprint, () => {
       log.info('app: the networks of this machine have changed')
-      member().network.moved()
+      member().network.onNetworkChanged()
       this.renew()
       this.announce()
     })
@@ -113,7 +117,7 @@ export class DiscoveryState {
   /** Devices that could be added; for a device that is out of its group, also the members that offer to let it in. */
   joinableDevices(): readonly Nearby[] {
     const { clusterId } = this.#ports.member().identity
-    return this.#discovered()
+    return this.#listDiscovered()
       .filter((found) => isJoinable(found, clusterId, this.#ports.mayJoin()))
       .map(({ ref, name, addresses: [address = ''], state }) => {
         return { ref, name, state: state === 'other' ? 'other' : 'waiting', address }
@@ -123,13 +127,13 @@ export class DiscoveryState {
   /** The announced name of the device at one of these addresses; null if none was discovered there. */
   nameAt(addresses: readonly string[]): string | null {
     const isThere = (text: string) => addresses.includes(text)
-    return this.#discovered().find((found) => found.addresses.some(isThere))?.name ?? null
+    return this.#listDiscovered().find((found) => found.addresses.some(isThere))?.name ?? null
   }
 
   /** The addresses of the device that the user selected or typed. */
   addressesOf(ref: string | null, address: string | null): Outcome<readonly string[], ApiError> {
     if (ref !== null) {
-      const found = this.#discovered().find((each) => each.ref === ref)
+      const found = this.#listDiscovered().find((each) => each.ref === ref)
       if (found !== undefined) return ok(found.addresses)
       return failWith(
         'unknown-device',
@@ -139,7 +143,7 @@ export class DiscoveryState {
     const typed = address ?? ''
     const parsed = parseAddress(typed)
     if (!parsed.ok) return failWith('malformed', parsed.error)
-    const found = this.#discovered().find(({ addresses }) => addresses.includes(typed))
+    const found = this.#listDiscovered().find(({ addresses }) => addresses.includes(typed))
     if (found !== undefined) return ok([...new Set([typed, ...found.addresses])])
     return ok(onOurLinks(typed, this.#ports.listener.zones))
   }
@@ -175,27 +179,27 @@ export class DiscoveryState {
       multicast: {
         isOn: this.#discovery !== null,
         receivesOwnPackets: this.#discovery?.receivesOwnPackets ?? false,
-        others: this.#discovered().length,
+        others: this.#listDiscovered().length,
         failures: this.#discovery?.failures ?? [],
       },
     }
   }
 
-  #discovered() {
+  #listDiscovered() {
     return this.#switch?.isOn ? (this.#discovery?.list() ?? []) : []
   }
 
   /** Whether discovery sees the member. Announcements carry no member id, so match by group plus name or address. */
   #isDiscovered({ name, addresses }: MemberRecord): boolean {
     const { clusterId } = this.#ports.member().identity
-    return this.#discovered().some(
+    return this.#listDiscovered().some(
       (found) =>
         found.clusterId === clusterId &&
         (found.name === name || found.addresses.some((text) => addresses.includes(text))),
     )
   }
 
-  #unlinked(): readonly DeviceId[] {
+  #listUnlinked(): readonly DeviceId[] {
     const { roster, network } = this.#ports.member()
     return roster
       .otherRecords()

@@ -70,9 +70,9 @@ export class MemberAddresses {
     const parsed = parseAddress(address)
     if (!parsed.ok) return failWith('malformed', parsed.error)
     const { name } = record
-    const reached = (detail: Message) => ok(textField('detail', detail))
+    const succeed = (detail: Message) => ok(textField('detail', detail))
     if (network.isOnline(id))
-      return reached(message('reach.already', '{name} is already connected.', { name }))
+      return succeed(message('reach.already', '{name} is already connected.', { name }))
     const found = await network.probe(address, record.pin)
     const params = { address, name }
     if (found === 'somebody-else') {
@@ -91,8 +91,8 @@ export class MemberAddresses {
     }
     const linking = this.link(id, [address])
     if (found === 'answers' && (await linking))
-      return reached(message('reach.connected', '{name} is connected.', { name }))
-    return reached(
+      return succeed(message('reach.connected', '{name} is connected.', { name }))
+    return succeed(
       message(
         'reach.silent',
         '{name} isn’t responding at {address}. Quire will keep trying this address.',

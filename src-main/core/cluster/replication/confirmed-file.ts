@@ -105,7 +105,7 @@ export class ConfirmedFile {
     this.#key = key
     this.#latest = now
     this.#writtenAt = at
-    this.#file.changed()
+    this.#file.scheduleWrite()
   }
 
   /** Resolves when the last write has finished or failed. */

@@ -7,7 +7,7 @@ type HeldFiles = NonNullable<Confirmed['files']>
 export interface ConfirmedMemoryPorts {
   readonly selfId: DeviceId
   readonly file: Pick<ConfirmedFile, 'stored' | 'isDue' | 'save'>
-  readonly replication: Pick<ReplicationStatus, 'confirmed' | 'remember' | 'isLost'>
+  readonly replication: Pick<ReplicationStatus, 'confirmedIndex' | 'remember' | 'isLost'>
   /** Which attachments the members hold. */
   readonly holders: {
     reportOf(id: DeviceId, lacksMax: number): HeldFiles | null
@@ -64,14 +64,14 @@ export class ConfirmedMemory {
   save(): void {
     if (!this.#isStarted) return
     const { selfId, file, others, applied, isConnected } = this.#ports
-    const members = Object.fromEntries(others().map((id) => [id, this.#confirmedBy(id)]))
+    const members = Object.fromEntries(others().map((id) => [id, this.#confirmationOf(id)]))
     file.save({ device: selfId, applied: applied(), members }, isConnected)
   }
 
-  #confirmedBy(id: DeviceId): Confirmed {
+  #confirmationOf(id: DeviceId): Confirmed {
     const { replication, holders, applied } = this.#ports
     return {
-      index: Math.min(replication.confirmed(id), applied()),
+      index: Math.min(replication.confirmedIndex(id), applied()),
       seen: this.lastSeen(id),
       files: replication.isLost(id) ? null : holders.reportOf(id, storedLacksMax),
     }

@@ -86,11 +86,11 @@ export class NotesByIndex {
   }
 
   /** How many notes are up to date on a member that holds the log up to `index`. */
-  heldAt(index: number): number {
+  countHeldAt(index: number): number {
     return this.total - this.between(index, Number.POSITIVE_INFINITY).length
   }
 
-  /** The data notes among `heldAt`; without an index, among `total`. */
+  /** The data notes among `countHeldAt`; without an index, among `total`. */
   dataNotesHeldAt(index = Number.POSITIVE_INFINITY): number {
     return [...this.#dataKinds.keys()].filter((id) => this.indexOf(id) <= index).length
   }

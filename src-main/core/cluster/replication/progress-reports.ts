@@ -89,7 +89,7 @@ export class ProgressReports {
   /** Takes a member's own word that it has applied the log up to `index`. Without a leader there is no other. */
   confirm(id: DeviceId, index: number): void {
     const { replication, byIndex, isJoining, notes, status } = this.#ports
-    const before = replication.confirmed(id)
+    const before = replication.confirmedIndex(id)
     if (isJoining(id) || !replication.confirm(id, index) || index <= before) return
     notes(byIndex.between(before, index))
     status()
@@ -102,11 +102,11 @@ export class ProgressReports {
   }
 
   /** Notes whose last change no other present member is known to hold. */
-  heldOnlyHere(): number {
+  countHeldOnlyHere(): number {
     const { replication, byIndex, present, selfId } = this.#ports
     let elsewhere = 0
     for (const id of present()) {
-      if (id !== selfId) elsewhere = Math.max(elsewhere, replication.confirmed(id))
+      if (id !== selfId) elsewhere = Math.max(elsewhere, replication.confirmedIndex(id))
     }
     return byIndex.between(elsewhere, Number.POSITIVE_INFINITY).length
   }

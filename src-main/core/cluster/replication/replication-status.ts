@@ -77,14 +77,14 @@ export class ReplicationStatus {
   }
 
   /** The member has lost log entries, so its acknowledgements no longer count. */
-  lost(id: DeviceId): void {
+  markLost(id: DeviceId): void {
     this.#lost.add(id)
     this.#floor.delete(id)
     this.#remembered.delete(id)
   }
 
-  /** Undoes `lost`: the original of a copy is back. */
-  found(id: DeviceId): void {
+  /** Undoes `markLost`: the original of a copy is back. */
+  clearLost(id: DeviceId): void {
     this.#lost.delete(id)
   }
 
@@ -115,10 +115,10 @@ export class ReplicationStatus {
    * The highest index that a member holds; null: unknown. A new leader reports 0 until the member answers, so for an offline
    * member the last known index is used.
    */
-  held(id: DeviceId): number | null {
+  heldIndex(id: DeviceId): number | null {
     const row = this.row(id)
     if (row === null) return null
-    return row.match > 0 || row.online ? row.match : this.confirmed(id) || null
+    return row.match > 0 || row.online ? row.match : this.confirmedIndex(id) || null
   }
 
   /** The commit index in the leader's last report; 0: no report yet. */
@@ -134,11 +134,11 @@ export class ReplicationStatus {
   holds(id: DeviceId, index: number, appliedHere: number): boolean {
     // Applied here means durable here: raft hands out for applying only what our own disk has.
     if (id === this.#selfId && index <= appliedHere) return true
-    return this.confirmed(id) >= index
+    return this.confirmedIndex(id) >= index
   }
 
   /** The highest committed index that the member is known to hold for good; 0: none. */
-  confirmed(id: DeviceId): number {
+  confirmedIndex(id: DeviceId): number {
     return Math.max(this.#floor.get(id) ?? 0, this.#remembered.get(id) ?? 0)
   }
 }

@@ -60,13 +60,13 @@ export function markOf(
   { phone, savedAt, log, index, ...copy }: MarkedCopy,
   merged: { readonly rev: number; readonly text: string },
 ): FieldSetting {
-  const stored = ({ text, details }: CopyState) => ({
+  const toStored = ({ text, details }: CopyState) => ({
     hash: shortHash(text),
     changes: text === merged.text ? undefined : diff(merged.text, text),
     details,
   })
-  const shown = stored(copy.shown)
-  const committed = copy.committed && stored(copy.committed)
+  const shown = toStored(copy.shown)
+  const committed = copy.committed && toStored(copy.committed)
   const unknown = committed && { hash: committed.hash }
   const value = [
     { shown, committed },

@@ -94,15 +94,15 @@ function readDay(written: string): Day | ReadDate {
   const numbers = (pattern: RegExp) => pattern.exec(text)?.slice(1).map(Number)
   const yearFirst =
     numbers(/^(\d{4})[-/._ ] ?(\d{1,2})[-/._ ] ?(\d{1,2})\.?$/) ?? numbers(/^(\d{4})(\d\d)(\d\d)$/)
-  if (yearFirst) return checked(yearFirst)
+  if (yearFirst) return checkDay(yearFirst)
   // Wherever dates are written with dots, the day comes first.
   const dotted = numbers(/^(\d{1,2})\. ?(\d{1,2})\. ?(\d{4})\.?$/)
-  if (dotted && (dotted[1] ?? 0) <= 12) return checked(dotted.reverse())
+  if (dotted && (dotted[1] ?? 0) <= 12) return checkDay(dotted.reverse())
   const [one = 0, other = 0, year] =
     dotted ?? numbers(/^(\d{1,2})[-/ ](\d{1,2})[-/ ](\d{4})$/) ?? []
   if (year !== undefined) {
     if (one <= 12 && other <= 12 && one !== other && one * other > 0) return { kind: 'ambiguous' }
-    return checked([year, Math.min(one, other), Math.max(one, other)])
+    return checkDay([year, Math.min(one, other), Math.max(one, other)])
   }
   if (/^\d{1,2}[-/.]\d{1,2}[-/.]\d{2}$/.test(text)) return { kind: 'ambiguous' }
   // `mar.` is Tuesday in French, so the last word that is a month counts.
@@ -112,11 +112,11 @@ function readDay(written: string): Day | ReadDate {
   const days = digits.filter((each) => each.length < 3)
   if (month === undefined || digits.length !== 2) return unreadable
   return years.length === 1
-    ? checked([Number(years[0]), month, Number(days[0])])
+    ? checkDay([Number(years[0]), month, Number(days[0])])
     : { kind: 'ambiguous' }
 }
 
-function checked([year = 0, month = 0, day = 0]: readonly number[]): Day | ReadDate {
+function checkDay([year = 0, month = 0, day = 0]: readonly number[]): Day | ReadDate {
   const date = new Date(Date.UTC(year, month - 1, day))
   const isDay =
     year >= 1000 && year < 9999 && date.getUTCMonth() === month - 1 && date.getUTCDate() === day

@@ -98,7 +98,7 @@ function guessEncoding(buffer: Buffer, latin1: string, language: string): string
   return supersetOf(guess.name)
 }
 
-export function convertedFrom(encoding: string): Message {
+export function describeConversion(encoding: string): Message {
   return message('import.converted', 'It was read as {encoding} and converted to UTF-8.', {
     encoding,
   })

@@ -10,7 +10,7 @@ import { tagLengthMax, tagsMax } from '../../../../src-shared/notes/replicated/l
 import { tagsPropertiesOf } from '../../../../src-shared/notes/tags-property.ts'
 import { sortedTags } from '../../../logic/replicated/apply.ts'
 import { readDate } from './dates.ts'
-import { displayPath, listed, type Reason } from './report-lines.ts'
+import { displayPath, formatNames, type Reason } from './report-lines.ts'
 
 /** Metadata from a file's front matter. Read only once, at import; the text stays as it is. */
 export interface FrontMatterMetadata {
@@ -197,7 +197,7 @@ export function validTags(written: readonly string[], warnings: Reason[]): reado
       message(
         'import.tags-shortened',
         'A tag can have at most {max} characters. Shortened: {tags}.',
-        { max: tagLengthMax, tags: listed(long) },
+        { max: tagLengthMax, tags: formatNames(long) },
       ),
     )
   const cut = whole.map((tag) =>
@@ -212,7 +212,7 @@ export function validTags(written: readonly string[], warnings: Reason[]): reado
       message(
         'import.tags-dropped',
         'It has {count} tags, and a note can have at most {max}. Left out: {tags}.',
-        { count: tags.length, max: tagsMax, tags: listed(tags.slice(tagsMax)) },
+        { count: tags.length, max: tagsMax, tags: formatNames(tags.slice(tagsMax)) },
       ),
     )
   }

@@ -31,9 +31,9 @@ export function followingMove(
   const target = validateNotebook(wanted) === null ? wanted : notebook
   const title = splitNoteEnding(nameOf(note.path)).stem
   const fields = notebook === null ? names : { ...names, notebook }
-  const named = (at: typeof origin) => namesOf({ id, origin: at, fields, title, createdAt })
-  const before = named(origin)
-  const after = named(origin && { ...origin, path })
+  const namesAt = (at: typeof origin) => namesOf({ id, origin: at, fields, title, createdAt })
+  const before = namesAt(origin)
+  const after = namesAt(origin && { ...origin, path })
   if (target === notebook && before.name === after.name) return { settings: [], undo: [] }
   const paths = [before, { folder: target ?? '', name: after.name, since: now }]
   return {

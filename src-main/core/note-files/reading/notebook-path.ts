@@ -13,11 +13,11 @@ export function notebookPath(names: readonly string[]): string {
   const levels = oneLine(names.map(oneLine).join('/')).split('/')
   const valid = levels
     .filter((name) => name.trim() !== '')
-    .map((name) => shortened(name.replace(/^\.+$/, '_'), stemBytesMax))
-  return shortened(valid.join('/'), folderBytesMax).replace(/^ +|[ /]+$/g, '')
+    .map((name) => shorten(name.replace(/^\.+$/, '_'), stemBytesMax))
+  return shorten(valid.join('/'), folderBytesMax).replace(/^ +|[ /]+$/g, '')
 }
 
-function shortened(name: string, bytesMax: number): string {
+function shorten(name: string, bytesMax: number): string {
   return utf8Length(name) <= bytesMax ? name : `${withinBytes(name, bytesMax - 3)}…`
 }
 

@@ -36,7 +36,7 @@ export function displayPath(path: string): string {
 const listedNamesMax = 20
 
 /** `“a”, “b” and 3 more`. */
-export function listed(names: readonly string[]): Text {
+export function formatNames(names: readonly string[]): Text {
   const formatted = names.slice(0, listedNamesMax).map((name) => `“${displayPath(name)}”`)
   const rest = names.length - formatted.length
   const first = formatted.join(', ')

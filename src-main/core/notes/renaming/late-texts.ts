@@ -4,7 +4,7 @@ import { ok } from '../../../../src-shared/base/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import {
   isInlineTag,
-  renamedTag,
+  renameInlineTag,
   retaggingEdits,
 } from '../../../../src-shared/links/inline-tags.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
@@ -111,10 +111,10 @@ export class LateTexts {
   }
 
   async #followInBases(rename: Rename, bases: ReadonlyMap<NoteId, string>): Promise<void> {
-    const { renamedInBase } = await import('../../../logic/evaluator/renamed-names.ts')
+    const { renameInBase } = await import('../../../logic/evaluator/renamed-names.ts')
     const rewrite = (yaml: string) => {
       let count = 0
-      const text = renamedInBase(yaml, rename.what, (name) => {
+      const text = renameInBase(yaml, rename.what, (name) => {
         const renamed = renameOnce(name, rename)
         if (renamed !== name) count++
         return renamed
@@ -164,5 +164,5 @@ function editsFor(text: string, rename: NameChange, withInline: boolean): readon
 /** After a rename of `a` to `a/b`, an `a/b` in a text may be its result, and so stays. */
 function renameOnce(tag: string, { from, to }: NameChange): string {
   const isNested = isUnderTag(to, from) && !isSameName(to, from)
-  return isNested && isUnderTag(tag, to) ? tag : renamedTag(tag, from, to)
+  return isNested && isUnderTag(tag, to) ? tag : renameInlineTag(tag, from, to)
 }

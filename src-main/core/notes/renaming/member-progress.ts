@@ -15,14 +15,14 @@ const hashesResponseSchema = z.object({ hashes: z.array(z.object({ index: z.numb
 interface Ports {
   readonly network: Pick<PeerNetwork, 'isOnline' | 'clocksRead'>
   readonly peers: Pick<Peers, 'request'>
-  readonly replication: Pick<ReplicationStatus, 'held'>
+  readonly replication: Pick<ReplicationStatus, 'heldIndex'>
 }
 
 /** Tells late-arrivals.ts how far the other members have got in the log, and how far their clocks are ahead. */
 export function memberProgress({ network, peers, replication }: Ports): MemberProgress {
   return {
     isLinked: (id) => network.isOnline(id),
-    held: (id) => replication.held(id),
+    held: (id) => replication.heldIndex(id),
     // Every release answers this request, and its last hash is that of its applied index.
     applied: async (id) => {
       const response = await peers.request(id, hashesRequest, null, responseTimeoutMs)

@@ -7,7 +7,7 @@ import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import { folded, hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
+import { foldName, hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
 import {
@@ -103,7 +103,7 @@ const patchedTagsField = 'patchedTags'
 const hashLength = 8
 
 function hashOf(tag: string): string {
-  return textHash(folded(tag)).slice(0, hashLength)
+  return textHash(foldName(tag)).slice(0, hashLength)
 }
 
 /** Those of the note's own tags that a PATCH added. */

@@ -3,7 +3,7 @@ import type { ApiResult } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit } from '../command.ts'
 import { NoNotesYet, withDevice } from '../connection.ts'
 import { dataNotesFlag, displayId } from '../notes.ts'
-import { counted, formatTime } from '../printable.ts'
+import { formatCount, formatTime } from '../printable.ts'
 
 type Event = ApiResult<'GET /v1/activity'>['events'][number]
 
@@ -35,7 +35,7 @@ export const activity: Command<{ limit?: string; notes?: boolean; dataNotes?: bo
     out.table(events, rows)
     if (total === 0 && out.isTerminal && !out.isJson) out.notice('No activity yet.')
     if (options.limit === undefined && total > limit)
-      out.notice(`Showing the last ${counted(limit, 'event')}. Add --limit ${total} for all.`)
+      out.notice(`Showing the last ${formatCount(limit, 'event')}. Add --limit ${total} for all.`)
   },
 }
 
@@ -47,5 +47,5 @@ function noteRows(context: Context, { notes, count }: Event): string[][] {
     title === null ? '(deleted)' : title || 'Untitled',
   ])
   const more = notes.length === 0 || !context.out.isTerminal ? 0 : count - notes.length
-  return more > 0 ? [...rows, [indent, `…and ${counted(more, 'more note')}`]] : rows
+  return more > 0 ? [...rows, [indent, `…and ${formatCount(more, 'more note')}`]] : rows
 }

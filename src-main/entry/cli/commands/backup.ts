@@ -9,7 +9,7 @@ import {
 } from '../backup-passphrase.ts'
 import { type Command, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
-import { counted, formatTime } from '../printable.ts'
+import { formatCount, formatTime } from '../printable.ts'
 import { withProgress } from '../progress.ts'
 
 interface BackupFlags extends PassphraseFlags {
@@ -63,14 +63,16 @@ async function backUp(
       )
     }),
   )
-  const contents = `${counted(made.notes, 'note')} and ${counted(made.files, 'attachment')}`
+  const contents = `${formatCount(made.notes, 'note')} and ${formatCount(made.files, 'attachment')}`
   const done = made.isEncrypted ? 'Backed up, encrypted and verified' : 'Backed up and verified'
   out.result(made, [`${done} ${contents} in ${made.path}`])
   if (made.missingFiles > 0) {
-    out.notice(`Not included: ${counted(made.missingFiles, 'attachment')} not on this device yet.`)
+    out.notice(
+      `Not included: ${formatCount(made.missingFiles, 'attachment')} not on this device yet.`,
+    )
   }
   if (made.missingNotes > 0)
-    out.notice(`Not included: ${counted(made.missingNotes, 'note')} damaged on this device.`)
+    out.notice(`Not included: ${formatCount(made.missingNotes, 'note')} damaged on this device.`)
   warn(context, made.warning)
 }
 
@@ -87,7 +89,7 @@ async function printBackups(context: Context, folder: string | null): Promise<vo
   const usesEncryption = status.backup?.isEncrypted || backups.some((each) => each.isEncrypted)
   const rows = backups.map(({ createdAt, notes, verified, path, isEncrypted, isLocked }) => [
     out.isTerminal ? formatTime(createdAt) : createdAt,
-    isLocked ? 'locked' : counted(notes, 'note'),
+    isLocked ? 'locked' : formatCount(notes, 'note'),
     verified ? 'verified' : 'not verified',
     path,
     ...(usesEncryption ? [isEncrypted ? 'encrypted' : 'not encrypted'] : []),

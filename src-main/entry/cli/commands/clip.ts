@@ -5,7 +5,7 @@ import { pageBytesMax, typedPageAddress } from '../../../../src-shared/ipc/clips
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { type Connection, withDevice } from '../connection.ts'
 import { displayId, readNote, syncNotice } from '../notes.ts'
-import { quoted } from '../printable.ts'
+import { quoteTitle } from '../printable.ts'
 import { readText } from '../text-input.ts'
 
 export const clip: Command<{ html?: string; notebook?: string }> = {
@@ -22,7 +22,8 @@ export const clip: Command<{ html?: string; notebook?: string }> = {
     if (typed === undefined && file === undefined)
       throw usageError('Give the address of a web page, or a saved page with --html.')
     const url = typed === undefined ? undefined : typedPageAddress(typed)
-    if (url === null) throw usageError(`${quoted(typed ?? '')} isn’t the address of a web page.`)
+    if (url === null)
+      throw usageError(`${quoteTitle(typed ?? '')} isn’t the address of a web page.`)
     const html = file === undefined ? undefined : await readPage(context, file)
     const request = { url, html, notebook: notebook || null }
     const work = async (connection: Connection) => {
@@ -35,7 +36,7 @@ export const clip: Command<{ html?: string; notebook?: string }> = {
     const clipped = await withDevice(context, work, { mayCreate: true })
     const { id, title, pictures, skipped, notice } = clipped
     const { out } = context
-    const line = out.isTerminal ? `Clipped ${quoted(title)} (${displayId(context, id)}).` : id
+    const line = out.isTerminal ? `Clipped ${quoteTitle(title)} (${displayId(context, id)}).` : id
     out.result({ id, title, committed: notice === null, pictures, skipped }, [line])
     for (const { address, reason } of skipped) out.notice(`Not saved: ${address}: ${reason}`)
     if (notice !== null) out.notice(notice)

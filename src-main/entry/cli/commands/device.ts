@@ -5,13 +5,13 @@ import { type Command, CommandError } from '../command.ts'
 import { connectIfRunning, connectToRunning } from '../connection.ts'
 import {
   addDevice,
-  confirmed,
   decide,
   idOf,
   importFile,
   type Options,
   type Request,
   removeDevice,
+  runIfConfirmed,
   setAddress,
   setVoters,
   showCode,
@@ -95,7 +95,7 @@ const recover: Command<Options> = {
   options: confirmOption,
   async run(context, _args, { confirm }) {
     const api = await connectIfRunning(context)
-    if (api !== null) return confirmed('recover', api, context, confirm)
+    if (api !== null) return runIfConfirmed('recover', api, context, confirm)
     const recovered = await (await context.loadEngine()).recoverStopped(context.dataDir, confirm)
     if (!recovered.ok) throw new CommandError(recovered.error)
     context.out.result(recovered.value, recoveredLines(recovered.value))
@@ -212,7 +212,7 @@ export const device: Command = {
     verb(
       'erase',
       'delete all notes from this device after it was removed',
-      ({ api, context, options }) => confirmed('erase', api, context, options.confirm),
+      ({ api, context, options }) => runIfConfirmed('erase', api, context, options.confirm),
       { example: '--confirm Laptop', options: confirmOption },
     ),
   ],

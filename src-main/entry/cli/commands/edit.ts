@@ -7,7 +7,7 @@ import { type Command, CommandError, type Context } from '../command.ts'
 import { type Connection, withDevice } from '../connection.ts'
 import { findEditor, runEditor } from '../editor.ts'
 import { findWritableNote, type Note, readNote, syncNotice, type Written } from '../notes.ts'
-import { quoted } from '../printable.ts'
+import { quoteTitle } from '../printable.ts'
 import { saveRecoveryCopy } from '../text-input.ts'
 
 /** An editor that ends sooner has probably handed the file to a window that is still open. */
@@ -75,7 +75,7 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
 function editorFailure(editor: string, exitCode: number | null): string {
   if (exitCode === null) return 'The editor was stopped.'
   return commandNotFound.includes(exitCode)
-    ? `Couldn’t start the editor ${quoted(editor)}. Check VISUAL and EDITOR.`
+    ? `Couldn’t start the editor ${quoteTitle(editor)}. Check VISUAL and EDITOR.`
     : `The editor exited with code ${exitCode}.`
 }
 
@@ -107,7 +107,7 @@ async function save(connection: Connection, base: Note, body: string) {
   } else if (note.body !== body) state = 'merged'
   return {
     result: { id: note.id, title: note.title, state },
-    message: messages[state](quoted(note.title)),
+    message: messages[state](quoteTitle(note.title)),
     notice: syncNotice(connection, written),
   }
 }

@@ -6,7 +6,7 @@ import { type Command, CommandError, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import { exitOnSignal } from '../interruption.ts'
 import { listNotes } from '../notes.ts'
-import { counted, formatBytes, printableField } from '../printable.ts'
+import { formatBytes, formatCount, printableField } from '../printable.ts'
 import { type Progress, withProgress } from '../progress.ts'
 
 export const exportNotes: Command<{ force?: boolean }> = {
@@ -51,7 +51,9 @@ export const exportNotes: Command<{ force?: boolean }> = {
         process.off('exit', removePartial)
         removePartial()
       })
-    out.result({ path, ...exported }, [`Exported ${counted(exported.notes, 'note')} to ${path}`])
+    out.result({ path, ...exported }, [
+      `Exported ${formatCount(exported.notes, 'note')} to ${path}`,
+    ])
     for (const file of exported.missingFiles) {
       out.notice(`Not included, because it isn’t on this device yet: ${printableField(file)}`)
     }

@@ -4,7 +4,7 @@ import { type ApiClient, ApiError } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import type { ImportSource } from '../folder-archive.ts'
-import { counted, formatBytes, printableField } from '../printable.ts'
+import { formatBytes, formatCount, printableField } from '../printable.ts'
 import { type Progress, withProgress } from '../progress.ts'
 
 export interface ImportOptions {
@@ -93,7 +93,7 @@ async function countNotes(api: ApiClient): Promise<number> {
 function showCount(api: ApiClient, progress: Progress, before: number, total: number | null): void {
   const show = (now: number): void => {
     if (now <= before) return
-    progress.detail = counted(now - before, 'note')
+    progress.detail = formatCount(now - before, 'note')
     progress.fraction = total ? (now - before) / total : null
   }
   countNotes(api).then(show, () => undefined) // the import reports a lost connection
@@ -102,11 +102,11 @@ function showCount(api: ApiClient, progress: Progress, before: number, total: nu
 export function printReport({ out }: Context, report: ImportReport): void {
   const { formats = [], files, refused, warnings = [] } = report
   const counts = [
-    counted(files.created.length, 'new note'),
+    formatCount(files.created.length, 'new note'),
     `${files.changed.length} updated`,
     `${files.unchanged.length} unchanged`,
     ...(files.trashed?.length ? [`${files.trashed.length} moved to the Trash`] : []),
-    counted(files.attached.length, 'attachment'),
+    formatCount(files.attached.length, 'attachment'),
   ]
   const lines = [
     `${formats.map(({ label }) => label).join(', ') || 'No notes found'}: ${counts.join(', ')}`,

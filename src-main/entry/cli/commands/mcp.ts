@@ -3,7 +3,7 @@ import type { UndoResult } from '../../../../src-shared/ipc/assistants.ts'
 import { type Command, type Context, exitCodes, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import { displayId } from '../notes.ts'
-import { counted, printableField } from '../printable.ts'
+import { formatCount, printableField } from '../printable.ts'
 
 interface McpOptions {
   write?: boolean
@@ -76,7 +76,7 @@ async function undoLatest(context: Context): Promise<void> {
   out.table(undone, rows)
   const changes = `changes of ${printableField(undone.client) || 'an assistant'}`
   if (notes.length === 0) return out.notice(`The latest ${changes} were already taken back.`)
-  out.notice(`Took back the ${changes} in ${counted(notes.length, 'note')}.`)
+  out.notice(`Took back the ${changes} in ${formatCount(notes.length, 'note')}.`)
   const conflicts = notes.filter(({ undo }) => undo === 'conflict').length
-  if (conflicts > 0) out.notice(`Check ${counted(conflicts, 'note')} with a conflict.`)
+  if (conflicts > 0) out.notice(`Check ${formatCount(conflicts, 'note')} with a conflict.`)
 }

@@ -12,7 +12,7 @@ import {
   pathOf,
   readNote,
 } from '../notes.ts'
-import { counted, formatTime, quoted } from '../printable.ts'
+import { formatCount, formatTime, quoteTitle } from '../printable.ts'
 
 export const searchLimitDefault = 100
 const hitsMax = 1_000_000
@@ -101,10 +101,12 @@ export const search: Command<SearchOptions> = {
     out.table(notes, rows)
     for (const file of unlinkedFiles) out.notice(`Not used in any note: ${fileLine(file)}`)
     if (notes.length + unlinkedFiles.length === 0)
-      emptyNotice(context, `No results for ${quoted(query)}.`)
-    if (pendingFiles > 0) out.notice(`Not searchable yet: ${counted(pendingFiles, 'PDF')}.`)
+      emptyNotice(context, `No results for ${quoteTitle(query)}.`)
+    if (pendingFiles > 0) out.notice(`Not searchable yet: ${formatCount(pendingFiles, 'PDF')}.`)
     if (hasMore && options.limit === undefined) {
-      out.notice(`Showing the first ${counted(notes.length, 'result')}. Add --all for the rest.`)
+      out.notice(
+        `Showing the first ${formatCount(notes.length, 'result')}. Add --all for the rest.`,
+      )
     }
   },
 }
@@ -158,14 +160,14 @@ export const tasks: Command<{
         ? [
             displayId(context, noteId),
             `[${status === 'inProgress' ? '/' : ' '}] ${text}${due ? ` (due ${dueTime ? `${due} ${dueTime}` : due})` : ''}`,
-            quoted(noteTitle),
+            quoteTitle(noteTitle),
           ]
         : [noteId, due ?? '', noteTitle, text],
     )
     context.out.table(page.tasks, rows)
     if (rows.length === 0) emptyNotice(context, 'No open tasks.')
     if (limitText === undefined && page.total > limit) {
-      context.out.notice(`Showing the first ${counted(limit, 'task')}.`)
+      context.out.notice(`Showing the first ${formatCount(limit, 'task')}.`)
     }
   },
 }

@@ -13,7 +13,7 @@ import { type PassphraseFlags, scriptedPassphrase, withPassphrase } from '../bac
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { hasNotes, withDevice } from '../connection.ts'
 import { ambiguous, displayId } from '../notes.ts'
-import { counted, formatTime, printableField, quoted } from '../printable.ts'
+import { formatCount, formatTime, printableField, quoteTitle } from '../printable.ts'
 import { withProgress } from '../progress.ts'
 import { listBackups } from './backup.ts'
 
@@ -85,7 +85,7 @@ async function restoreNotes(
   )
   await reportMissing(context, missing)
   if (!list)
-    return out.result({ restored, missing }, [`Restored ${counted(restored.length, 'note')}.`])
+    return out.result({ restored, missing }, [`Restored ${formatCount(restored.length, 'note')}.`])
   const rows = notes.map(({ id, updatedAt, title }) => [
     displayId(context, id),
     out.isTerminal ? formatTime(updatedAt) : updatedAt,
@@ -126,7 +126,7 @@ async function restoreAll(context: Context, from: string, flags: RestoreFlags): 
   )
   await reportMissing(context, missing)
   out.result({ dataDir, notes: notes.total, missing }, [
-    `Restored ${counted(notes.total, 'note')} to ${dataDir}`,
+    `Restored ${formatCount(notes.total, 'note')} to ${dataDir}`,
     'This device is now on its own. Add your other devices again with a code.',
   ])
 }
@@ -144,10 +144,12 @@ function pick({ notes, missing }: Contents, name: string): BackedUpNote {
   const found = matchNotes([...notes, ...lost], name)
   const [note] = found
   if (note === undefined) {
-    throw new CommandError(`This backup has no note ${quoted(name)}. Add --list to see its notes.`)
+    throw new CommandError(
+      `This backup has no note ${quoteTitle(name)}. Add --list to see its notes.`,
+    )
   }
   if (found.length > 1) throw ambiguous(name, found)
   if (!notes.includes(note))
-    throw new CommandError(`${quoted(note.title)} is damaged in this backup. Try an older one.`)
+    throw new CommandError(`${quoteTitle(note.title)} is damaged in this backup. Try an older one.`)
   return note
 }

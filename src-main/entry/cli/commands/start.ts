@@ -8,7 +8,7 @@ import { type Command, CommandError, type Context, usageError } from '../command
 import { connectIfRunning, hasNotes } from '../connection.ts'
 import { findDesktopApp } from '../desktop-app.ts'
 import { openBrowser } from '../open-browser.ts'
-import { quoted } from '../printable.ts'
+import { quoteTitle } from '../printable.ts'
 
 export interface DeviceFlags {
   readonly name?: string
@@ -62,7 +62,7 @@ export const open: Command<DeviceFlags & Record<'browser' | 'quickNote' | 'backg
       const unknown = links.find((link) => !link.startsWith('quire-note:'))
       if (unknown !== undefined) {
         throw usageError(
-          `Unknown command ${quoted(unknown)}. Run 'quire --help' to see all commands.`,
+          `Unknown command ${quoteTitle(unknown)}. Run 'quire --help' to see all commands.`,
         )
       }
       const options = parseFlags(context, flags)

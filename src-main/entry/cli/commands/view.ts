@@ -2,9 +2,9 @@ import { viewLanguages } from '../../../../src-shared/ipc/views.ts'
 import type { ApiResult } from '../../serve/api-client.ts'
 import { type Command, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
-import { alignedLines, csvLine, type GridCell } from '../grid-text.ts'
+import { alignGrid, csvLine, type GridCell } from '../grid-text.ts'
 import { findNote } from '../notes.ts'
-import { counted, printableField } from '../printable.ts'
+import { formatCount, printableField } from '../printable.ts'
 
 type Result = ApiResult<'POST /v1/views/query'>
 
@@ -76,7 +76,7 @@ function terminalLines({ out }: Context, result: Result, cells: readonly GridCel
     Object.keys(summaries).length === 0
       ? []
       : [columns.map((key) => gridCell(summaries[key], true))]
-  const [head = '', ...lines] = alignedLines(
+  const [head = '', ...lines] = alignGrid(
     [titles, ...cells, ...sums],
     out.streams.stdout.columns ?? 80,
   )
@@ -88,7 +88,7 @@ function terminalLines({ out }: Context, result: Result, cells: readonly GridCel
   const rows = [...grouped, ...lines.splice(0, lines.length - sums.length)]
   const count =
     total > cells.length
-      ? `${cells.length} of ${counted(total, 'result')}`
-      : counted(total, 'result')
+      ? `${cells.length} of ${formatCount(total, 'result')}`
+      : formatCount(total, 'result')
   return [head, ...rows, '', ...lines, count]
 }

@@ -3,7 +3,7 @@ import { type Command, CommandError, type Context, usageError } from '../command
 import { type Connection, hasNotes, withDevice } from '../connection.ts'
 import { findEditor } from '../editor.ts'
 import { displayId, findWritableNote, readNote, syncNotice, type Written } from '../notes.ts'
-import { formatTime, quoted } from '../printable.ts'
+import { formatTime, quoteTitle } from '../printable.ts'
 import { readText, saveRecoveryCopy } from '../text-input.ts'
 import { editNote } from './edit.ts'
 
@@ -78,7 +78,7 @@ export const today: Command<{ date?: string; edit?: boolean; raw?: boolean }> = 
     if (context.out.isJson) return context.out.result(note, [])
     context.out.text(note.body, raw)
     if (note.body.trim() === '') {
-      context.out.notice(`${quoted(note.title)} is empty. Add to it with: quire today TEXT`)
+      context.out.notice(`${quoteTitle(note.title)} is empty. Add to it with: quire today TEXT`)
     }
   },
 }
@@ -126,7 +126,7 @@ async function write(
     },
   )
   const { id } = written
-  const line = out.isTerminal ? `${verb} ${quoted(title)} (${displayId(context, id)}).` : id
+  const line = out.isTerminal ? `${verb} ${quoteTitle(title)} (${displayId(context, id)}).` : id
   out.result({ id, title, committed: notice === null }, [line])
   if (notice !== null) out.notice(notice)
 }

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs'
 import { open, rm, writeFile } from 'node:fs/promises'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { checkUp } from '../../../app/doctor/inspect.ts'
-import { salvaged } from '../../../app/doctor/salvage.ts'
+import { salvageNotes } from '../../../app/doctor/salvage.ts'
 import { zipOfNotes } from '../../../features/export/write-zip.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { lockDirectory } from '../../../storage/host/directory-lock.ts'
@@ -12,7 +12,7 @@ import { systemClock } from '../../../storage/host/system-clock.ts'
 import { systemRandom } from '../../../storage/host/system-random.ts'
 import type { Examination, JournalFinding } from '../../../storage/wal/examine.ts'
 import { openJournal } from '../../../storage/wal/open.ts'
-import { counted } from '../printable.ts'
+import { formatCount } from '../printable.ts'
 
 export interface CheckRequest {
   readonly dataDir: string
@@ -121,7 +121,7 @@ function findingText(finding: JournalFinding): string {
 
 /** Never overwrites an existing file. */
 async function exportNotes(disk: Disk, path: string): Promise<string> {
-  const { notes, files } = await salvaged(disk)
+  const { notes, files } = await salvageNotes(disk)
   const file = await open(path, 'wx', 0o600)
   try {
     await writeFile(file, zipOfNotes(notes, files))
@@ -133,5 +133,5 @@ async function exportNotes(disk: Disk, path: string): Promise<string> {
     await file.close()
   }
   const { length } = notes.filter(({ dataKind }) => dataKind === undefined)
-  return `Exported ${counted(length, 'note')} to ${path}`
+  return `Exported ${formatCount(length, 'note')} to ${path}`
 }

@@ -49,7 +49,7 @@ export const setProperty = tool({
     await refuseInlineField(device, id, name)
     const change = { kind: 'set', value } as const
     const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
-    return device.saved(written, { unchanged: written.unchanged })
+    return device.describeWrite(written, { unchanged: written.unchanged })
   },
 })
 
@@ -65,7 +65,7 @@ export const removeProperty = tool({
     await refuseInlineField(device, id, name)
     const change = { kind: 'remove' } as const
     const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
-    return device.saved(written, { unchanged: written.unchanged })
+    return device.describeWrite(written, { unchanged: written.unchanged })
   },
 })
 
@@ -95,7 +95,7 @@ export const editTags = tool({
       { id },
       { add: added, remove: removed },
     )
-    return device.saved(written, { added, removed })
+    return device.describeWrite(written, { added, removed })
   },
 })
 
@@ -122,7 +122,7 @@ export const renameNote = tool({
       { id, dataNotes: true },
       { name: title },
     )
-    return device.saved(written, { notesWithUpdatedLinks: written.updated.length })
+    return device.describeWrite(written, { notesWithUpdatedLinks: written.updated.length })
   },
 })
 
@@ -142,7 +142,7 @@ export const moveNote = tool({
     const { id, title } = await findWritableNote(device, note)
     const place = { notebook: notebook || null }
     const written = await device.write('PATCH /v1/notes/{id}', { id }, place)
-    return device.saved(written, { title, ...place })
+    return device.describeWrite(written, { title, ...place })
   },
 })
 
@@ -156,7 +156,7 @@ export const trashNote = tool({
   async run({ note }, device) {
     const { id, title } = await findNote(device, note)
     const written = await device.write('DELETE /v1/notes/{id}', { id })
-    return device.saved(written, { title, trashed: true })
+    return device.describeWrite(written, { title, trashed: true })
   },
 })
 
@@ -174,6 +174,6 @@ export const restoreNote = tool({
         'That note is not in Trash. Get the id of one that is from list_notes with `trashed`.',
       )
     const written = await device.write('POST /v1/notes/{id}/restore', { id })
-    return device.saved(written, { title, trashed: false })
+    return device.describeWrite(written, { title, trashed: false })
   },
 })

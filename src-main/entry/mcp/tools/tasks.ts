@@ -82,6 +82,6 @@ export const checkTask = tool({
       })
     const keys =
       'key' in written ? { task: written.key, nextTask: written.nextKey ?? undefined } : {}
-    return device.saved(written, { done, ...keys })
+    return device.describeWrite(written, { done, ...keys })
   },
 })

@@ -32,7 +32,7 @@ export const createNote = tool({
       {},
       { body: text, title: title || null, notebook },
     )
-    return device.saved(written, { title: title || derivedTitle(text), notebook })
+    return device.describeWrite(written, { title: title || derivedTitle(text), notebook })
   },
 })
 
@@ -51,7 +51,9 @@ export const editNote = tool({
   },
   async run({ note, ...replacement }, device) {
     const { id } = await findWritableNote(device, note)
-    return device.saved(await device.write('POST /v1/notes/{id}/replace', { id }, replacement))
+    return device.describeWrite(
+      await device.write('POST /v1/notes/{id}/replace', { id }, replacement),
+    )
   },
 })
 
@@ -66,7 +68,7 @@ export const appendToNote = tool({
   },
   async run({ note, text }, device) {
     const { id } = await findWritableNote(device, note)
-    return device.saved(await device.write('POST /v1/notes/{id}/append', { id }, { text }))
+    return device.describeWrite(await device.write('POST /v1/notes/{id}/append', { id }, { text }))
   },
 })
 
@@ -85,7 +87,7 @@ export const dailyNote = tool({
     const now = localTimeOf(new Date())
     const day = await device.write('POST /v1/daily', {}, { date: date ?? now.date, time: now.time })
     if (!text) return JSON.stringify(day)
-    return device.saved(
+    return device.describeWrite(
       await device.write('POST /v1/notes/{id}/append', { id: day.id }, { text }),
       day,
     )

@@ -17,7 +17,7 @@ import { dataKindSchema } from '../../../../src-shared/ipc/note-schemas.ts'
 import {
   boolean,
   int,
-  named,
+  namedObject,
   object,
   string,
   stringOrNull,
@@ -27,7 +27,7 @@ import { cleanName } from '../../../network/identity/name.ts'
 import { call, route } from '../operation.ts'
 import { flag, integer } from '../parameters.ts'
 
-const activityEvent = named('ActivityEvent', () => ({
+const activityEvent = namedObject('ActivityEvent', () => ({
   id: int,
   kind: z.enum(activityKinds),
   since: string,

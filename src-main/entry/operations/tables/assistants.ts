@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { undoResults } from '../../../../src-shared/ipc/assistants.ts'
 import {
   boolean,
-  named,
+  namedObject,
   object,
   string,
   strings,
@@ -13,13 +13,13 @@ import { noteIdSchema, notesPerRequestMax, someFields } from '../../../../src-sh
 import { call, fallible, nothing } from '../operation.ts'
 import { note, segment, wait } from '../parameters.ts'
 
-const changedNote = named('ChangedNote', () => ({
+const changedNote = namedObject('ChangedNote', () => ({
   id: string,
   title: string,
   isCreated: boolean,
   undo: z.enum(undoResults).nullable(),
 }))
-const noteSide = named('NoteSide', () => ({
+const noteSide = namedObject('NoteSide', () => ({
   title: string,
   text: string,
   tags: strings,

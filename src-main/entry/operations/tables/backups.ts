@@ -24,7 +24,7 @@ import type { Result } from '../../../core/requests/errors.ts'
 import { type Refusal, withAdvice } from '../../../features/backup/advice.ts'
 import { apiErrorOf } from '../../../features/backup/errors.ts'
 import { call, fallible, route } from '../operation.ts'
-import { fileName, flag, invalid, required, wait } from '../parameters.ts'
+import { fileName, flag, invalid, makeRequired, wait } from '../parameters.ts'
 
 const folderPathLengthMax = 4096
 const restoredNotesMax = 100_000
@@ -55,7 +55,7 @@ function outcomeOf<T>(folder: string, work: Promise<T>): Result<T> {
 }
 
 /** Puts into the message what a script or a terminal can do next. */
-const advised = <T>(outcome: Outcome<T, Refusal>) =>
+const addAdvice = <T>(outcome: Outcome<T, Refusal>) =>
   outcome.ok ? outcome : fail(withAdvice(outcome.error))
 
 export const backupOperations = [
@@ -109,16 +109,16 @@ export const backupOperations = [
     backup.contents(path, { ...how, partial: true }),
   ),
   route('GET /v1/backups/notes', 'List the notes in a backup', {
-    params: { path: required(fileName(absolute)), dataNotes: flag },
+    params: { path: makeRequired(fileName(absolute)), dataNotes: flag },
     output: object(() => ({ notes: z.array(backedUpNote) })),
     run: async ({ path, dataNotes }, { backup }) =>
-      advised(await backup.contents(path, { dataNotes: dataNotes === true })),
+      addAdvice(await backup.contents(path, { dataNotes: dataNotes === true })),
   }),
   // A passphrase does not belong in an address.
   route('POST /v1/backups/notes', 'List the notes in an encrypted or damaged backup', {
     body: opening.extend({ dataNotes }),
     output: backupContents,
-    run: async ({ path, ...how }, { backup }) => advised(await backup.contents(path, how)),
+    run: async ({ path, ...how }, { backup }) => addAdvice(await backup.contents(path, how)),
   }),
 
   fallible('backups/restore', someNotes, async ({ path, ids, passphrase }, { backup }) => {
@@ -133,7 +133,7 @@ export const backupOperations = [
     body: opening.extend({ ids }),
     output: restoredNotes,
     run: async ({ path, ids, ...how }, { backup }, { wait }) =>
-      advised(await backup.restore(path, ids, { ...how, wait })),
+      addAdvice(await backup.restore(path, ids, { ...how, wait })),
   }),
 
   // What the user should know before choosing this folder.

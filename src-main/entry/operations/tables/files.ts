@@ -77,21 +77,21 @@ const linkingNote = parameter({ type: 'string' }, (id, name) =>
   id === null || isNoteId(id) ? id : invalid(name, 'the id of a note'),
 )
 
-const marked = async (marking: Result<FileInfo>) => publicFile(unwrap(await marking))
+const awaitPublicFile = async (marking: Result<FileInfo>) => publicFile(unwrap(await marking))
 
 const searchability = z.object({
   state: z.enum(['pending', 'searchable', 'partial', 'not-searchable']),
   reason: z.enum(unreadReasons).optional(),
 })
 
-async function listed(device: NotesDevice, filter: ListFiles) {
+async function listWithPdfInfo(device: NotesDevice, filter: ListFiles) {
   return (await device.member()).pdfs.described(await device.files.list(filter))
 }
 
 export const fileOperations = [
   // The largest first.
   guest.call('files/list', dataNotesOption, async (option, device) =>
-    (await listed(device, { note: null, unused: null, ...option })).toSorted(
+    (await listWithPdfInfo(device, { note: null, unused: null, ...option })).toSorted(
       (a, b) => b.size - a.size,
     ),
   ),
@@ -108,7 +108,10 @@ export const fileOperations = [
       ),
     })),
     run: async (filter, device) => ({
-      files: (await listed(device, filter)).map((each) => ({ ...each, ...publicFile(each) })),
+      files: (await listWithPdfInfo(device, filter)).map((each) => ({
+        ...each,
+        ...publicFile(each),
+      })),
     }),
   }),
   // `file` is null if there is none at this path.
@@ -233,14 +236,15 @@ export const fileOperations = [
   route('DELETE /v1/files/{+path}', 'Move an attachment to the trash, or delete it permanently', {
     params: { path: filePath, purge: flag },
     output: file,
-    run: ({ path, purge }, { files }) => marked(files.mark(path, purge ? 'purged' : 'trashed')),
+    run: ({ path, purge }, { files }) =>
+      awaitPublicFile(files.mark(path, purge ? 'purged' : 'trashed')),
   }),
   route('POST /v1/files/{+path}/restore', 'Restore an attachment from the trash', {
     params: { path: filePath },
     output: file,
     run: ({ path }, { files }) => {
       if (!path.endsWith('/restore')) throw noSuchRoute()
-      return marked(files.mark(path.slice(0, -'/restore'.length), 'active'))
+      return awaitPublicFile(files.mark(path.slice(0, -'/restore'.length), 'active'))
     },
   }),
 ] as const

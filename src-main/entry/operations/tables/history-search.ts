@@ -13,7 +13,7 @@ import {
 } from '../../../features/history/deleted/search.ts'
 import { textOrigins } from '../../../features/history/text-origins.ts'
 import { call, fallible, nothing, route } from '../operation.ts'
-import { flag, integer, invalid, parameter, required } from '../parameters.ts'
+import { flag, integer, invalid, makeRequired, parameter } from '../parameters.ts'
 import { dataNotesField, oneNote } from '../shared-schemas.ts'
 
 const selection = oneNote.extend({ from: int.min(0), text: string.min(1).max(tracedLengthMax) })
@@ -30,7 +30,7 @@ export const historySearchOperations = [
   ),
   route('GET /v1/history/search', 'Find text that was deleted from notes', {
     params: {
-      query: required(query),
+      query: makeRequired(query),
       limit: integer(1, deletedMatchesMax, deletedMatchesDefault),
       dataNotes: flag,
     },

@@ -31,7 +31,15 @@ import { historyPageVersions } from '../../../features/history/history-view.ts'
 import { previewRevert, revert } from '../../../features/history/revert.ts'
 import { type ResolveReview, resolveReview } from '../../../features/history/reviews.ts'
 import { fallible, guest, route, write } from '../operation.ts'
-import { integer, invalid, note, parameter, required, wait, wholeNumber } from '../parameters.ts'
+import {
+  integer,
+  invalid,
+  makeRequired,
+  note,
+  parameter,
+  wait,
+  wholeNumber,
+} from '../parameters.ts'
 import { oneNote, written } from '../shared-schemas.ts'
 
 /** A revision, or "title". */
@@ -133,7 +141,7 @@ export const historyOperations = [
     const edit = await historyView.toForget(id, before)
     return edit.ok ? writes().editMetadata(id, edit.value, wait) : edit
   }).route('DELETE /v1/notes/{id}/history', 'Delete older versions permanently, on every device', {
-    params: { id: note, before: required(revision), wait },
+    params: { id: note, before: makeRequired(revision), wait },
     ...written,
   }),
   guest.fallible('notes/reviews', oneNote, async ({ id }, device) =>
@@ -191,7 +199,7 @@ async function restoreInWindow(device: Device, id: NoteId, rev: number, window: 
   const edit: Edit = (before, at) => {
     const after = restore(before, at)
     if (after instanceof Promise || !after.ok) return after
-    links.titles.typed(before, after.value, window)
+    links.titles.onTyped(before, after.value, window)
     return ok(withoutDroppedTags(before, after.value, at))
   }
   return writes(window).change(id, edit, { ms: 0 })

@@ -48,7 +48,7 @@ const destination = fileName((text, name) =>
   text ? (notebook.safeParse(text).data ?? invalid(name, 'a notebook, such as Work/2020')) : null,
 )
 
-const staged = async ({ transfer }: Device) => (await transfer.importing()).staged
+const stagedImportsOf = async ({ transfer }: Device) => (await transfer.importing()).staged
 
 export const importOperations = [
   // Hands over files of any format, in order; a large one in chunks. `isFirst` starts a run and discards the window's last.
@@ -56,22 +56,22 @@ export const importOperations = [
     'imports/add',
     z.strictObject({ run, isFirst: boolean, parts }),
     async ({ run, isFirst, parts }, device, { window }) =>
-      (await staged(device)).add(window, run, isFirst, parts.map(withBytes)),
+      (await stagedImportsOf(device)).add(window, run, isFirst, parts.map(withBytes)),
   ),
   // Reads the run's files without changing anything. May be repeated: with `confirmed` after `to-confirm`, or with a code page.
   fallible('imports/preview', preview, async (request, device, { window }) => {
     const { run, language, codePage = null, confirmed: isConfirmed = false } = request
-    return (await staged(device)).preview(window, run, { language, codePage, isConfirmed })
+    return (await stagedImportsOf(device)).preview(window, run, { language, codePage, isConfirmed })
   }),
   fallible('imports/start', start, async ({ run, notebook }, device, { window }) =>
-    (await staged(device)).start(window, run, notebook),
+    (await stagedImportsOf(device)).start(window, run, notebook),
   ),
   call('imports/progress', nothing, async (_, device, { window }) =>
-    (await staged(device)).progress(window),
+    (await stagedImportsOf(device)).progress(window),
   ),
   // Discards the window's run. If it is importing, it stops and answers with its report.
   call('imports/cancel', nothing, async (_, device, { window }) =>
-    (await staged(device)).cancel(window),
+    (await stagedImportsOf(device)).cancel(window),
   ),
   route('POST /v1/import', 'Import a zip of Markdown, or the export of another app', {
     params: {

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { int, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { tagsSchema } from '../../../../src-shared/ipc/schemas.ts'
-import { folded } from '../../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../../src-shared/notes/scope.ts'
 import { tagCounts } from '../../../core/link-index/link-queries.ts'
 import { allowsNotebook } from '../../../core/requests/notebook-limit.ts'
 import { route } from '../operation.ts'
@@ -25,7 +25,7 @@ export const nameOperations = [
     run: async (option, { notes }, { within }) => {
       const all = await notes.all(option)
       const names = all.flatMap(({ trashed, notebook }) => (trashed ? [] : withParents(notebook)))
-      return { notebooks: counted(names.filter((name) => allowsNotebook(within, name))) }
+      return { notebooks: countNames(names.filter((name) => allowsNotebook(within, name))) }
     },
   }),
   route('GET /v1/tags', 'List the tags, with the number of their notes', {
@@ -50,11 +50,11 @@ function withParents(notebook: string | null): readonly string[] {
   return parts.map((_, at) => parts.slice(0, at + 1).join('/'))
 }
 
-function counted(names: readonly string[]): readonly CountedName[] {
+function countNames(names: readonly string[]): readonly CountedName[] {
   const rows = new Map<string, CountedName>()
   for (const name of names) {
-    const row = rows.get(folded(name)) ?? { name, notes: 0 }
-    rows.set(folded(name), { ...row, notes: row.notes + 1 })
+    const row = rows.get(foldName(name)) ?? { name, notes: 0 }
+    rows.set(foldName(name), { ...row, notes: row.notes + 1 })
   }
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }

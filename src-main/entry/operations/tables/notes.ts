@@ -13,7 +13,7 @@ import {
 import {
   boolean,
   int,
-  named,
+  namedObject,
   object,
   string,
   strings,
@@ -82,8 +82,8 @@ const noteFields = () => ({
   files: z.array(file),
   history: historyMark,
 })
-const listedNote = named('ListedNote', noteFields)
-const wholeNote = named('Note', () => ({
+const listedNote = namedObject('ListedNote', noteFields)
+const wholeNote = namedObject('Note', () => ({
   ...noteFields(),
   body: string,
   draft: string.optional(),
@@ -132,7 +132,7 @@ export const noteOperations = [
       const page = await notes.list(request)
       if (!page.ok) return page
       const rows = page.value.notes.map(async (row) =>
-        listed(row, within ? [] : await files.linkedFrom(row.id)),
+        toListItem(row, within ? [] : await files.linkedFrom(row.id)),
       )
       return { notes: await Promise.all(rows), cursor: page.value.cursor }
     },
@@ -147,7 +147,7 @@ export const noteOperations = [
       if (when !== null) return readAt(device, when, id)
       const { summary, files, body, draft, pending } = found.value
       const unsent = pending > 0 ? { draft: draft ?? body, pending } : { pending: undefined }
-      return { ...listed(summary, within ? [] : files), body, ...unsent }
+      return { ...toListItem(summary, within ? [] : files), body, ...unsent }
     },
   }),
 
@@ -283,6 +283,6 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
   })
 }
 
-function listed(note: NoteSummary, files: readonly FileInfo[]) {
+function toListItem(note: NoteSummary, files: readonly FileInfo[]) {
   return { ...note, inlineTags: note.inlineTags ?? [], files: files.map(publicFile) }
 }

@@ -1,7 +1,7 @@
 /** The properties in a note's front matter. */
 
 import { z } from 'zod'
-import { boolean, int, named, string } from '../../../../src-shared/ipc/public-schema.ts'
+import { boolean, int, namedObject, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { frontMatterLengthMax } from '../../../../src-shared/markdown/front-matter.ts'
 import {
   changedItemsMax,
@@ -46,7 +46,7 @@ export const propertyOperations = [
     )
     .route('POST /v1/notes/{id}/properties', 'Set or remove a property of a note', {
       params: limitedWrite,
-      output: named('PropertyWrite', () => ({
+      output: namedObject('PropertyWrite', () => ({
         id: string,
         rev: int,
         index: int.optional(),

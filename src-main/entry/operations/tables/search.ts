@@ -8,7 +8,7 @@ import { dataKindSchema } from '../../../../src-shared/ipc/note-schemas.ts'
 import {
   boolean,
   int,
-  named,
+  namedObject,
   object,
   string,
   stringOrNull,
@@ -22,7 +22,7 @@ import { waitMsMax } from '../../../core/requests/wait.ts'
 import { withCanvases } from '../../../features/files/searched-canvases.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
 import { guest, route } from '../operation.ts'
-import { flag, integer, invalid, oneOf, parameter, required } from '../parameters.ts'
+import { flag, integer, invalid, makeRequired, oneOf, parameter } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
 import { regexOf } from '../regex-query.ts'
 import { dataNotesField } from '../shared-schemas.ts'
@@ -63,9 +63,11 @@ const brief = {
   updatedAt: string,
   dataKind: dataKindSchema,
 }
-const briefNotes = z.array(named('BriefNote', () => brief))
+const briefNotes = z.array(namedObject('BriefNote', () => brief))
 
-const fileHits = z.array(named('FileHit', () => ({ path: string, page: int, excerpt: string })))
+const fileHits = z.array(
+  namedObject('FileHit', () => ({ path: string, page: int, excerpt: string })),
+)
 
 /** How long a search with `files` waits for PDFs that are not read yet, in ms. */
 const filesWaitMsDefault = 30_000
@@ -138,7 +140,7 @@ export const searchOperations = [
     },
   }),
   route('GET /v1/lookup', 'Find the notes that a title or an id names', {
-    params: { name: required(titleOrId), dataNotes: flag, within },
+    params: { name: makeRequired(titleOrId), dataNotes: flag, within },
     output: object(() => ({ notes: briefNotes, similar: briefNotes })),
     run: async ({ name, dataNotes }, device, { within }) => {
       const byId = isNoteId(name) ? (await device.member()).view.summary(name) : null

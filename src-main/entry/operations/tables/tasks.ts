@@ -12,13 +12,13 @@ import {
 import {
   boolean,
   int,
-  named,
+  namedObject,
   string,
   stringOrNull,
 } from '../../../../src-shared/ipc/public-schema.ts'
-import { rescheduledInAgenda } from '../../../../src-shared/tasks/agenda.ts'
+import { rescheduleInAgenda } from '../../../../src-shared/tasks/agenda.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
-import { postponed } from '../../../../src-shared/tasks/schedule.ts'
+import { postponeLine } from '../../../../src-shared/tasks/schedule.ts'
 import { isLocalMinute, isTimeOfDay, localTimeOf } from '../../../../src-shared/time/local-time.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
@@ -56,7 +56,7 @@ const undoing = oneNote.extend({
   undo: z.strictObject({ key: taskKey, before: string, after: string }),
 })
 
-const taskWrite = named('TaskWrite', () => ({
+const taskWrite = namedObject('TaskWrite', () => ({
   id: string,
   rev: int,
   state: saved,
@@ -123,7 +123,7 @@ export const taskOperations = [
     postponing,
     async ({ id, key, until, withKeys }, device, { wait }): ReturnType<typeof change> => {
       const changed = await change(device, id, wait, (text) =>
-        rewriteTask(text, key, (line) => postponed(line, until)),
+        rewriteTask(text, key, (line) => postponeLine(line, until)),
       )
       return changed.ok && !withKeys ? ok({ ...changed.value, task: null }) : changed
     },
@@ -134,7 +134,7 @@ export const taskOperations = [
     rescheduling,
     ({ id, key, ...parts }, device, { wait }) =>
       change(device, id, wait, (text) =>
-        rewriteTask(text, key, (line) => rescheduledInAgenda(line, parts)),
+        rewriteTask(text, key, (line) => rescheduleInAgenda(line, parts)),
       ),
     ({ task }) => task,
   ),

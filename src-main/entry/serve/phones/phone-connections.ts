@@ -39,7 +39,7 @@ export class PhoneConnections {
   }
 
   /** Null: the connection is refused, and closed. */
-  opened(socket: Socket): Stranger | null {
+  admit(socket: Socket): Stranger | null {
     const address = socket.remoteAddress ?? ''
     socket.on('error', () => socket.destroy())
     if (!this.#rateOf(address).take(connectionCost)) {

@@ -136,7 +136,7 @@ class Listener implements PhoneListener {
   }
 
   #accept(socket: Socket): void {
-    const stranger = this.#connections.opened(socket)
+    const stranger = this.#connections.admit(socket)
     if (stranger === null) return
     socket.once('readable', () => {
       const first: Buffer | null = socket.read()

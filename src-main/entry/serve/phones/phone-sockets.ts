@@ -63,12 +63,12 @@ export function phoneSockets({
       })
       stream.prependListener('data', countBytes)
       socket.on('message', (data: Buffer, isBinary) => {
-        if (socket.readyState === socket.OPEN) session.received(isBinary ? data : data.toString())
+        if (socket.readyState === socket.OPEN) session.receive(isBinary ? data : data.toString())
       })
       // A proxy may ping. The session counts that as a sign of life, and so limits its rate.
       socket.on('ping', (data) => {
         if (hasRoom()) socket.pong(data)
-        session.received(JSON.stringify({ kind: 'alive' }))
+        session.receive(JSON.stringify({ kind: 'alive' }))
       })
       socket.on('error', () => session.close())
       socket.on('close', () => session.close())

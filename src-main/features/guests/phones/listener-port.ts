@@ -27,7 +27,7 @@ export interface ListenerRequest extends ListenerPorts {
   readonly proxy: string | null
   /** Certificates that are missing or unusable are replaced. */
   readonly mayMakeRoot: boolean
-  accept(socket: PhoneSocket): Pick<PhoneSession, 'received' | 'close'>
+  accept(socket: PhoneSocket): Pick<PhoneSession, 'receive' | 'close'>
   /** Its `state` has changed. */
   changed(): void
 }

@@ -67,12 +67,12 @@ export class PhoneSession {
     return this.#stage.kind === 'serving' ? this.#stage.id : null
   }
 
-  received(data: string | Uint8Array): void {
+  receive(data: string | Uint8Array): void {
     const stage = this.#stage
     if (!this.#rate.take(1)) return this.close()
     this.#heardAt = this.#ports.clock.now()
     if (typeof data !== 'string') {
-      return stage.kind === 'serving' ? stage.channel.received(data) : this.close()
+      return stage.kind === 'serving' ? stage.channel.receive(data) : this.close()
     }
     const message = data.length > textLengthMax ? null : phoneMessage.safeParse(jsonIn(data)).data
     if (stage.kind === 'new' && message?.kind === 'pair') this.#pair(message.code, message.name)
@@ -128,7 +128,7 @@ export class PhoneSession {
     if (record.isRevoked) return this.#end({ kind: 'revoked' })
     const saving = { kind: 'saving' } as const
     this.#stage = saving
-    await stored.connected(id)
+    await stored.recordConnection(id)
     if (this.#stage !== saving) return
     const channel = guests.connect(id, {
       send: (message) => this.#socket.send(message),

@@ -137,7 +137,7 @@ export class StoredPhones implements GuestTable {
   }
 
   /** As `touch`, but a first contact is durable when it resolves: without one, the next pairing revokes the phone [V18]. */
-  async connected(id: DeviceId): Promise<void> {
+  async recordConnection(id: DeviceId): Promise<void> {
     if (this.get(id)?.lastContact === null) this.#unsavedFirst.add(id)
     this.touch(id)
     if (this.#unsavedFirst.has(id)) await this.#save()

@@ -13,7 +13,14 @@ import { Invitation } from './invitation.ts'
 import type { ListenerError, ListenerPorts, PhoneListener, StartListener } from './listener-port.ts'
 import { PhoneSession, type PhoneSocket } from './phone-session.ts'
 import type { ListenerSettings, StoredPhones } from './phones-file.ts'
-import { busy, fileProblem, full, noCertificate, notReplaced, unsaved } from './problems.ts'
+import {
+  busy,
+  describeSaveFailure,
+  fileProblem,
+  full,
+  noCertificate,
+  notReplaced,
+} from './problems.ts'
 import { hashOfToken, newToken } from './tokens.ts'
 
 /** Below the ports that systems give to outgoing connections, one of which could otherwise take it. */
@@ -75,7 +82,7 @@ export class Phones {
     return this.#inTurn(async () => {
       const refusal = await this.#turnOn(options)
       if (refusal !== null) return failWith('not-now', refusal)
-      const known = this.#admitted().filter(({ lastContact }) => lastContact !== null)
+      const known = this.#listAdmitted().filter(({ lastContact }) => lastContact !== null)
       if (known.length >= guestsMax) return failWith('not-now', full())
       this.#invitation.open()
       return ok(this.#state())
@@ -103,7 +110,9 @@ export class Phones {
     if (guests.isAdmitted(id)) this.#ports.record({ kind: 'removed', device: id })
     const failure = await guests.revoke(id).then(() => null, causeOf)
     changed()
-    return failure === null ? ok(await this.state()) : failWith('stopped', unsaved(failure))
+    return failure === null
+      ? ok(await this.state())
+      : failWith('stopped', describeSaveFailure(failure))
   }
 
   /** The phones stay paired, and connect again when it is turned on. */
@@ -152,13 +161,13 @@ export class Phones {
       listener: this.#listener?.state ?? null,
       ...textField('problem', fileProblem(this.#ports.stored) ?? this.#error?.message ?? null),
       ...this.#invitation.state,
-      phones: this.#admitted().map(({ id, name, lastContact }) => {
+      phones: this.#listAdmitted().map(({ id, name, lastContact }) => {
         return { id, name, lastContact, isConnected: connected.has(id) }
       }),
     }
   }
 
-  #admitted(): readonly GuestRecord[] {
+  #listAdmitted(): readonly GuestRecord[] {
     return this.#ports.stored.all().filter(({ isRevoked }) => !isRevoked)
   }
 
@@ -177,7 +186,7 @@ export class Phones {
     const isSame = proxy === former?.proxy && host === former.host && port === former.port
     if (isSame && this.#listener !== null) return this.#listener.refresh().then(() => null)
     // A root that phones trust is replaced only after `problem` has said what that means [V44].
-    const isRootInUse = former?.proxy === null && this.#admitted().length > 0
+    const isRootInUse = former?.proxy === null && this.#listAdmitted().length > 0
     const mayMakeRoot = !isRootInUse || this.#error?.kind === 'certificates'
     await this.#stop()
     const ports = port === undefined ? usualPorts : [port]
@@ -267,7 +276,7 @@ export class Phones {
     const id = newPhoneId(random)
     const token = newToken(random)
     try {
-      const unused = this.#admitted().filter(({ lastContact }) => lastContact === null)
+      const unused = this.#listAdmitted().filter(({ lastContact }) => lastContact === null)
       await Promise.all(unused.map((record) => guests.revoke(record.id)))
       const { selfId: hostId, identity } = await this.#ports.member()
       if (await guests.admit(id, name, hashOfToken(token))) {
@@ -280,17 +289,17 @@ export class Phones {
           hostName: this.#ports.name(),
         })
       }
-      return fail(this.#admitted().length >= guestsMax ? full() : busy)
+      return fail(this.#listAdmitted().length >= guestsMax ? full() : busy)
     } catch (error) {
       await guests.revoke(id).catch(() => undefined) // the table repeats its write
-      return fail(unsaved(causeOf(error)))
+      return fail(describeSaveFailure(causeOf(error)))
     }
   }
 
   #save(listener: ListenerSettings): Promise<Text | null> {
     return this.#ports.stored.setListener(listener).then(
       () => null,
-      (error: unknown) => unsaved(causeOf(error)),
+      (error: unknown) => describeSaveFailure(causeOf(error)),
     )
   }
 

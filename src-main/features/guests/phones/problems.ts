@@ -14,7 +14,7 @@ export const busy = message(
   'This device is changing its group. Try again in a moment.',
 )
 
-export function unsaved(cause: Text): Text {
+export function describeSaveFailure(cause: Text): Text {
   return message(
     'phones.unsaved',
     'The list of phones couldn’t be saved, so a restart may undo this change: {cause}',

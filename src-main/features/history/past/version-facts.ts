@@ -6,7 +6,7 @@
 import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { asMarkdown } from '../../../../src-shared/canvas/projection.ts'
 import { linksIn } from '../../../../src-shared/files/links.ts'
-import { detached } from '../../../../src-shared/links/note-links.ts'
+import { deepCopy } from '../../../../src-shared/links/note-links.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../../src-shared/markdown/parse.ts'
 import { distinctTags, tagsOf } from '../../../../src-shared/markdown/tags.ts'
@@ -52,7 +52,7 @@ export class VersionFacts {
   async of(state: NoteState, text: string | null): Promise<Facts | null> {
     if (text === null) return null
     const head = headOf({ ...state, body: text })
-    const facts = detached({
+    const facts = deepCopy({
       head,
       ...(await this.#parse(asMarkdown(dataKindOf(state.fields), text))),
     })

@@ -3,7 +3,7 @@ import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import {
-  joinedPath,
+  joinPath,
   nameKey,
   pathFrom,
   type VaultPath,
@@ -41,7 +41,7 @@ export class ChangedPaths {
     // Reference links share their destination.
     const distinct = new Map(links.map((link) => [link.pathSpan.from, link]))
     return [...distinct.values()].flatMap((link) => {
-      const written = joinedPath(folderOf(note.path), link.path)
+      const written = joinPath(folderOf(note.path), link.path)
       // Another app's wiki link names a title, which has no counter.
       const isByTitle = link.kind === 'wiki' && note.converted !== undefined
       if (link.isExternal || link.path === '' || written === null || isByTitle) return []

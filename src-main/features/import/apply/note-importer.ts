@@ -10,7 +10,7 @@ import { readField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { ImportReport } from '../../../../src-shared/ipc/imports.ts'
 import { isLeftOut, manifestName } from '../../../../src-shared/notes/file-names.ts'
-import { checkedName } from '../../../../src-shared/notes/file-path.ts'
+import { normalizePath } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import {
   damagedManifest,
@@ -264,7 +264,7 @@ export class NoteImporter {
 
   /** The normalized path; null if it was rejected. */
   #checked(given: string, report: Report): string | null {
-    const checked = checkedName(given)
+    const checked = normalizePath(given)
     const error = !checked.ok
       ? checked.error
       : this.#seen.has(checked.value)

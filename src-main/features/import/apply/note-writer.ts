@@ -4,7 +4,7 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { namedSince } from '../../../../src-shared/links/note-names.ts'
+import { recordNamedSince } from '../../../../src-shared/links/note-names.ts'
 import type { VaultPath } from '../../../../src-shared/markdown/paths.ts'
 import { toStoredFields } from '../../../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
@@ -21,7 +21,7 @@ import { type Converted, metadataIn } from '../../../core/note-files/reading/not
 import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import type { Creation } from '../../../logic/edits/opening.ts'
-import { derivedId } from '../../../logic/matching/derived-id.ts'
+import { deriveId } from '../../../logic/matching/derived-id.ts'
 import type { Batches } from './batches.ts'
 import type { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
@@ -138,7 +138,7 @@ export class NoteWriter {
     }
     // A file may be older than the note that has its name here, but that note keeps the links.
     const fields = this.#known.hasNameOf(path)
-      ? namedSince(note.fields, path, clock.wall())
+      ? recordNamedSince(note.fields, path, clock.wall())
       : note.fields
     return writes.create({ ...note, fields }, this.wait(), file.keyedId ?? this.#idOf(file))
   }
@@ -147,7 +147,7 @@ export class NoteWriter {
   #idOf({ path, text, hash }: KnownFile): NoteId | null {
     const { notebook = null, isGiven } = this.#ports
     const inVault = withoutStart(path, `${this.#top}/`)
-    return derivedId(inNotebook(notebook, inVault) ?? inVault, text, isGiven, hash)
+    return deriveId(inNotebook(notebook, inVault) ?? inVault, text, isGiven, hash)
   }
 
   wait(): { readonly ms: number } {

@@ -8,11 +8,11 @@ import {
   vaultSettingsFiles,
 } from '../../../../src-shared/notes/file-names.ts'
 import {
-  checkedName,
   exportName,
   folderOf,
   joinPath,
   nameOf,
+  normalizePath,
 } from '../../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { type RejectedFile, rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
@@ -102,7 +102,7 @@ export class Unpacking {
       const { path, error } = entry
       this.isVault ||= /(^|\/)\.obsidian\//.test(path)
       if (path === '' || path.endsWith('/') || isLeftOut(path)) continue
-      const checked = checkedName(path)
+      const checked = normalizePath(path)
       if (!checked.ok) this.rejected.push(rejectedFile(path, checked.error))
       else if (error !== undefined) this.rejected.push(rejectedFile(path, error))
       else entries.push(checked.value === path ? entry : { ...entry, path: checked.value })

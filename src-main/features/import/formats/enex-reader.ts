@@ -8,7 +8,7 @@ import sax from 'sax'
 import { sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { wideEncodingOf } from '../../../core/note-files/reading/encoding.ts'
-import { listed } from '../../../core/note-files/reading/report-lines.ts'
+import { formatNames } from '../../../core/note-files/reading/report-lines.ts'
 import { chunksOf, type Scratch } from '../containers/scratch.ts'
 import { type SourceAttachment, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
@@ -82,7 +82,7 @@ export async function* readEnex(
   const title = builder.note?.fields.get('title')
   const cut = title
     ? message('import.cut-off-in', 'It is incomplete: it ends in the note {title}.', {
-        title: listed([title]),
+        title: formatNames([title]),
       })
     : message('import.cut-off', 'It is incomplete.')
   throw new Unreadable(

@@ -7,7 +7,7 @@ import {
   styleOf,
   textWithLines,
 } from '../../../../src-shared/html/dom.ts'
-import { escapeMarkdown, fencedCode } from '../../../../src-shared/html/escape.ts'
+import { escapeMarkdown, fenceCode } from '../../../../src-shared/html/escape.ts'
 import { checkedAttribute } from '../../../../src-shared/html/normalize.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -135,7 +135,7 @@ function* convert(note: EnexNote, path: string, titles: Titles): Generator<Impor
         hasSecrets = true
         replaceByMarkdown(
           secret,
-          fencedCode(secret.textContent?.trim() ?? '', 'evernote-encrypted'),
+          fenceCode(secret.textContent?.trim() ?? '', 'evernote-encrypted'),
           'block',
         )
       }

@@ -4,7 +4,7 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath, nameOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import { timeFromMs } from '../../../core/note-files/reading/dates.ts'
-import { listed, warning } from '../../../core/note-files/reading/report-lines.ts'
+import { formatNames, warning } from '../../../core/note-files/reading/report-lines.ts'
 import { isDocumentName } from '../archive-names.ts'
 import {
   attachmentFrom,
@@ -101,7 +101,7 @@ export const keep: Importer = {
         message(
           'import.keep-colours',
           'Colors and collaborators aren’t imported. They were set on {notes}.',
-          { notes: listed(decorated) },
+          { notes: formatNames(decorated) },
         ),
       )
   },

@@ -1,7 +1,7 @@
-import { fencedCode, markdownTable } from '../../../../src-shared/html/escape.ts'
+import { fenceCode, markdownTable } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { timeFromMs } from '../../../core/note-files/reading/dates.ts'
-import { listed, warning } from '../../../core/note-files/reading/report-lines.ts'
+import { formatNames, warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { Importer, ImportItem } from '../importer.ts'
 import { NotePaths } from '../text/note-paths.ts'
 import { asObjects, asText, isolated, type JsonObject, readJson, sniff } from '../text/reading.ts'
@@ -59,7 +59,7 @@ export const roam: Importer = {
           message(
             'import.roam-empty',
             'Empty pages were skipped, but links to them were kept: {pages}.',
-            { pages: listed(empty) },
+            { pages: formatNames(empty) },
           ),
         )
     }
@@ -85,7 +85,7 @@ function* convert(
       // Roam closes a fence on the code's last line.
       .replace(
         /```([\w+# -]*)\n([\s\S]*?)\n?```/g,
-        (_, language: string, code: string) => `\n${fencedCode(code, language)}\n`,
+        (_, language: string, code: string) => `\n${fenceCode(code, language)}\n`,
       )
       .trim()
     const converted = convertOutline(

@@ -1,5 +1,5 @@
 import { jsonIn } from '../../../../src-shared/base/json.ts'
-import { escapeMarkdown, fencedCode, markdownTable } from '../../../../src-shared/html/escape.ts'
+import { escapeMarkdown, fenceCode, markdownTable } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
@@ -204,7 +204,7 @@ function* markdownOf(
   if (Array.isArray(json.sheets)) return asObjects(json.sheets).map(sheetOf).join('\n\n')
   if (Array.isArray(json.groups) && json.schemaVersion !== undefined)
     return asObjects(json.groups).map(checklistOf).join('\n\n')
-  if (content.noteType === 'code' || content.noteType === 'authentication') return fencedCode(text)
+  if (content.noteType === 'code' || content.noteType === 'authentication') return fenceCode(text)
   const looksLikeHtml =
     /^\s*<(p|div|h[1-6]|ul|ol|table|blockquote|pre|span|b|strong)[\s>]/i.test(text) &&
     /<\/\w+>(<br>)?\s*$/.test(text.slice(-40))

@@ -2,10 +2,10 @@ import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { withOriginalLinks } from '../../../core/note-files/export-links.ts'
 import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
-import { decodedMarkdown, type MarkdownText } from '../../../core/note-files/markdown-file.ts'
+import { decodeMarkdown, type MarkdownText } from '../../../core/note-files/markdown-file.ts'
 import {
-  convertedFrom,
   decodeText,
+  describeConversion,
   wideEncodingOf,
 } from '../../../core/note-files/reading/encoding.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
@@ -31,7 +31,7 @@ export async function decodeFile(
   ports: DecodingPorts,
 ): Promise<Outcome<DecodedFile, Reason>> {
   const offload = offloadFor(ports.offload, bytes.length)
-  const utf8 = await offload.run(decodedMarkdown, bytes)
+  const utf8 = await offload.run(decodeMarkdown, bytes)
   // UTF-16 without a byte order mark is valid UTF-8, but so is an exported note with zeros in it.
   const isOther = !utf8.ok || (entry === null && wideEncodingOf(bytes) !== null)
   const other = isOther ? decodeText(bytes, ports.language) : null
@@ -39,7 +39,11 @@ export async function decodeFile(
   if (!decoded.ok) return decoded
   const written = entry === null ? decoded.value : asExported(decoded.value, entry)
   const hash = await offload.run(textHash, written.text)
-  return ok({ ...written, hash, warnings: other?.encoding ? [convertedFrom(other.encoding)] : [] })
+  return ok({
+    ...written,
+    hash,
+    warnings: other?.encoding ? [describeConversion(other.encoding)] : [],
+  })
 }
 
 /** A note's text may itself begin with U+FEFF. The manifest's hash tells that apart from a byte order mark. */

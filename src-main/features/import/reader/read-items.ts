@@ -2,7 +2,7 @@
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { manifestName } from '../../../../src-shared/notes/file-names.ts'
-import { checkedName } from '../../../../src-shared/notes/file-path.ts'
+import { normalizePath } from '../../../../src-shared/notes/file-path.ts'
 import {
   damagedManifest,
   type ListedFile,
@@ -95,6 +95,6 @@ export function textOfItem(item: ReadItem): string | null {
 }
 
 function normalized(path: string): string {
-  const checked = checkedName(path)
+  const checked = normalizePath(path)
   return checked.ok ? checked.value : path
 }

@@ -2,7 +2,7 @@
 import { decodeHTML } from 'entities'
 import type { HtmlElement, HtmlNode } from '../../../../src-shared/html/dom.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { listed, warning } from '../../../core/note-files/reading/report-lines.ts'
+import { formatNames, warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { ImportItem } from '../importer.ts'
 
 /** Shorter runs of ASCII are mostly the numbers of lists, which a conversion writes anew. */
@@ -26,7 +26,7 @@ export function lossReport(path: string, lost: readonly string[]): ImportItem[] 
   const reason = message(
     'import.words-lost',
     '{count, plural, one {# word was} other {# words were}} lost in the conversion: {words}.',
-    { count: lost.length, words: listed(lost) },
+    { count: lost.length, words: formatNames(lost) },
   )
   return [warning(path, reason)]
 }

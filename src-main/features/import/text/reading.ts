@@ -4,8 +4,8 @@ import { jsonIn } from '../../../../src-shared/base/json.ts'
 import { causeOf, sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import {
-  convertedFrom,
   decodeText,
+  describeConversion,
   wideEncodingOf,
 } from '../../../core/note-files/reading/encoding.ts'
 import { rejectedFile, warning } from '../../../core/note-files/reading/report-lines.ts'
@@ -77,7 +77,7 @@ export async function* readText(
     const declared = declaredIn(Buffer.from(bytes.subarray(0, 4096)).toString('latin1'))
     const decoded = decodeText(bytes, language, declared)
     if (decoded === null) throw new Unreadable(message('import.not-text', 'It is not text.'))
-    if (decoded.encoding !== null) yield warning(entry.path, convertedFrom(decoded.encoding))
+    if (decoded.encoding !== null) yield warning(entry.path, describeConversion(decoded.encoding))
     return decoded.text
   } catch (cause) {
     if (!(cause instanceof Unreadable)) throw cause

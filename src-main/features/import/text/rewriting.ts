@@ -5,11 +5,11 @@ import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
-import { joinedPath } from '../../../../src-shared/markdown/paths.ts'
+import { joinPath } from '../../../../src-shared/markdown/paths.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import type { ImportedNote } from '../../../core/note-files/reading/imported-note.ts'
 import {
-  listed,
+  formatNames,
   type Reason,
   rejectedFile,
   warning,
@@ -78,7 +78,7 @@ export class Addresses<T> {
   find(from: string, address: string): T | undefined {
     const bare = address.replace(/[?#].*/s, '')
     for (const spelling of [percentDecoded(bare), bare, percentDecoded(address), address]) {
-      const path = joinedPath(folderOf(from), spelling.replaceAll('\\', '/'))
+      const path = joinPath(folderOf(from), spelling.replaceAll('\\', '/'))
       if (spelling === '' || path === null) continue
       const found = this.#byPath.get(path) ?? this.#byPath.get(path.normalize().toLowerCase())
       if (found !== undefined) return found
@@ -115,7 +115,7 @@ export class Missing {
         message(
           'import.attachment-missing',
           'It is attached to {note}, but is not in the export.',
-          { note: listed([path]) },
+          { note: formatNames([path]) },
         ),
       ),
     )
@@ -125,7 +125,7 @@ export class Missing {
       warning(
         path,
         message('import.links-missing', 'It links to notes that are not in the export: {notes}.', {
-          notes: listed([...this.notes]),
+          notes: formatNames([...this.notes]),
         }),
       ),
     ]

@@ -21,7 +21,12 @@ import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { type NoteRenames, nameTaken } from '../renaming/note-renames.ts'
 import type { Done, RenameRunner, RenamesPorts } from '../renaming/rename-runner.ts'
 import { errors } from './errors.ts'
-import { planRedirections, type Redirection, redirectAll, reversed } from './incoming-links.ts'
+import {
+  invertRedirection,
+  planRedirections,
+  type Redirection,
+  redirectAll,
+} from './incoming-links.ts'
 import { type PlacedText, planExtraction, planMerge, type Swap, type Vault } from './plans.ts'
 
 export interface ComposerPorts extends RenamesPorts {
@@ -222,7 +227,7 @@ export class Composer {
   #linkStep(links: readonly Redirection[], isRename: boolean): Step {
     return {
       run: () => redirectAll(this.#ports, links, isRename),
-      undo: () => redirectAll(this.#ports, links.map(reversed)),
+      undo: () => redirectAll(this.#ports, links.map(invertRedirection)),
     }
   }
 

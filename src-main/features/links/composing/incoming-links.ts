@@ -42,7 +42,7 @@ export async function planRedirections(
   return planned
 }
 
-export function reversed({ id, text, edits }: Redirection): Redirection {
+export function invertRedirection({ id, text, edits }: Redirection): Redirection {
   let shift = 0
   const inverse = edits.map(({ from, to, insert }) => {
     const start = from + shift

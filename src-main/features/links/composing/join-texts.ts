@@ -6,7 +6,7 @@ import { namedHeadingsOf } from '../../../../src-shared/links/heading-names.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { blockIdsOf, headingsOf } from '../../../../src-shared/markdown/structure.ts'
-import { folded } from '../../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../../src-shared/notes/scope.ts'
 import { plainLine } from '../../../../src-shared/notes/title.ts'
 import { joinProperties } from './join-properties.ts'
 import { firstFree, relabelingEdits } from './labels.ts'
@@ -32,16 +32,16 @@ export function withBlocks(text: string, blocks: readonly string[], lineBreak: s
 export function asSection(source: string, title: string, target: string): Section {
   const text = withTitleHeading(source, title)
   const ids = blockIdsOf(text)
-  const inTarget = new Set(blockIdsOf(target).map(({ id }) => folded(id)))
-  const taken = new Set([...inTarget, ...ids.map(({ id }) => folded(id))])
+  const inTarget = new Set(blockIdsOf(target).map(({ id }) => foldName(id)))
+  const taken = new Set([...inTarget, ...ids.map(({ id }) => foldName(id))])
   const blocks = new Map<string, string>()
   const edits = [...relabelingEdits(text, target), ...numberingEdits(text, target)]
-  for (const { id, from, to } of ids.filter((each) => inTarget.has(folded(each.id)))) {
+  for (const { id, from, to } of ids.filter((each) => inTarget.has(foldName(each.id)))) {
     const free = firstFree(
       (number) => `${id}-${number}`,
-      (each) => taken.has(folded(each)),
+      (each) => taken.has(foldName(each)),
     )
-    blocks.set(folded(id), free)
+    blocks.set(foldName(id), free)
     edits.push({ from, to, insert: `^${free}` })
   }
   return { text: applyEdits(text, edits), blocks }
@@ -65,7 +65,7 @@ function withTitleHeading(text: string, title: string): string {
 
 /** A link tells equal headings apart by their parents, and those of the first level have none. */
 function numberingEdits(text: string, target: string): readonly Edit[] {
-  const keyOf = (words: string): string => folded(headingSpelling(words))
+  const keyOf = (words: string): string => foldName(headingSpelling(words))
   const headings = namedHeadingsOf(text)
   const earlier = new Set(headingsOf(target).map((heading) => keyOf(heading.text)))
   const taken = new Set([...earlier, ...headings.map((heading) => keyOf(heading.text))])

@@ -63,8 +63,8 @@ export function definitionsFor(all: readonly Label[], uses: readonly Label[]): r
 /** Gives `text` new labels where `other` has the same, even as plain brackets, which a definition would turn into a link. */
 export function relabelingEdits(text: string, other: string): readonly Edit[] {
   const labels = labelsOf(text)
-  const inOther = bracketedIn(other)
-  const taken = new Set([...inOther, ...bracketedIn(text)])
+  const inOther = bracketedLabelsIn(other)
+  const taken = new Set([...inOther, ...bracketedLabelsIn(text)])
   const names = new Map<string, string>()
   for (const { name, key, isDefinition } of labels) {
     if (names.has(key) || !inOther.has(key) || !(isDefinition || name.startsWith('^'))) continue
@@ -79,7 +79,7 @@ export function relabelingEdits(text: string, other: string): readonly Edit[] {
   )
 }
 
-function bracketedIn(text: string): ReadonlySet<string> {
+function bracketedLabelsIn(text: string): ReadonlySet<string> {
   return new Set(Array.from(text.matchAll(/\[([^[\]]+)\]/g), ([, name = '']) => labelKey(name)))
 }
 

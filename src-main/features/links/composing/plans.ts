@@ -9,7 +9,7 @@ import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { blockIdsOf, headingsOf } from '../../../../src-shared/markdown/structure.ts'
 import { splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
-import { folded } from '../../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../../src-shared/notes/scope.ts'
 import { asSection, joinTexts } from './join-texts.ts'
 import { isWithin } from './labels.ts'
 import { chainTo, headingIndex, type Places, redirectEdits, type TextMove } from './redirect.ts'
@@ -62,7 +62,7 @@ export function planExtraction(
   const follow: TextMove['follow'] = (old) => {
     if (old.id !== source.names.id) return old
     const moved = { ...old, id: target.names.id }
-    const block = blocks.find(({ id }) => folded(id) === folded(old.block ?? ''))
+    const block = blocks.find(({ id }) => foldName(id) === foldName(old.block ?? ''))
     if (block !== undefined) return isWithin(block, span) ? moved : old
     const heading = all[headingIndex(all, old.heading)]
     if (heading === undefined) return old
@@ -71,7 +71,7 @@ export function planExtraction(
       : { ...old, heading: chainTo(inRest, staying.indexOf(heading), old.heading) }
   }
   const move = { before: vault.names, after, follow }
-  const text = movedText(vault, { ...source, text: extracted }, target, move)
+  const text = moveText(vault, { ...source, text: extracted }, target, move)
   if (text === null) return fail('attachment')
   const edits = redirectEdits(rest, placesOf(vault, source), move)
   const others = edits.filter((edit) => !isWithin(edit, split.value.link))
@@ -99,7 +99,7 @@ export function planMerge(
     const isMoved = old.id === source.names.id
     if (!isMoved && old.id !== id) return old
     if (isMoved && old.block !== null)
-      return { ...old, id, block: section.blocks.get(folded(old.block)) ?? old.block }
+      return { ...old, id, block: section.blocks.get(foldName(old.block)) ?? old.block }
     if (isMoved && old.heading === null && isExact && title !== '')
       return { ...old, id, heading: chainTo(all, inTarget.length, null) }
     const index = headingIndex(isMoved ? inSource : inTarget, old.heading)
@@ -112,7 +112,7 @@ export function planMerge(
     { ...target.names, ...textNamesOf(joined) },
   ])
   const move = { before: vault.names, after, follow }
-  const added = movedText(vault, { ...source, text: section.text }, target, move)
+  const added = moveText(vault, { ...source, text: section.text }, target, move)
   if (added === null) return fail('attachment')
   const own = applyEdits(target.text, redirectEdits(target.text, placesOf(vault, target), move))
   return ok({ text: joinTexts(own, added, title), move })
@@ -129,12 +129,14 @@ export function placesOf({ files }: Vault, from: PlacedText, to = from): Places 
 }
 
 /** Null: no link from there finds one of its attachments, because another import has the same path. */
-function movedText(vault: Vault, from: PlacedText, to: PlacedText, move: TextMove): string | null {
+function moveText(vault: Vault, from: PlacedText, to: PlacedText, move: TextMove): string | null {
   const { files } = vault
   const text = applyEdits(from.text, [
     ...redirectEdits(from.text, placesOf(vault, from, to), move),
     ...rehomingEdits(from.text, files, from.home, to.home),
   ])
-  const found = new Set(Array.from(files.usedBy(text, to.home), ({ hash }) => hash))
-  return [...files.usedBy(from.text, from.home)].every(({ hash }) => found.has(hash)) ? text : null
+  const found = new Set(Array.from(files.filesUsedBy(text, to.home), ({ hash }) => hash))
+  return [...files.filesUsedBy(from.text, from.home)].every(({ hash }) => found.has(hash))
+    ? text
+    : null
 }

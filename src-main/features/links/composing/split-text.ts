@@ -47,7 +47,7 @@ export function splitText(
 
   const sourceOf = ({ from, to }: Span): string => text.slice(from, to)
   const lineBreak = lineBreakOf(text)
-  const words = withBlocks(unindented(text, span) + lineBreak, taken.map(sourceOf), lineBreak)
+  const words = withBlocks(unindent(text, span) + lineBreak, taken.map(sourceOf), lineBreak)
   const lead = leadOf(text, span)
   // A rule directly below would make the link a heading.
   const isAboveRule = /^[ \t]*\r?\n *(?:-{2,}|=+)[ \t]*(?:[\r\n]|$)/.test(text.slice(span.to))
@@ -97,7 +97,7 @@ function cutsSyntax(text: string, span: Span): boolean {
 }
 
 /** Nested items would be code at the start of a note. Code keeps its indentation. */
-function unindented(text: string, { from, to }: Span): string {
+function unindent(text: string, { from, to }: Span): string {
   const words = text.slice(from, to)
   const indent = words.length - words.trimStart().length
   if (indent === 0 || parseMarkdown(text).resolve(from + indent, 1).name === 'CodeText')

@@ -57,7 +57,7 @@ export function canvasRepairs(
   const cards = [...paths].flatMap((path) => {
     const isFile =
       splitNoteEnding(path).ending === '' && files.find(`[[${path}]]`, bases.before) !== null
-    const ofNote = isFile ? null : renamedPath(path, bases, renaming)
+    const ofNote = isFile ? null : renamePath(path, bases, renaming)
     const after = ofNote ?? moves?.cardPath(path, bases) ?? path
     return after === path ? [] : [[path, after] as const]
   })
@@ -146,7 +146,7 @@ export async function cardPaths(
   from: LinkBase,
   ids: readonly NoteId[],
 ): Promise<readonly (string | null)[]> {
-  await index.named()
+  await index.waitForNames()
   return ids.map((id) => {
     const note = index.names.get(id)
     if (note?.dataKind !== undefined) return index.dataLinks.pathOf(id)
@@ -155,7 +155,7 @@ export async function cardPaths(
 }
 
 /** Other apps do not search for a card's note, so the path follows every move, also where Quire would still find it. Null: it means no note. */
-function renamedPath(path: string, bases: Bases, { before, after }: Renaming): string | null {
+function renamePath(path: string, bases: Bases, { before, after }: Renaming): string | null {
   const from = bases.after
   const link = { form: 'wiki', name: wikiNameOf(path) } as const
   const old = path === '' ? undefined : before.resolve(bases.before, link)?.note

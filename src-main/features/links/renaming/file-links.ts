@@ -20,7 +20,7 @@ import {
   exactPath,
   fileNameOf,
   isDotted,
-  joinedPath,
+  joinPath,
   nameKey,
   pathFrom,
 } from '../../../../src-shared/markdown/paths.ts'
@@ -111,11 +111,10 @@ export class FileMoves {
     const isWiki = link.kind === 'wiki'
     const isRelative =
       (isWiki ? isDotted(written) : !written.startsWith('/')) &&
-      nameKey(joinedPath(homes.before.folder, written) ?? '') === nameKey(old.path)
+      nameKey(joinPath(homes.before.folder, written) ?? '') === nameKey(old.path)
     const hasLeft = isRelative && homes.before.folder !== homes.after.folder
     if (file === old && !hasLeft && this.#reaches(fileLinkOf(link), homes, file)) return []
-    const isAlong =
-      homes.notebook !== undefined && joinedPath(homes.notebook, written) === file.path
+    const isAlong = homes.notebook !== undefined && joinPath(homes.notebook, written) === file.path
     if (isAlong && this.#reaches(fileLinkOf(link), homes, file)) return []
     const isInPlace = !hasLeft && !match.isFormer && folderOf(old.path) === folderOf(file.path)
     const name = fileNameOf(file.path)

@@ -6,7 +6,7 @@ import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Renamed } from '../../../../src-shared/ipc/links.ts'
 import type { HeadingName } from '../../../../src-shared/links/heading-names.ts'
-import { detached, linkNameOf } from '../../../../src-shared/links/note-links.ts'
+import { deepCopy, linkNameOf } from '../../../../src-shared/links/note-links.ts'
 import { applyEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import type { RenamePlan } from '../../../core/notes/renaming/rename-job.ts'
@@ -112,7 +112,7 @@ export class HeadingRenames {
     const planned = planHeading(before, rename.heading, rename.words)
     if (!planned.ok) return fail(errors[planned.error])
     const plan = planned.value
-    if (undo) undo.heading = detached(plan.after[plan.index]?.name ?? undo.heading)
+    if (undo) undo.heading = deepCopy(plan.after[plan.index]?.name ?? undo.heading)
     const after = applyEdits(before, [plan.edit])
     const texts = new Map([[id, after]])
     const textOf = async (source: NoteId) => texts.get(source) ?? notes.markdown(source)
@@ -165,7 +165,7 @@ export class HeadingRenames {
       before: text.slice(edit.from, edit.to),
       after: edit.insert,
     }))
-    if (changes.length > 0) undo?.replaced.set(source, detached(changes))
+    if (changes.length > 0) undo?.replaced.set(source, deepCopy(changes))
     const left = [...(earlier?.get(source) ?? [])]
     return ok(
       edits.value.map((edit, at) => {

@@ -4,10 +4,10 @@ import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { isInlineTag, planTagRename } from '../../../../src-shared/links/inline-tags.ts'
-import { inverted } from '../../../../src-shared/links/link-repair.ts'
-import { detached } from '../../../../src-shared/links/note-links.ts'
+import { invertRewrites } from '../../../../src-shared/links/link-repair.ts'
+import { deepCopy } from '../../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
-import { type NameChange, renamedName } from '../../../../src-shared/notes/replicated/renaming.ts'
+import { applyRename, type NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
 import type { IndexedNote } from '../../../core/link-index/link-index.ts'
 import {
@@ -138,7 +138,7 @@ export class AllRenames {
       const rewrites = trashed
         ? []
         : planTagRename((await notes.markdown(names.id)) ?? '', from, to)
-      undo.push({ kind: 'tag-undo', id: names.id, rewrites: detached(inverted(rewrites)) })
+      undo.push({ kind: 'tag-undo', id: names.id, rewrites: deepCopy(invertRewrites(rewrites)) })
       onProgress(undo.length, tagged.length)
       await slice()
     }
@@ -149,7 +149,7 @@ export class AllRenames {
 
   async #planNotebook(change: NameChange, onProgress: OnProgress): Result<RenamePlan> {
     const { index, withFiles } = this.#ports
-    const folderOf = ({ folder }: NoteNames) => folder && renamedName(folder, change, isSameName)
+    const folderOf = ({ folder }: NoteNames) => folder && applyRename(folder, change, isSameName)
     const notes = [...index.names.notes()].filter((note) => folderOf(note) !== note.folder)
     // Leaving out the others keeps the rename of a notebook without links one entry in the log.
     const mayHaveLinks = (note: NoteNames): boolean =>

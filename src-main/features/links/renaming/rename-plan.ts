@@ -2,13 +2,13 @@
 
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import {
-  inverted,
+  invertRewrites,
   type LinkRewrite,
   planRepair,
   type RepairRules,
 } from '../../../../src-shared/links/link-repair.ts'
 import type { NameTable } from '../../../../src-shared/links/name-table.ts'
-import { detached } from '../../../../src-shared/links/note-links.ts'
+import { deepCopy } from '../../../../src-shared/links/note-links.ts'
 import {
   type FormerName,
   isSamePath,
@@ -109,7 +109,7 @@ export async function planRename(
 
 /** The inverse of these repairs. */
 export function undoing(repairs: readonly LinkRepair[]): readonly LinkRepair[] {
-  return repairs.map(({ id, rewrites }) => ({ id, rewrites: inverted(rewrites) }))
+  return repairs.map(({ id, rewrites }) => ({ id, rewrites: invertRewrites(rewrites) }))
 }
 
 async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | null> {
@@ -208,5 +208,5 @@ export async function repairOf(
   })
   return plan.length === 0
     ? null
-    : { kind: 'links', id, rewrites: detached(plan), ready: { text, edits } }
+    : { kind: 'links', id, rewrites: deepCopy(plan), ready: { text, edits } }
 }

@@ -306,7 +306,7 @@ export class RenameRunner {
    */
   async #yieldTakenPaths({ changes, repairs, by }: RenameJob): Promise<void> {
     const { index, indexOf, now } = this.#ports
-    await index.named()
+    await index.waitForNames()
     const requests = changes.flatMap(({ id, to, rivals }) => {
       const note = this.#isAt(id, to) ? index.names.get(id) : undefined
       const others = (note === undefined ? [] : index.names.at(to, note.ending)).filter(

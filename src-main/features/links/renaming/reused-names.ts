@@ -38,7 +38,7 @@ async function planRepairs(
 ): Promise<readonly Repair[]> {
   const { index, indexOf, isCommitted } = ports
   const { names } = index
-  await index.named()
+  await index.waitForNames()
   const reusing = ids.flatMap((id) => names.get(id) ?? []).filter((note) => names.isReusing(note))
   if (reusing.length === 0) return []
   await index.read()

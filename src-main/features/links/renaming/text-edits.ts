@@ -2,7 +2,11 @@
 import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
-import { renamedTag, retaggingEdits, tagEdits } from '../../../../src-shared/links/inline-tags.ts'
+import {
+  renameInlineTag,
+  retaggingEdits,
+  tagEdits,
+} from '../../../../src-shared/links/inline-tags.ts'
 import { repairEdits } from '../../../../src-shared/links/link-repair.ts'
 import { namesOf, remembering } from '../../../../src-shared/links/note-names.ts'
 import type { Edit } from '../../../../src-shared/markdown/edits.ts'
@@ -88,7 +92,7 @@ function markdownEdits(
 }
 
 function retagging({ from, to }: { readonly from: string; readonly to: string }) {
-  return (tag: string): string => renamedTag(tag, from, to)
+  return (tag: string): string => renameInlineTag(tag, from, to)
 }
 
 /**

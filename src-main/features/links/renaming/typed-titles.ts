@@ -6,7 +6,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type { Renamed } from '../../../../src-shared/ipc/links.ts'
-import { detached } from '../../../../src-shared/links/note-links.ts'
+import { deepCopy } from '../../../../src-shared/links/note-links.ts'
 import { namesOf, remembering } from '../../../../src-shared/links/note-names.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { startBehindTitle } from '../../../../src-shared/notes/title.ts'
@@ -49,7 +49,7 @@ export class TypedTitles {
   }
 
   /** Call after a window's steps were taken. */
-  typed(before: Document, after: Document, window: WindowId): void {
+  onTyped(before: Document, after: Document, window: WindowId): void {
     const id = after.noteId
     if (this.#typing.has(id)) return
     const was = readDocument(before)
@@ -57,7 +57,7 @@ export class TypedTitles {
     if (readDocument(after)?.title === was.title) return
     // A space before the first new word has not changed the title yet.
     const head = headOf(before.text, was.title).replace(/[ \t]$/, '')
-    this.#typing.set(id, detached({ window, name: was.title, head }))
+    this.#typing.set(id, deepCopy({ window, name: was.title, head }))
     this.#ports.index.hold(id, was.title)
     const names = namesOf(was)
     if (!this.#ports.index.mayBeLinked([names])) return
@@ -83,7 +83,7 @@ export class TypedTitles {
   }
 
   /** The window has closed this note, or all of them. */
-  closed(window: WindowId, id?: NoteId): void {
+  onClosed(window: WindowId, id?: NoteId): void {
     for (const [each, typing] of this.#typing) {
       if (typing.window === window && (id ?? each) === each) this.left(each).catch(this.#ports.warn)
     }
@@ -93,7 +93,7 @@ export class TypedTitles {
     const note = this.#ports.notes.note(id)
     if (note === null || note.title === name) return unchanged
     if (name === '' && !this.#ports.index.mayBeLinked([namesOf(note)])) return unchanged
-    const typedHead = detached(headOf((await this.#ports.notes.text(id)) ?? '', note.title))
+    const typedHead = deepCopy(headOf((await this.#ports.notes.text(id)) ?? '', note.title))
     const undo = async ([request]: readonly NameRequest[], precedents: Precedents) => {
       const back = { ...request, id }
       const now = (await this.#ports.notes.text(id)) ?? ''

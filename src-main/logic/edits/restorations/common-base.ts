@@ -16,7 +16,7 @@ import {
 import { mapThree } from '../../../../src-shared/merging/three.ts'
 import { isWord, tokensOf } from '../../../../src-shared/merging/tokens.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import { insertedBy } from '../../../../src-shared/notes/replicated/splice.ts'
+import { insertedTextOf } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Texts } from '../rewrites/follow.ts'
 import { concurrentWith, type Restoration, restorationOf, shortHash } from './records.ts'
 
@@ -43,7 +43,7 @@ export function baseAfter(
 function distance(one: string, other: string): number {
   return diff(one, other)
     .filter((section) => typeof section !== 'number')
-    .reduce((sum, section) => sum + section[0] + insertedBy(section).length, 0)
+    .reduce((sum, section) => sum + section[0] + insertedTextOf(section).length, 0)
 }
 
 /** `returning` are the lines that we restored at one position, `present` those that the other side has there, `pairs` those that match. */

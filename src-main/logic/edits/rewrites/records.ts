@@ -7,7 +7,7 @@ import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import { folded } from '../../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../../src-shared/notes/scope.ts'
 
 /** The marks (short hashes) of the old and the new text of a link's path, heading or label, or of a `#tag`. */
 export type Rewrite = readonly [before: string, after: string]
@@ -22,7 +22,7 @@ const record = new RegExp(`([0-9a-f]{${markLength}})([0-9a-f]{${markLength}})`, 
 
 /** Records hold a hash instead of the text, so that deleting a note's history leaves none of its text behind. */
 function markOf(source: string): string {
-  return textHash(folded(source)).slice(0, markLength)
+  return textHash(foldName(source)).slice(0, markLength)
 }
 
 /** The rewrites of all devices, with those in commands that are still pending. */

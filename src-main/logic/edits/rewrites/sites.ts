@@ -7,7 +7,7 @@ import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { tagsOf } from '../../../../src-shared/markdown/tags.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { insertedLength } from '../../../../src-shared/notes/replicated/splice.ts'
-import { folded } from '../../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../../src-shared/notes/scope.ts'
 import type { RewriteGraph } from './records.ts'
 
 /** A link's path or label; or, with its `#`, a link's heading or a tag. */
@@ -37,7 +37,7 @@ interface Occurrence extends Span, Pick<Site, 'key' | 'destination'> {
 }
 
 export function tagKey(tag: string): string {
-  return folded(`#${tag}`)
+  return foldName(`#${tag}`)
 }
 
 export function versionOf(text: string, graph: RewriteGraph): Version {
@@ -68,7 +68,7 @@ function occurrencesIn(text: string, graph: RewriteGraph): Occurrence[] {
   for (const link of linksOf(text, parse)) {
     const { kind, quote, isAngled, pathSpan, labelSpan, destination, to } = link
     // Each of these forms escapes a name in its own way.
-    const keyOf = (name: string) => JSON.stringify([kind, quote, isAngled, folded(name)])
+    const keyOf = (name: string) => JSON.stringify([kind, quote, isAngled, foldName(name)])
     const path: Occurrence = { ...pathSpan, key: keyOf(sourceOf(pathSpan)) }
     occurrences.push(path)
     let labeled = path
@@ -76,7 +76,7 @@ function occurrencesIn(text: string, graph: RewriteGraph): Occurrence[] {
     if (anchor !== null) {
       const from = anchor.from - 1
       const name = text.slice(pathSpan.from, from).trim()
-      const note = `:${graph.familyOf(name) ?? folded(name)}`
+      const note = `:${graph.familyOf(name) ?? foldName(name)}`
       const heading = { from, to: anchor.to, note, key: keyOf(`${note}#${sourceOf(anchor)}`) }
       occurrences.push(heading)
       const chain = decodePercents(sourceOf(anchor)).split('#').map(lettersOf)
@@ -90,7 +90,7 @@ function occurrencesIn(text: string, graph: RewriteGraph): Occurrence[] {
 }
 
 function lettersOf(words: string): string {
-  return folded(words).replace(/[^\p{L}\p{N}]/gu, '')
+  return foldName(words).replace(/[^\p{L}\p{N}]/gu, '')
 }
 
 /** Maps each site of `base` to the site at the same position in `side`, or in the same line if that line was moved. */

@@ -2,7 +2,7 @@
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { Fault, type Source, withPosition } from '../../../../src-shared/views/faults.ts'
 import { expressionDepthMax } from '../../../../src-shared/views/limits.ts'
-import { negated, wrongArgumentCount } from '../compile.ts'
+import { negate, wrongArgumentCount } from '../compile.ts'
 import { withNotebookSpaces } from '../equality.ts'
 import { type Expression, type Operator, tooDeep } from '../expression.ts'
 import type { Scope } from '../scope.ts'
@@ -13,7 +13,7 @@ import { arithmetic, compare, isTrue } from './operators.ts'
 import { lambdaCall } from './parse-expression.ts'
 import { call } from './query-function.ts'
 import { fieldOf, itemOf, type QueryRow, rowOf, valueIn } from './rows.ts'
-import { unsupported } from './scanner.ts'
+import { unsupportedFault } from './scanner.ts'
 
 interface RowContext {
   readonly row: QueryRow
@@ -57,16 +57,16 @@ function compileNode(node: Expression, inner: Inner): Compiled {
       return () => value
     }
     case 'pattern':
-      throw unsupported(node.source)
+      throw unsupportedFault(node.source)
     case 'list': {
       const items = node.items.map(inner)
-      return (context) => context.scope.budget.made(items.map((item) => item(context)))
+      return (context) => context.scope.budget.payFor(items.map((item) => item(context)))
     }
     case 'name':
       return (context) => valueNamed(node.name, context)
     case 'field': {
       if ('name' in node.of && node.of.name === 'file' && unsupportedFileFields.has(node.name))
-        throw unsupported(`file.${node.name}`)
+        throw unsupportedFault(`file.${node.name}`)
       const of = inner(node.of)
       return (context) => fieldOf(of(context), node.name, context.scope)
     }
@@ -80,7 +80,7 @@ function compileNode(node: Expression, inner: Inner): Compiled {
       return lambdaApplied(node, inner) ?? functionCall(node, inner)
     case 'unary': {
       const of = inner(node.of)
-      return (context) => (node.operator === '!' ? !isTrue(of(context)) : negated(of(context)))
+      return (context) => (node.operator === '!' ? !isTrue(of(context)) : negate(of(context)))
     }
     case 'binary': {
       const isEquality = node.operator === '==' || node.operator === '!='
@@ -106,7 +106,7 @@ function functionCall({ name, args }: Call, inner: Inner): Compiled {
   const called = queryFunctions.get(name)
   if (called === undefined) {
     const isMisused = name === lambdaCall || lambdaFunctions.has(name)
-    throw isMisused ? new Fault('written', misplacedLambda) : unsupported(`${name}()`)
+    throw isMisused ? new Fault('written', misplacedLambda) : unsupportedFault(`${name}()`)
   }
   if (args.length < called.arity[0] || args.length > called.arity[1])
     throw wrongArgumentCount(name, args.length)
@@ -136,7 +136,7 @@ function lambdaApplied({ name, args }: Call, inner: Inner): Compiled | null {
     }
     const result = called(listOf(context), apply, scope)
     parameters.set(parameter.name, outer)
-    return scope.budget.made(result)
+    return scope.budget.payFor(result)
   }
 }
 
@@ -154,15 +154,11 @@ function isFolder(node: Expression): boolean {
 /** An import tidies the spaces in `file.folder`, and not those in paths and queries. So what is compared with it is tidied too. */
 function comparable(operands: readonly Expression[], inner: Inner): Inner {
   if (!operands.some(hasFolder)) return inner
-  const tidied = (value: Value): Value =>
-    typeof value === 'string'
-      ? withNotebookSpaces(value)
-      : isList(value)
-        ? value.map(tidied)
-        : value
+  const tidy = (value: Value): Value =>
+    typeof value === 'string' ? withNotebookSpaces(value) : isList(value) ? value.map(tidy) : value
   return (operand) => {
     const evaluate = inner(operand)
-    return (context) => tidied(context.scope.budget.read(evaluate(context)))
+    return (context) => tidy(context.scope.budget.read(evaluate(context)))
   }
 }
 
@@ -190,7 +186,7 @@ function binary(operator: Operator, left: Compiled, right: Compiled): Compiled {
         const { budget } = context.scope
         const a = budget.read(left(context))
         const b = budget.read(right(context))
-        const result = budget.made(arithmetic(operator, a, b, context.scope))
+        const result = budget.payFor(arithmetic(operator, a, b, context.scope))
         // Dataview passes null on only beside a date or another null.
         const other = a === null ? b : b === null ? a : null
         if (result === null && other !== null && !is(other, 'date')) context.hasGap = true

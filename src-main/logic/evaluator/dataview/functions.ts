@@ -6,7 +6,7 @@ import type { Scope } from '../scope.ts'
 import { is, isList, linkNamed, readLink, typeOf, type Value } from '../values.ts'
 import { listFunctions } from './list-functions.ts'
 import { linkToFile } from './note-fields.ts'
-import { compare, formatSteps, headingOf, isTrue, joined, toText } from './operators.ts'
+import { compare, formatSteps, headingOf, isTrue, joinWithinLimit, toText } from './operators.ts'
 import { linkLiteral } from './parse-expression.ts'
 import type { QueryFunction, Run } from './query-function.ts'
 import { fieldOf } from './rows.ts'
@@ -104,7 +104,7 @@ function elink(address: NonNullable<Value>, label: Value, scope: Scope): Value {
   return `[${escaped}](${url.replace(/[\\()<>]/g, '\\$&').replace(/\s/g, encodeURIComponent)})`
 }
 
-function formattedDate(written: string, format: string, { budget, now }: Scope): Value {
+function parseFormattedDate(written: string, format: string, { budget, now }: Scope): Value {
   budget.spend((formatSteps + sizeOf(written)) * format.length * 2)
   const found = parseLuxon(written.trim(), format.trim(), now)
   if (found === null) throw unreadable(written, 'date')
@@ -114,7 +114,7 @@ function formattedDate(written: string, format: string, { budget, now }: Scope):
 function date(value: NonNullable<Value>, format: Value, scope: Scope): Value {
   if (is(value, 'date')) return value
   if (format !== null)
-    return formattedDate(
+    return parseFormattedDate(
       typeof value === 'number' ? String(value) : text(value),
       text(format),
       scope,
@@ -142,7 +142,7 @@ function round(value: NonNullable<Value>, digits: Value): Value {
 
 function join(value: NonNullable<Value>, separator: Value, scope: Scope): Value {
   const between = separator === null ? ', ' : text(separator)
-  return joined(isList(value) ? value : [value], between, (item) => toText(item, scope))
+  return joinWithinLimit(isList(value) ? value : [value], between, (item) => toText(item, scope))
 }
 
 function replace([whole = '', part = '', by = '']: string[], scope: Scope): Value {

@@ -40,7 +40,7 @@ export function inlineFieldsOf(text: string, parse: Parse = parseMarkdown): Inli
 }
 
 /** Of the same length, without inline code and escaped signs. */
-function masked(line: string): string {
+function maskCode(line: string): string {
   return line.replace(/\\.|`[^`]*`/g, (hidden) => '\0'.repeat(hidden.length))
 }
 
@@ -70,7 +70,7 @@ interface PlacedField {
 
 function placedFieldsIn(line: string): PlacedField[] {
   if (!line.includes('::')) return []
-  const signs = masked(line)
+  const signs = maskCode(line)
   const closings = closingsIn(signs)
   const fields: PlacedField[] = []
   const opening = /[[(]([^[\]()]*?)::/g
@@ -103,7 +103,7 @@ const lineKey =
   /^(?:[\s>]*\d+[.)]\s)?[^\p{L}\p{N}_]*([\p{L}\p{N}_][\p{L}\p{M}\p{N}\p{Extended_Pictographic}\s_/-]*)[*~]*\s*$/u
 
 function wholeLineField(line: string): InlineField[] {
-  const separator = masked(line).indexOf('::')
+  const separator = maskCode(line).indexOf('::')
   if (separator < 0 || separator > fieldKeyLengthMax) return []
   const before = line.slice(0, separator)
   const key = withoutEmphasis(lineKey.exec(before)?.[1] ?? '')

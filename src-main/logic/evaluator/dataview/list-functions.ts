@@ -16,7 +16,7 @@ function itemsOf(value: Value): Items {
   return isList(value) ? value : value === null ? [] : [value]
 }
 
-function sortedBy(items: Items, keyOf: Lambda, scope: Scope): Items {
+function sortByKey(items: Items, keyOf: Lambda, scope: Scope): Items {
   return items
     .map((item) => ({ item, key: keyOf(item) }))
     .sort((a, b) => compare(a.key, b.key, scope))
@@ -47,7 +47,7 @@ export const lambdaFunctions: ReadonlyMap<string, LambdaFunction> = new Map(
     none: (list, test) => !itemsOf(list).some((item) => isTrue(test(item))),
     minby: (list, keyOf, scope) => extreme(-1, itemsOf(list), keyOf, scope),
     maxby: (list, keyOf, scope) => extreme(1, itemsOf(list), keyOf, scope),
-    sort: (list, keyOf, scope) => (isList(list) ? sortedBy(list, keyOf, scope) : list),
+    sort: (list, keyOf, scope) => (isList(list) ? sortByKey(list, keyOf, scope) : list),
   }),
 )
 
@@ -74,14 +74,14 @@ function withoutNulls(items: Items): Items {
 function sum(items: Items, scope: Scope): Value {
   const [first = null, ...others] = withoutNulls(items)
   return others.reduce<Value>(
-    (total, item) => scope.budget.made(arithmetic('+', total, item, scope)),
+    (total, item) => scope.budget.payFor(arithmetic('+', total, item, scope)),
     first,
   )
 }
 
 /** Sorted, as in Dataview. */
 function unique(items: Items, scope: Scope): Items {
-  return sortedBy(items, itself, scope).filter(
+  return sortByKey(items, itself, scope).filter(
     (item, at, all) => at === 0 || compare(all[at - 1] ?? null, item, scope) !== 0,
   )
 }
@@ -108,7 +108,7 @@ export const listFunctions: Readonly<Record<string, QueryFunction>> = {
   average: ofList((items, scope) =>
     arithmetic('/', sum(items, scope), withoutNulls(items).length, scope),
   ),
-  sort: ofList((items, scope) => sortedBy(items, itself, scope)),
+  sort: ofList((items, scope) => sortByKey(items, itself, scope)),
   unique: ofList(unique),
   flat: { arity: [1, 2], run: flat },
   reverse: { arity: [1, 1], run: reverse },

@@ -21,7 +21,7 @@ export function fieldsOfNote(file: VaultFile): Fields {
     const written = key.toLowerCase() === 'tags' ? annotations.writtenTags : null
     return [key, fromProperty(written ?? value)]
   })
-  const fields = merged([...inFrontMatter, ...entriesOf(annotations.fields, file)])
+  const fields = mergeEntries([...inFrontMatter, ...entriesOf(annotations.fields, file)])
   known.set(annotations, fields)
   return fields
 }
@@ -32,7 +32,7 @@ export function fieldsOfTask(task: QueriedTask, file: VaultFile): Fields {
   if (cached !== undefined) return cached
   const { text, status } = task
   const line = text.replaceAll('\n', ' ')
-  const fields = merged(entriesOf(bracketedFieldsIn(line), file))
+  const fields = mergeEntries(entriesOf(bracketedFieldsIn(line), file))
   if (task.due !== null && !fields.has('due')) fields.set('due', readQueryDate(task.due))
   const { done: completion, created, start, scheduled } = fieldsIn(line)
   for (const [key, field] of Object.entries({ completion, created, start, scheduled })) {
@@ -70,7 +70,7 @@ function entriesOf(fields: readonly InlineField[], file: VaultFile): Entry[] {
 }
 
 /** A repeated key has a list. Each key also has a simple name, unless another key is written so. */
-function merged(entries: readonly Entry[]): Map<string, Value> {
+function mergeEntries(entries: readonly Entry[]): Map<string, Value> {
   const keys = new Set(entries.map(([key]) => key))
   const lists = new Map<string, Value[]>()
   for (const [key, value] of entries) {

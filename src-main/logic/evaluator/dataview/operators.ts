@@ -72,7 +72,7 @@ export function toText(value: Value, scope: Scope, isNested = false): string {
   if (value === null) return '-'
   if (typeof value !== 'object') return String(value)
   if (isList(value)) {
-    const text = joined(value, ', ', (item) => toText(item, scope, true))
+    const text = joinWithinLimit(value, ', ', (item) => toText(item, scope, true))
     return isNested ? `[${text}]` : text
   }
   switch (value.kind) {
@@ -94,7 +94,7 @@ export function toText(value: Value, scope: Scope, isNested = false): string {
     case 'object': {
       if (isRow(value)) return toText(withoutRows(value), scope)
       const entries = [...value.entries]
-      return `{ ${joined(entries, ', ', ([key, item]) => `${key}: ${toText(item, scope, true)}`)} }`
+      return `{ ${joinWithinLimit(entries, ', ', ([key, item]) => `${key}: ${toText(item, scope, true)}`)} }`
     }
     default:
       return value.text
@@ -102,7 +102,7 @@ export function toText(value: Value, scope: Scope, isNested = false): string {
 }
 
 /** Checks the length before it makes the text. */
-export function joined<Item>(
+export function joinWithinLimit<Item>(
   items: readonly Item[],
   separator: string,
   textOf: (item: Item) => string,

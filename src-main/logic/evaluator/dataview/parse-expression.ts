@@ -1,7 +1,7 @@
 /** Parses Dataview's expressions into the tree that bases use. Each `at` is an offset in the whole query. */
 import { expressionDepthMax } from '../../../../src-shared/views/limits.ts'
 import { type Expression, type Operator, tooDeep } from '../expression.ts'
-import { keyword, name, type Scanner, unsupported } from './scanner.ts'
+import { keyword, name, type Scanner, unsupportedFault } from './scanner.ts'
 import { isDateLiteral, readDuration } from './time.ts'
 
 /** The name of the call that stands for a link in double brackets. No function can have it. */
@@ -80,21 +80,21 @@ function atom(scanner: Scanner, depth: number): Expression {
     const args: Expression[] = [{ kind: 'name', name: parameter, at }, body]
     return { kind: 'call', of: null, name: lambdaCall, args, at }
   }
-  if (scanner.peek(/\{(?!\{)/y) !== null) throw unsupported('{key: value}', at)
+  if (scanner.peek(/\{(?!\{)/y) !== null) throw unsupportedFault('{key: value}', at)
   if (scanner.take(/\[/y) !== null) return { kind: 'list', items: items(scanner, /\]/y, depth), at }
   if (scanner.take(/\(/y) !== null) {
     const inner = parseExpression(scanner, depth + 1)
     scanner.expect(/\)/y)
     return inner
   }
-  const text = scanner.quoted()
+  const text = scanner.takeQuoted()
   if (text !== null) return { kind: 'literal', value: text, at }
   const number = scanner.take(/\d+(?:\.\d+)?/y)
   if (number !== null) return { kind: 'literal', value: Number(number[0]), at }
   const word = scanner.take(constant)?.[0].toLowerCase()
   if (word !== undefined)
     return { kind: 'literal', value: word === 'null' ? null : word === 'true', at }
-  if (scanner.peek(reserved) !== null) throw scanner.unexpected()
+  if (scanner.peek(reserved) !== null) throw scanner.unexpectedToken()
   return timeLiteral(scanner) ?? nameOrCall(scanner, depth)
 }
 
@@ -119,7 +119,7 @@ function nameOrCall(scanner: Scanner, depth: number): Expression {
 
 function items(scanner: Scanner, closing: RegExp, depth: number): Expression[] {
   if (scanner.take(closing) !== null) return []
-  const all = scanner.separated(() => parseExpression(scanner, depth + 1))
+  const all = scanner.takeList(() => parseExpression(scanner, depth + 1))
   scanner.expect(closing)
   return all
 }

@@ -18,7 +18,7 @@ import {
   reserved,
   wikiLink,
 } from './parse-expression.ts'
-import { keyword, name, Scanner, unsupported } from './scanner.ts'
+import { keyword, name, Scanner, unsupportedFault } from './scanner.ts'
 
 interface Named {
   /** What follows `AS`, or else the expression as it is written. */
@@ -67,12 +67,12 @@ const noType = message('view.query-type', 'A query starts with TABLE, LIST or TA
 export function parseQuery(text: string): Query {
   if (text.length > baseLengthMax) throw overLimit('baseLengthMax', baseLengthMax, 0)
   const scanner = new Scanner(text)
-  if (scanner.peek(words.calendar) !== null) throw unsupported('CALENDAR', scanner.at)
+  if (scanner.peek(words.calendar) !== null) throw unsupportedFault('CALENDAR', scanner.at)
   const type = scanner.take(words.type)?.[0].toLowerCase() as Query['type'] | undefined
   if (type === undefined) throw new Fault('written', noType, scanner.at)
   const isWithoutId = scanner.take(words.withoutId) !== null
   const columns = columnsOf(scanner, type)
-  const from = scanner.take(words.from) && bounded(scanner, () => source(scanner, 1))
+  const from = scanner.take(words.from) && parseWithinLimit(scanner, () => source(scanner, 1))
   const clauses: Clause[] = []
   while (!scanner.isDone) clauses.push(clause(scanner))
   return { type, hasId: !isWithoutId || columns.length === 0, columns, from, clauses }
@@ -84,7 +84,7 @@ export function parseInline(text: string): Expression {
     throw overLimit('expressionLengthMax', expressionLengthMax, 0)
   const scanner = new Scanner(text)
   const expression = parseExpression(scanner)
-  if (!scanner.isDone) throw scanner.unexpected()
+  if (!scanner.isDone) throw scanner.unexpectedToken()
   return expression
 }
 
@@ -92,12 +92,13 @@ function columnsOf(scanner: Scanner, type: Query['type']): readonly Named[] {
   const { at } = scanner
   if (type === 'task' || scanner.isDone || scanner.peek(reserved) || scanner.peek(sortClause))
     return []
-  const columns = type === 'list' ? [named(scanner)] : scanner.separated(() => named(scanner))
+  const columns =
+    type === 'list' ? [parseNamed(scanner)] : scanner.takeList(() => parseNamed(scanner))
   if (columns.length > columnsMax) throw overLimit('columnsMax', columnsMax, at)
   return columns
 }
 
-function bounded(scanner: Scanner, parse = () => parseExpression(scanner)): Expression {
+function parseWithinLimit(scanner: Scanner, parse = () => parseExpression(scanner)): Expression {
   const { at } = scanner
   const expression = parse()
   if (scanner.end - at > expressionLengthMax)
@@ -105,22 +106,22 @@ function bounded(scanner: Scanner, parse = () => parseExpression(scanner)): Expr
   return expression
 }
 
-function named(scanner: Scanner): Named {
+function parseNamed(scanner: Scanner): Named {
   const { at } = scanner
-  const expression = bounded(scanner)
+  const expression = parseWithinLimit(scanner)
   const lines = scanner.text.slice(at, scanner.end).split(/[\r\n]+/)
   if (scanner.take(words.as) === null)
     return { name: lines.map((line) => line.trim()).join(' '), expression }
-  return { name: scanner.quoted() ?? scanner.expect(name)[0], expression }
+  return { name: scanner.takeQuoted() ?? scanner.expect(name)[0], expression }
 }
 
 function clause(scanner: Scanner): Clause {
   const { 0: written, index: at } = scanner.expect(words.clause)
   const kind = written.toLowerCase().replace(/\s+by/, '') as Clause['kind']
-  if (kind === 'where' || kind === 'limit') return { kind, expression: bounded(scanner) }
-  if (kind !== 'sort') return { kind, ...named(scanner) }
-  const keys = scanner.separated(() => ({
-    expression: bounded(scanner),
+  if (kind === 'where' || kind === 'limit') return { kind, expression: parseWithinLimit(scanner) }
+  if (kind !== 'sort') return { kind, ...parseNamed(scanner) }
+  const keys = scanner.takeList(() => ({
+    expression: parseWithinLimit(scanner),
     isDescending: /^d/i.test(scanner.take(words.direction)?.[0] ?? ''),
   }))
   if (keys.length > sortKeysMax) throw overLimit('sortKeysMax', sortKeysMax, at)
@@ -138,14 +139,14 @@ function singleSource(scanner: Scanner, depth: number): Expression {
   if (depth > expressionDepthMax) throw tooDeep(at)
   if (scanner.take(/[!-]/y) !== null)
     return { kind: 'unary', operator: '!', of: singleSource(scanner, depth + 1), at }
-  const closed = (inner: Expression): Expression => scanner.expect(/\)/y) && inner
-  if (scanner.take(/\(/y) !== null) return closed(source(scanner, depth + 1))
+  const expectClosing = (inner: Expression): Expression => scanner.expect(/\)/y) && inner
+  if (scanner.take(/\(/y) !== null) return expectClosing(source(scanner, depth + 1))
   if (scanner.take(/outgoing\s*\(/iy) !== null)
-    return closed(callWithText('outgoing', scanner.expect(wikiLink)[0], at))
-  if (scanner.peek(/csv\(/iy) !== null) throw unsupported('csv()', at)
+    return expectClosing(callWithText('outgoing', scanner.expect(wikiLink)[0], at))
+  if (scanner.peek(/csv\(/iy) !== null) throw unsupportedFault('csv()', at)
   const link = scanner.take(wikiLink)
   if (link !== null) return callWithText(linkLiteral, link[0], at)
-  const path = scanner.quoted()
+  const path = scanner.takeQuoted()
   if (path !== null) return { kind: 'literal', value: path, at }
   return callWithText('tag', scanner.expect(tag)[1] ?? '', at)
 }

@@ -39,23 +39,23 @@ export function stageOf(clause: Clause, source: Source): Stage {
     const keys = clause.keys.map(({ expression }) => compile(expression, source))
     const signs = clause.keys.map(({ isDescending }) => (isDescending ? -1 : 1))
     return function* (rows, run) {
-      return (yield* sorted(rows, keys, signs, run)).map(({ row }) => row)
+      return (yield* sortRows(rows, keys, signs, run)).map(({ row }) => row)
     }
   }
   const compiled = compile(clause.expression, source)
   switch (clause.kind) {
     case 'where':
-      return (rows, run) => filtered(rows, compiled, run)
+      return (rows, run) => filterRows(rows, compiled, run)
     case 'limit':
-      return (rows, run) => limited(rows, countIn(compiled, clause.expression, source), run)
+      return (rows, run) => limitRows(rows, countIn(compiled, clause.expression, source), run)
     case 'flatten':
-      return (rows, run) => flattened(rows, compiled, clause.name, run)
+      return (rows, run) => flattenRows(rows, compiled, clause.name, run)
     case 'group':
-      return (rows, run) => grouped(rows, compiled, clause.name, run)
+      return (rows, run) => groupRows(rows, compiled, clause.name, run)
   }
 }
 
-export function* filtered(rows: Rows, condition: Compiled, run: Run): Work<Rows> {
+export function* filterRows(rows: Rows, condition: Compiled, run: Run): Work<Rows> {
   const test: Compiled = (context) => isTrue(condition(context)) && !context.hasGap
   const kept: QueryRow[] = []
   let failure = null as Fault | null
@@ -80,7 +80,7 @@ function countIn(compiled: Compiled, { at }: Expression, source: Source): Compil
   }
 }
 
-function* limited(rows: Rows, amount: Compiled, run: Run): Work<Rows> {
+function* limitRows(rows: Rows, amount: Compiled, run: Run): Work<Rows> {
   if (run.isTurnOver) yield
   const count = evaluateIn(run, rowOf(null), amount)
   if (count instanceof Fault) throw count
@@ -88,7 +88,7 @@ function* limited(rows: Rows, amount: Compiled, run: Run): Work<Rows> {
   return rows.slice(0, Math.max(0, Number(count)))
 }
 
-export function* flattened(rows: Rows, list: Compiled, name: string, run: Run): Work<Rows> {
+export function* flattenRows(rows: Rows, list: Compiled, name: string, run: Run): Work<Rows> {
   const all: QueryRow[] = []
   for (const row of rows) {
     const value = valueFor(run, row, list)
@@ -102,10 +102,10 @@ export function* flattened(rows: Rows, list: Compiled, name: string, run: Run): 
   return all
 }
 
-function* grouped(rows: Rows, by: Compiled, name: string, run: Run): Work<Rows> {
+function* groupRows(rows: Rows, by: Compiled, name: string, run: Run): Work<Rows> {
   const { scope } = run
   const groups: { readonly key: Value; readonly rows: QueryRow[] }[] = []
-  for (const { row, values } of yield* sorted(rows, [by], [1], run)) {
+  for (const { row, values } of yield* sortRows(rows, [by], [1], run)) {
     if (run.isTurnOver) yield
     const [key = null] = values
     const last = groups.at(-1)
@@ -126,7 +126,7 @@ interface Keyed {
 }
 
 /** A stable merge sort, because the built-in one cannot pause. */
-export function* sorted(
+export function* sortRows(
   rows: Rows,
   keys: readonly Compiled[],
   signs: readonly number[],

@@ -24,9 +24,9 @@ export function call(called: QueryFunction, args: readonly Value[], scope: Scope
     const length = Math.min(...lists.map((list) => list.length))
     const argsFor = (item: number) =>
       args.map((arg, at) => (isSpread(arg, at) ? (arg[item] ?? null) : arg))
-    return budget.made(Array.from({ length }, (_, item) => call(called, argsFor(item), scope)))
+    return budget.payFor(Array.from({ length }, (_, item) => call(called, argsFor(item), scope)))
   }
   if (called.paysItself) return called.run(args, scope)
   for (const arg of args) budget.read(arg)
-  return budget.made(called.run(args, scope))
+  return budget.payFor(called.run(args, scope))
 }

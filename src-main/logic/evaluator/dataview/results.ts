@@ -87,7 +87,7 @@ export function showQuery(outcome: Outcome<QueryTable, ViewProblem>, vault: Vaul
     problems,
     ...(listing && { counts: listing.counts }),
   }
-  return { head, rows: keyed(rows, vault) }
+  return { head, rows: addRowKeys(rows, vault) }
 }
 
 /** The window lists the tasks of a group below its heading. Each has its text and its note as values. */
@@ -119,7 +119,7 @@ function taskRows(table: QueryTable, vault: Vault) {
 }
 
 /** A note's first row has the note's id as its key, as in a base. */
-function keyed(rows: QueryTable['rows'], vault: Vault): ShownQuery['rows'] {
+function addRowKeys(rows: QueryTable['rows'], vault: Vault): ShownQuery['rows'] {
   const counts = new Map<string, number>()
   return rows.map(({ row, values }) => {
     const { file, task, group } = row

@@ -1,7 +1,7 @@
 /** Reads a query's text from left to right. */
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { Fault, shortened } from '../../../../src-shared/views/faults.ts'
-import { unexpected } from '../expression.ts'
+import { Fault, shorten } from '../../../../src-shared/views/faults.ts'
+import { unexpectedTokenAt } from '../expression.ts'
 
 const nameStart = String.raw`\p{L}\p{Extended_Pictographic}_`
 const namePart = String.raw`${nameStart}\p{M}\p{N}\p{Emoji_Modifier}\u200d\-`
@@ -52,23 +52,23 @@ export class Scanner {
 
   expect(pattern: RegExp): RegExpExecArray {
     const found = this.take(pattern)
-    if (found === null) throw this.unexpected()
+    if (found === null) throw this.unexpectedToken()
     return found
   }
 
-  unexpected(): Fault {
-    return unexpected(this.text, this.isDone ? this.end : this.at)
+  unexpectedToken(): Fault {
+    return unexpectedTokenAt(this.text, this.isDone ? this.end : this.at)
   }
 
   /** The items up to the first one that no comma follows. */
-  separated<Item>(item: () => Item): Item[] {
+  takeList<Item>(item: () => Item): Item[] {
     const items = [item()]
     while (this.take(/,/y) !== null) items.push(item())
     return items
   }
 
   /** Null if no text in quotes comes next. */
-  quoted(): string | null {
+  takeQuoted(): string | null {
     return this.take(/"((?:[^"\\]|\\.)*)"/sy)?.[1]?.replace(/\\(["\\])/g, '$1') ?? null
   }
 
@@ -78,9 +78,9 @@ export class Scanner {
   }
 }
 
-export function unsupported(what: string, at: number | null = null): Fault {
+export function unsupportedFault(what: string, at: number | null = null): Fault {
   const text = message('view.unsupported', 'Quire doesn’t support “{what}” in Dataview queries.', {
-    what: shortened(what),
+    what: shorten(what),
   })
   return new Fault('written', text, at)
 }

@@ -1,5 +1,5 @@
 /** Finds the notes that `FROM` names. */
-import { folded } from '../../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../../src-shared/base/fold.ts'
 import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
 import { isWithin, withNotebookSpaces } from '../equality.ts'
 import type { Expression } from '../expression.ts'
@@ -75,12 +75,12 @@ function linkTest(written: string, isOutgoing: boolean, scope: Scope): Test {
     budget.spend(vault.files.length)
     return (file) => targets.has(file)
   }
-  const name = folded(link.name)
+  const name = foldCase(link.name)
   return ({ links }) => {
     budget.spend(1 + links.length)
     // Notes may link to one that is not written yet.
     return links.some((each) =>
-      target === null ? folded(each.name) === name : vault.resolve(each) === target,
+      target === null ? foldCase(each.name) === name : vault.resolve(each) === target,
     )
   }
 }

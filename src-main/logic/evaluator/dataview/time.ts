@@ -2,6 +2,7 @@
 import { parseMoment } from '../../../../src-shared/time/parse-moment.ts'
 import { formatDate } from '../date-format.ts'
 import {
+  addDuration,
   byCalendar,
   dateAt,
   dayMs,
@@ -9,7 +10,6 @@ import {
   durationIn,
   fromEpoch,
   readDate,
-  shifted,
 } from '../dates.ts'
 import type { DateValue, Duration } from '../values.ts'
 
@@ -26,11 +26,11 @@ const weekdayOf = ({ ms }: DateValue): number => new Date(ms).getUTCDay() || 7
 
 type Relative = (now: DateValue) => DateValue
 
-const inDays = (now: DateValue, days: number) => shifted(dayOf(now), span(0, days * dayMs))
+const inDays = (now: DateValue, days: number) => addDuration(dayOf(now), span(0, days * dayMs))
 const startOfWeek: Relative = (now) => inDays(now, 1 - weekdayOf(now))
 const startOfMonth: Relative = (now) => inDays(now, 1 - new Date(now.ms).getUTCDate())
 const startOfYear: Relative = (now) =>
-  shifted(startOfMonth(now), span(-new Date(now.ms).getUTCMonth(), 0))
+  addDuration(startOfMonth(now), span(-new Date(now.ms).getUTCMonth(), 0))
 
 const relativeDates = new Map<string, Relative>([
   ['now', (now) => now],
@@ -40,9 +40,9 @@ const relativeDates = new Map<string, Relative>([
   ['sow', startOfWeek],
   ['som', startOfMonth],
   ['soy', startOfYear],
-  ['eow', (now) => shifted(startOfWeek(now), span(0, 7 * dayMs - 1))],
-  ['eom', (now) => shifted(startOfMonth(now), span(1, -1))],
-  ['eoy', (now) => shifted(startOfYear(now), span(12, -1))],
+  ['eow', (now) => addDuration(startOfWeek(now), span(0, 7 * dayMs - 1))],
+  ['eom', (now) => addDuration(startOfMonth(now), span(1, -1))],
+  ['eoy', (now) => addDuration(startOfYear(now), span(12, -1))],
 ])
 
 function relativeDate(text: string): Relative | undefined {
@@ -219,7 +219,7 @@ export function parseLuxon(text: string, format: string, now: DateValue): DateVa
   if (ms === null) return null
   const isCenturyLate =
     /(?<!Y)YY(?!Y)/.test(tokens) && new Date(ms).getUTCFullYear() > twoDigitYearMax
-  const date = shifted(dateAt(ms, /[HhT]/.test(tokens)), span(isCenturyLate ? -1_200 : 0, 0))
+  const date = addDuration(dateAt(ms, /[HhT]/.test(tokens)), span(isCenturyLate ? -1_200 : 0, 0))
   // Moment skips what does not fit and Luxon refuses it, so the date must give the text back.
   const plain = (written: string): string =>
     written

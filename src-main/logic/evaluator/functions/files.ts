@@ -1,14 +1,14 @@
 /** The functions of files and links. */
 import { areEqual, hasItem, isWithin, withNotebookSpaces } from '../equality.ts'
 import { listHas } from '../list-index.ts'
-import { memoized } from '../memoized.ts'
+import { memoize } from '../memoized.ts'
 import type { Scope } from '../scope.ts'
 import { entryOf, is, type Link, type Value, type VaultFile } from '../values.ts'
 import { linkTo } from './global.ts'
 import { any, fileIn, linkIn, type Rows, row, spread, textIn } from './rows.ts'
 import { containsText } from './strings.ts'
 
-const withoutOuterSlashes = memoized((path: string): string => path.replace(/^\/|\/$/g, ''))
+const withoutOuterSlashes = memoize((path: string): string => path.replace(/^\/|\/$/g, ''))
 
 export const fileFunctions: Rows<VaultFile> = {
   asFile: row(0, 0, (file) => file),

@@ -4,7 +4,7 @@ import { valueSizeMax } from '../../../../src-shared/views/limits.ts'
 import { checkLength, sizeOf } from '../budget.ts'
 import { distinct } from '../equality.ts'
 import { listHas } from '../list-index.ts'
-import { sorted } from '../ordering.ts'
+import { sortValues } from '../ordering.ts'
 import type { Evaluate, Scope } from '../scope.ts'
 import { textOf } from '../text.ts'
 import { finite, isList, isTruthy, type Value } from '../values.ts'
@@ -39,7 +39,7 @@ export const listFunctions: Rows<List> = {
       each(list, convert, scope, (result) => {
         size += sizeOf(result)
         results.push(result)
-        if (size > valueSizeMax) scope.budget.made(results)
+        if (size > valueSizeMax) scope.budget.payFor(results)
       })
       return results
     },
@@ -66,7 +66,7 @@ export const listFunctions: Rows<List> = {
   slice: row(1, 2, (list, [from, to]) => list.slice(numberIn(from), numberIn(to))),
   sort: row(0, 0, (list, _, { budget }) => {
     budget.spend(list.length * Math.log2(list.length + 1))
-    return sorted(list)
+    return sortValues(list)
   }),
   unique: row(0, 0, (list, _, { vault }) => distinct(vault, list)),
   min: row(0, 0, (list) => extreme(spread(list), -1)),

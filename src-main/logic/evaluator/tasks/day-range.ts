@@ -2,7 +2,16 @@
 import { casual } from 'chrono-node/en'
 import { parseMoment } from '../../../../src-shared/time/parse-moment.ts'
 import { formatDate } from '../date-format.ts'
-import { dateAt, dateText, dayMs, dayOf, fromEpoch, readDate, shifted, toEpoch } from '../dates.ts'
+import {
+  addDuration,
+  dateAt,
+  dateText,
+  dayMs,
+  dayOf,
+  fromEpoch,
+  readDate,
+  toEpoch,
+} from '../dates.ts'
 import type { DateValue } from '../values.ts'
 
 /** Both are included, and are YYYY-MM-DD. */
@@ -27,17 +36,17 @@ const numberedPeriods = [
 function periodAround(day: DateValue, unit: string, offset: number): DayRange {
   const date = new Date(day.ms)
   const length = monthsIn[unit]
-  const moved = (from: DateValue, months: number, days: number): DateValue =>
-    shifted(from, { kind: 'duration', months, ms: days * dayMs })
+  const shiftDate = (from: DateValue, months: number, days: number): DateValue =>
+    addDuration(from, { kind: 'duration', months, ms: days * dayMs })
   const startOf = (count: number): DateValue =>
     length === undefined
-      ? moved(day, 0, 7 * count - ((date.getUTCDay() + 6) % 7))
-      : moved(
-          moved(day, 0, 1 - date.getUTCDate()),
+      ? shiftDate(day, 0, 7 * count - ((date.getUTCDay() + 6) % 7))
+      : shiftDate(
+          shiftDate(day, 0, 1 - date.getUTCDate()),
           length * count - (date.getUTCMonth() % length),
           0,
         )
-  return { first: dateText(startOf(offset)), last: dateText(moved(startOf(offset + 1), 0, -1)) }
+  return { first: dateText(startOf(offset)), last: dateText(shiftDate(startOf(offset + 1), 0, -1)) }
 }
 
 /** The title of a daily note may have the weekday behind its date. */

@@ -1,6 +1,6 @@
 /** The single filters of a `tasks` fence. A new one is one row, and a word in docs/task-queries.md. */
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { Fault, shortened, unreadable } from '../../../../src-shared/views/faults.ts'
+import { Fault, shorten, unreadable } from '../../../../src-shared/views/faults.ts'
 import { payForSearch } from '../dataview/functions.ts'
 import { withNotebookSpaces } from '../equality.ts'
 import { compilePattern, isMatch } from '../patterns.ts'
@@ -165,7 +165,7 @@ const textFilter: Reader = (text, context) => {
 }
 
 function customStatus(name: string): Fault {
-  const params = { name: shortened(name) }
+  const params = { name: shorten(name) }
   return new Fault(
     'written',
     message('view.tasks-status', 'Quire has no custom statuses, such as “{name}”.', params),
@@ -173,7 +173,7 @@ function customStatus(name: string): Fault {
 }
 
 function script(text: string): Fault {
-  const params = { text: shortened(text) }
+  const params = { text: shorten(text) }
   return new Fault(
     'written',
     message(

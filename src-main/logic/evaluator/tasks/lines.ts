@@ -1,13 +1,13 @@
 /** Splits a `tasks` fence into instructions: without comments, with continued lines joined and placeholders filled in. */
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { Fault, overLimit, type Source, shortened } from '../../../../src-shared/views/faults.ts'
+import { Fault, overLimit, type Source, shorten } from '../../../../src-shared/views/faults.ts'
 import { expressionLengthMax } from '../../../../src-shared/views/limits.ts'
 import { textOf } from '../text.ts'
 import { entryOf, isList, type VaultFile } from '../values.ts'
 import { pathParts } from './task.ts'
 
 export function notUnderstood(text: string): Fault {
-  const params = { text: shortened(text) }
+  const params = { text: shorten(text) }
   return new Fault(
     'written',
     message('view.tasks-line', 'Quire doesn’t understand “{text}” in a tasks query.', params),
@@ -47,18 +47,18 @@ function defaultsOf(self: VaultFile | null): string {
 /** A line may give none, and a property in it several. */
 export function instructionsIn(line: string, self: VaultFile | null): readonly string[] {
   let length = 0
-  const counted = (text: string): string => {
+  const countTowardLimit = (text: string): string => {
     length += text.length
     if (length > expressionLengthMax) throw overLimit('expressionLengthMax', expressionLengthMax)
     return text
   }
-  const filled = counted(line).replace(
+  const filled = countTowardLimit(line).replace(
     /\{\{!.*?\}\}|\{\{([^{}]*)\}\}|<%.*?%>/g,
     (whole, name?: string) => {
       if (whole.startsWith('{{!')) return ''
       const value = self && name ? placeholder(name.trim(), self) : null
       if (value === null) throw notUnderstood(whole)
-      return counted(value)
+      return countTowardLimit(value)
     },
   )
   return filled

@@ -67,10 +67,10 @@ export const defaultSortKeys: readonly SortKey[] = [
   'path',
 ].flatMap((name) => sortKeys.get(name) ?? [])
 
-const headed = (heading: string): Group => [natural(heading), heading]
+const toGroup = (heading: string): Group => [natural(heading), heading]
 
 function byText(headingOf: (task: Task) => string): Grouping {
-  return (task) => [headed(headingOf(task))]
+  return (task) => [toGroup(headingOf(task))]
 }
 
 function byDay(name: DateName): Grouping {
@@ -96,7 +96,7 @@ export const groupings: ReadonlyMap<string, Grouping> = new Map<string, Grouping
   ['priority', ({ priority }) => [[priority, `${priorityNames[priority]} priority`]]],
   ['recurring', byText(({ recurrence }) => (recurrence === '' ? 'Not Recurring' : 'Recurring'))],
   ['recurrence', byText(({ recurrence }) => recurrence || 'None')],
-  ['tags', ({ tags }) => (tags.length === 0 ? ['(No tags)'] : tags).map(headed)],
+  ['tags', ({ tags }) => (tags.length === 0 ? ['(No tags)'] : tags).map(toGroup)],
   ['heading', byText(({ heading }) => heading || '(No heading)')],
   ['id', byText(({ fields }) => fields.id?.text ?? '(No id)')],
   ['path', byText(({ file }) => file.path.replace(/\.md$/, ''))],

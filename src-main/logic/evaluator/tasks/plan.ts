@@ -1,7 +1,7 @@
 /** Translates the lines of a `tasks` fence into filters, keys and limits. Each line is used, or is named in a `Fault`. */
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
-import { Fault, overLimit, shortened, withPosition } from '../../../../src-shared/views/faults.ts'
+import { Fault, overLimit, shorten, withPosition } from '../../../../src-shared/views/faults.ts'
 import { sortKeysMax } from '../../../../src-shared/views/limits.ts'
 import type { Run, Work } from '../run.ts'
 import { readCondition } from './conditions.ts'
@@ -25,7 +25,7 @@ export interface Plan extends Layout {
 type Reader = (text: string, plan: Plan) => boolean
 
 function noEffect(text: string): Fault {
-  const params = { text: shortened(text) }
+  const params = { text: shorten(text) }
   return new Fault(
     'written',
     message('view.tasks-no-effect', '“{text}” has no effect here.', params),

@@ -2,7 +2,7 @@
 import { overLimit, type Source } from '../../../../src-shared/views/faults.ts'
 import { unicodeClassesMax } from '../../../../src-shared/views/limits.ts'
 import type { Compiled } from '../dataview/compile.ts'
-import { filtered, flattened, sorted } from '../dataview/pipeline.ts'
+import { filterRows, flattenRows, sortRows } from '../dataview/pipeline.ts'
 import type { QueryRow } from '../dataview/rows.ts'
 import {
   firstRows,
@@ -29,19 +29,21 @@ export function runTasks(text: string, environment: Environment): Work<QueryOutc
   return outcomeOf(text, environment, taskTable)
 }
 
-function compiled(evaluate: (task: Task, now: DateValue) => Value): Compiled {
+function compileForTask(evaluate: (task: Task, now: DateValue) => Value): Compiled {
   return ({ row, scope }) => evaluate(taskOf(row), scope.now)
 }
 
 function* taskTable({ text }: Source, run: Run): Work<QueryTable> {
   const all = yield* firstRows({ type: 'task', from: null }, run)
   const plan = yield* planOf(text, yield* contextOf(all, run), run)
-  const isFound = compiled((task) => plan.filters.every((filter) => filter(task)))
-  const found = yield* filtered(all, isFound, run)
+  const isFound = compileForTask((task) => plan.filters.every((filter) => filter(task)))
+  const found = yield* filterRows(all, isFound, run)
   const sorts = [...plan.sorts, ...defaultSortKeys.map((key) => ({ key, sign: 1 }))]
-  const keys = sorts.map(({ key }) => compiled(key))
+  const keys = sorts.map(({ key }) => compileForTask(key))
   const signs = sorts.map(({ sign }) => sign)
-  const first = (yield* sorted(found, keys, signs, run)).slice(0, plan.limit).map(({ row }) => row)
+  const first = (yield* sortRows(found, keys, signs, run))
+    .slice(0, plan.limit)
+    .map(({ row }) => row)
   const groups = yield* groupsOf(first, plan, run)
   const rows = plan.groups.length === 0 ? first : [...groups.values()].flat()
   const counts = { total: new Set(rows.map(({ task }) => task)).size, matching: found.length }
@@ -85,7 +87,7 @@ function* groupsOf(tasks: Rows, plan: Plan, run: Run): Work<ReadonlyMap<string, 
   const keys: Compiled[] = []
   for (const { grouping } of plan.groups) {
     const name = String(keys.length)
-    rows = yield* flattened(rows, compiled(grouping), name, run)
+    rows = yield* flattenRows(rows, compileForTask(grouping), name, run)
     keys.push(({ row }) => row.entries.get(name) ?? null)
   }
   for (const row of rows) {
@@ -96,7 +98,7 @@ function* groupsOf(tasks: Rows, plan: Plan, run: Run): Work<ReadonlyMap<string, 
   }
   const firsts = [...groups.values()].flatMap((group) => group.slice(0, 1))
   const signs = plan.groups.map(({ sign }) => sign)
-  const headings = (yield* sorted(firsts, keys, signs, run)).map(({ row }) => headingOf(row))
+  const headings = (yield* sortRows(firsts, keys, signs, run)).map(({ row }) => headingOf(row))
   return new Map(headings.map((heading) => [heading, groups.get(heading) ?? []]))
 }
 

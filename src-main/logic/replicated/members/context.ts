@@ -1,8 +1,8 @@
 /** Raft's configuration changes name only ids. A device's name, addresses and key fingerprint (`pin`) travel in their context. */
-import { joined } from '../../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../../src-shared/base/bytes.ts'
 import { type DeviceId, isDeviceId } from '../../../../src-shared/base/ids.ts'
 import { readJson, writeJson } from '../../../../src-shared/base/json.ts'
-import { fail, malformed, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, failMalformed, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { isWellFormed } from '../../../../src-shared/base/utf8.ts'
 import {
   addressesMax,
@@ -35,27 +35,27 @@ const contextVersion = 1
 export function encodeMemberContext(context: MemberContext): Uint8Array {
   const { id, name, addresses, pin, by, reads } = context
   const json = writeJson([id, name, addresses, pin, by, ...(reads === undefined ? [] : [reads])])
-  return joined([Uint8Array.of(contextVersion), json])
+  return concatBytes([Uint8Array.of(contextVersion), json])
 }
 
 export function decodeMemberContext(bytes: Uint8Array): Outcome<MemberContext, MemberContextError> {
   const version = bytes[0] ?? 0
-  if (version === 0) return malformed('no version')
+  if (version === 0) return failMalformed('no version')
   if (version > contextVersion) return fail({ kind: 'newer', version })
   const value = readJson(bytes.subarray(1))
   if (!Array.isArray(value) || value.length < 5 || value.length > 6) {
-    return malformed('not a context')
+    return failMalformed('not a context')
   }
   const [id, name, addresses, pin, by, reads] = value as readonly unknown[]
-  if (typeof id !== 'string' || !isDeviceId(id)) return malformed('invalid device id')
-  if (name !== null && !isDeviceName(name)) return malformed('invalid name')
-  if (addresses !== null && !areAddresses(addresses)) return malformed('invalid addresses')
-  if (pin !== null && !isPin(pin)) return malformed('invalid key fingerprint')
+  if (typeof id !== 'string' || !isDeviceId(id)) return failMalformed('invalid device id')
+  if (name !== null && !isDeviceName(name)) return failMalformed('invalid name')
+  if (addresses !== null && !areAddresses(addresses)) return failMalformed('invalid addresses')
+  if (pin !== null && !isPin(pin)) return failMalformed('invalid key fingerprint')
   if (typeof by !== 'string' || !isDeviceId(by))
-    return malformed('invalid id of the requesting device')
+    return failMalformed('invalid id of the requesting device')
   const context = { id, name, addresses, pin, by }
   if (value.length === 5) return ok(context)
-  return isFormat(reads) ? ok({ ...context, reads }) : malformed('invalid format version')
+  return isFormat(reads) ? ok({ ...context, reads }) : failMalformed('invalid format version')
 }
 
 /** A command format version must fit in the first byte of an entry. */

@@ -1,9 +1,9 @@
 /** What Excalidraw gets in place of some of its packages; see `drawing-assets.config.ts`. */
-import { derivedId } from '../../../../src-shared/drawings/element.ts'
+import { deriveId } from '../../../../src-shared/drawings/element.ts'
 
 /** For `nanoid`: a drawing's ids have eight letters and digits. */
 export function nanoid(): string {
-  return derivedId(crypto.getRandomValues(new Uint32Array(4)).join())
+  return deriveId(crypto.getRandomValues(new Uint32Array(4)).join())
 }
 
 /** For `@excalidraw/mermaid-to-excalidraw`: a pasted diagram stays text. */

@@ -2,7 +2,7 @@ import { Archive, Book, Diff, Hash, type LucideIcon, NotebookText, Pin, Trash2 }
 import { useMemo, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PastSummary } from '../../../../src-shared/ipc/past.ts'
-import { folded } from '../../../../src-shared/notes/scope.ts'
+import { foldName } from '../../../../src-shared/notes/scope.ts'
 import {
   countsOfNotes,
   type Filter,
@@ -58,7 +58,7 @@ export function PastSidebar({ notes, changed, filter, onFilter }: PastSidebarPro
     />
   )
   const tree = (rows: readonly TreeRow[], icon: LucideIcon, filterOf: (path: string) => Filter) => {
-    const keyOf = (path: string): string => JSON.stringify(filterOf(folded(path)))
+    const keyOf = (path: string): string => JSON.stringify(filterOf(foldName(path)))
     const visible = visibleRows(rows, (path) => !expanded.includes(keyOf(path)))
     return visible.map(({ path, name, depth, notes: count, isOpen }) => {
       const key = keyOf(path)

@@ -5,8 +5,8 @@ import { EditorState, type Extension } from '@codemirror/state'
 import { Calendar } from 'lucide-react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
-import { rescheduled } from '../../../../src-shared/tasks/schedule.ts'
-import { editBetween, replaced } from '../../../../src-shared/tasks/writing.ts'
+import { rescheduleLine } from '../../../../src-shared/tasks/schedule.ts'
+import { editBetween, replaceSpan } from '../../../../src-shared/tasks/writing.ts'
 import { addDays, localTimeOf } from '../../../../src-shared/time/local-time.ts'
 import type { IconCompletion } from '../../../editor/completion.tsx'
 import { acceptingEarly } from '../../../editor/early-accept.ts'
@@ -29,7 +29,8 @@ function typedWords(state: EditorState, at: number): string | null {
   if (task === null || isWithin(state, at, literalNodes)) return null
   // The grammar says whether a date would count here.
   const span = { from: at - words.length - line.from, to: at - line.from }
-  const wouldCount = fieldsIn(replaced(line.text, span, '2000-01-01')).due?.value.from === span.from
+  const wouldCount =
+    fieldsIn(replaceSpan(line.text, span, '2000-01-01')).due?.value.from === span.from
   return wouldCount && task.fields.due?.value.from !== span.from ? words : null
 }
 
@@ -40,8 +41,8 @@ function optionFor(day: string, time: string | null, today: string): IconComplet
     icon: Calendar,
     apply: (view, _option, from, to) => {
       const line = view.state.doc.lineAt(from)
-      const dated = replaced(line.text, { from: from - line.from, to: to - line.from }, day)
-      const text = time === null ? dated : rescheduled(dated, { time })
+      const dated = replaceSpan(line.text, { from: from - line.from, to: to - line.from }, day)
+      const text = time === null ? dated : rescheduleLine(dated, { time })
       view.dispatch({
         changes: editBetween(line.text, text, line.from),
         selection: { anchor: line.from + (fieldsIn(text).due?.value.to ?? text.length) },

@@ -6,8 +6,8 @@ import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 import { taskLineOf } from '../../../../src-shared/tasks/line.ts'
 import {
   isLeading,
-  replanned,
-  rescheduled,
+  replanLine,
+  rescheduleLine,
   type ScheduleChange,
   scheduleOf,
 } from '../../../../src-shared/tasks/schedule.ts'
@@ -50,7 +50,11 @@ export function pickInEditor(
     const before = found?.text === line.text ? text : found && asTask(state, found)
     if (found === null || before === null)
       return notices.notify(t('This task was changed or removed, so it wasn’t updated.'))
-    write(view, found, planned ? replanned(before, planned, change) : rescheduled(before, change))
+    write(
+      view,
+      found,
+      planned ? replanLine(before, planned, change) : rescheduleLine(before, change),
+    )
   }
   const { left, top, bottom } = view.coordsAtPos(at) ?? view.dom.getBoundingClientRect()
   const fields = fieldsIn(text)

@@ -6,7 +6,7 @@ import type { BaseChange } from '../../../../src-shared/views/editing/rewrite.ts
 import {
   columnsIn,
   inView,
-  moved,
+  moveItem,
   setColumnSize,
   setColumns,
   setGroup,
@@ -16,7 +16,7 @@ import {
   type ViewChange,
 } from '../../../../src-shared/views/editing/view-changes.ts'
 import { isSameData } from '../../../../src-shared/views/editing/yaml-data.ts'
-import { shortened } from '../../../../src-shared/views/faults.ts'
+import { shorten } from '../../../../src-shared/views/faults.ts'
 import { errorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { useNoteStore } from '../../../notes/notes-store.ts'
 import { undoOfAdding } from '../../../notes/undo-edits.ts'
@@ -102,7 +102,7 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       const error = await errorMessageOf(bridge.call('notes/create', { id, body, notebook }))
       if (!notices.report(error)) return error
       const undo = undoAction(await undoOfAdding(store, [id]))
-      notices.notify(t('Added “{name}”.', { name: shortened(title) }), undo)
+      notices.notify(t('Added “{name}”.', { name: shorten(title) }), undo)
       return null
     }
     return {
@@ -122,7 +122,7 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       sortBy: (id, direction) => changeView(sortBy(id, direction)),
       resizeColumn: (id, px) => changeView(setColumnSize(id, px)),
       moveColumn: (id, to) =>
-        changeColumns((ids) => (ids.includes(id) ? moved(ids, ids.indexOf(id), to) : ids)),
+        changeColumns((ids) => (ids.includes(id) ? moveItem(ids, ids.indexOf(id), to) : ids)),
       hideColumn: (id) => changeColumns((ids) => ids.filter((each) => each !== id)),
       groupBy: (id) => changeView(setGroup(id === null ? null : { id, direction: 'ASC' })),
       orderGroups: (values) => changeView(setGroupOrder(values)),

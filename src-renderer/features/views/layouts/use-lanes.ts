@@ -2,7 +2,7 @@
 
 import { useMemo, useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { moved } from '../../../../src-shared/views/editing/view-changes.ts'
+import { moveItem } from '../../../../src-shared/views/editing/view-changes.ts'
 import { isAmbiguousNumber, readNumber } from '../../../ui/typed-number.ts'
 import { numberError } from '../cells/cell-draft.ts'
 import { inOrder, laneFor, laneId, orderOf } from './lane-order.ts'
@@ -42,7 +42,7 @@ export function useLanes({ view: { request }, result, actions }: LayoutProps) {
     canAdd: canArrange && type !== 'checkbox',
     isOptional,
     moveLane: (from: number, to: number): void =>
-      save(moved(lanes, from, to), lanes.slice(0, Math.max(from, to) + 1)),
+      save(moveItem(lanes, from, to), lanes.slice(0, Math.max(from, to) + 1)),
     /** Returns why it was not added, or null. */
     addLane: (text: string): string | null => {
       if (type === 'number' && isAmbiguousNumber(text)) return numberError(text)

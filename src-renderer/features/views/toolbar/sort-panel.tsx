@@ -5,7 +5,7 @@ import {
   columnsIn,
   type Direction,
   groupIn,
-  moved,
+  moveItem,
   type SortKey,
   setGroup,
   setSort,
@@ -53,7 +53,7 @@ export function SortPanel(props: PanelProps) {
             <IconButton
               label={t('Move up')}
               disabled={at === 0}
-              onClick={() => set(moved(keys, at, at - 1))}
+              onClick={() => set(moveItem(keys, at, at - 1))}
             >
               <ArrowUp size={14} aria-hidden />
             </IconButton>

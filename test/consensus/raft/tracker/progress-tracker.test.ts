@@ -35,17 +35,17 @@ test('members are visited in ascending order of id, however they were listed', (
 test('[B77] a learner does not count in the commit quorum', () => {
   const tracker = trackerOf({ voters: [1n, 2n, 3n], learners: [4n, 5n] })
   setMatch(tracker, { 1: 9, 4: 9, 5: 9 })
-  expect(tracker.committed()).toBe(0)
+  expect(tracker.quorumIndex()).toBe(0)
   setMatch(tracker, { 2: 7 })
-  expect(tracker.committed()).toBe(7)
+  expect(tracker.quorumIndex()).toBe(7)
 })
 
 test('in a joint configuration both halves must have reached an index', () => {
   const tracker = trackerOf({ voters: [1n, 2n, 3n], votersOutgoing: [3n, 4n, 5n] })
   setMatch(tracker, { 1: 9, 2: 9, 3: 4 })
-  expect(tracker.committed()).toBe(0)
+  expect(tracker.quorumIndex()).toBe(0)
   setMatch(tracker, { 4: 6 })
-  expect(tracker.committed()).toBe(4)
+  expect(tracker.quorumIndex()).toBe(4)
 })
 
 test('[B22] the quorum is active when enough voters were active, ignoring learners', () => {

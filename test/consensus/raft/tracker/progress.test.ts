@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import {
-  acknowledged,
+  acknowledge,
   appendSent,
   becomeProbe,
   becomeReplicate,
@@ -119,7 +119,7 @@ test.each([
   '[B40] an acknowledgement of %i with match 3 and next 5 advances the progress: %s',
   (index, isNews, match, next) => {
     const peer = progress({ match: 3, next: 5, appendsPaused: true })
-    expect(acknowledged(peer, index)).toBe(isNews)
+    expect(acknowledge(peer, index)).toBe(isNews)
     expect(peer).toMatchObject({ match, next, appendsPaused: !isNews })
   },
 )
@@ -183,7 +183,7 @@ test('[B60] a cloned progress has its own in-flight window', () => {
   becomeReplicate(peer)
   appendSent(peer, 1, 10)
   const copy = copyProgress(peer)
-  acknowledged(peer, 4)
+  acknowledge(peer, 4)
   peer.inflights.freeUpTo(4)
   expect(copy).toMatchObject({ match: 3, next: 5 })
   expect(copy.inflights.count).toBe(1)

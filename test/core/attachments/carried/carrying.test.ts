@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { aliasOf } from '../../../../src-main/logic/edits/parcels/slots.ts'
-import { marked } from '../../../../src-shared/files/choosing.ts'
+import { addHashSuffix } from '../../../../src-shared/files/choosing.ts'
 import { fileOf, World } from './world.ts'
 
-const second = (name: string, text: string) => marked(name, fileOf(name, text).hash)
+const second = (name: string, text: string) => addHashSuffix(name, fileOf(name, text).hash)
 
 /** A has attached a picture, and B has met A. */
 async function carried(count = 3) {

@@ -63,7 +63,7 @@ async function run(disk: LyingDisk, more: Partial<ConfirmedMemoryPorts> = {}) {
     memory.tick()
     return file.close()
   }
-  const confirmed = () => ['2', '3'].map((id) => replication.confirmed(id))
+  const confirmed = () => ['2', '3'].map((id) => replication.confirmedIndex(id))
   return { clock, replication, holders, memory, report, tick, confirmed }
 }
 
@@ -128,14 +128,14 @@ test('[E4] what a member holds now replaces what was remembered, also in the fil
   const disk = await usedDisk()
   const second = await run(disk)
   second.report('2', 0, false)
-  expect(second.replication.held('2')).toBe(9)
+  expect(second.replication.heldIndex('2')).toBe(9)
   expect(second.report('2', 6)).toEqual({ from: 0, to: 9 })
   expect(second.replication.disprove('3', 4)).toBe(false)
   expect(second.replication.disprove('3', 3)).toBe(true)
   await second.tick()
   const third = await run(disk)
   expect(third.confirmed()).toEqual([6, 0])
-  third.replication.lost('2')
+  third.replication.markLost('2')
   await third.tick()
   const fourth = await run(disk)
   expect([fourth.confirmed(), fourth.holders.reportOf('2', 1)]).toEqual([[0, 0], null])

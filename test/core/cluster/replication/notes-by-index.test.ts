@@ -9,8 +9,8 @@ test('lists the notes beyond an index and counts those at or below it', () => {
   notes.touch('a', 3)
   expect(notes.between(1, 3)).toEqual(['a', 'b'])
   expect(notes.between(2, 3)).toEqual(['a'])
-  expect(notes.heldAt(2)).toBe(1)
-  expect(notes.heldAt(3)).toBe(2)
+  expect(notes.countHeldAt(2)).toBe(1)
+  expect(notes.countHeldAt(3)).toBe(2)
   expect(notes.newest()).toBe(3)
   notes.remove('a')
   expect(notes.newest()).toBe(2)
@@ -40,7 +40,7 @@ test('matches a plain table under any sequence of changes', () => {
         })
         const beyond = [...plain].filter(([, index]) => index > at).sort((a, b) => b[1] - a[1])
         expect(notes.between(at, steps.length)).toEqual(beyond.map(([id]) => id))
-        expect(notes.heldAt(at)).toBe(plain.size - beyond.length)
+        expect(notes.countHeldAt(at)).toBe(plain.size - beyond.length)
         expect(notes.newest()).toBe(Math.max(0, ...plain.values()))
       },
     ),

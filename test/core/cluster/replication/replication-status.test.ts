@@ -49,11 +49,11 @@ test('a new leader keeps the known progress of an offline member', () => {
   replication.receive(table(2, 10, 7, 5))
   const asleep = { id: '2', match: 0, online: false, boot: 1 }
   replication.receive({ ...table(3, 10), rows: [...table(3, 10).rows, asleep] })
-  expect(replication.held('2')).toBe(7)
+  expect(replication.heldIndex('2')).toBe(7)
   replication.receive({ ...table(3, 10), rows: [{ ...asleep, id: '9' }] })
-  expect(replication.held('9')).toBe(null)
+  expect(replication.heldIndex('9')).toBe(null)
   replication.receive({ ...table(3, 10), rows: [{ ...asleep, id: '9', online: true }] })
-  expect(replication.held('9')).toBe(0)
+  expect(replication.heldIndex('9')).toBe(0)
 })
 
 test('without a leader the count is unknown, and edits known to be safe stay safe', () => {
@@ -106,7 +106,7 @@ test('a note is only as safe as the files that it shows', () => {
 test('a member that has lost its log no longer counts as holding what it had acknowledged', () => {
   const replication = new ReplicationStatus('1')
   replication.receive(table(2, 10, 7, 5))
-  replication.lost('2')
+  replication.markLost('2')
   expect(rung(replication, 7)).toEqual({ state: 'saved', holders: 1, members: 3 })
   replication.receive(table(2, 10, 7, 5))
   expect(rung(replication, 5)).toEqual({ state: 'safe', holders: 2, members: 3 })

@@ -2,7 +2,7 @@
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { checkEdits } from '../../../../src-shared/tasks/checking.ts'
 import { nextDay } from '../../../../src-shared/tasks/recurrence.ts'
-import { postponed, rescheduled } from '../../../../src-shared/tasks/schedule.ts'
+import { postponeLine, rescheduleLine } from '../../../../src-shared/tasks/schedule.ts'
 import { addDays } from '../../../../src-shared/time/local-time.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
 
@@ -21,7 +21,10 @@ export function check(text: string, day = 1, isDone = true): string {
 }
 
 export function postpone(text: string, time: string): string {
-  return text.replace(openLine, (line) => postponed(line, `${dayIn(line, '📅')}T${time}`) ?? line)
+  return text.replace(
+    openLine,
+    (line) => postponeLine(line, `${dayIn(line, '📅')}T${time}`) ?? line,
+  )
 }
 
 export const kinds = ['check', 'check and postpone', 'do anything'] as const
@@ -70,9 +73,9 @@ function otherEdit(dice: Dice, lines: string, word: string): string {
     open((line) => line.replace(/Pills|plants/, `$& ${word}`)),
     open((line) => `${line} #${word}`),
     open((line) => line.replace(/\d plants/, `${4 + dice.below(5)} plants`)),
-    open((line) => rescheduled(line, { day: march(1 + dice.below(9)) })),
-    open((line) => rescheduled(line, { time: `1${dice.below(9)}:30` })),
-    open((line) => rescheduled(line, { rule: 'every 3 days' })),
+    open((line) => rescheduleLine(line, { day: march(1 + dice.below(9)) })),
+    open((line) => rescheduleLine(line, { time: `1${dice.below(9)}:30` })),
+    open((line) => rescheduleLine(line, { rule: 'every 3 days' })),
     () => lines.replace(doneLine, (line) => line.replace(/Pills|plants/, `$& ${word}`)),
     () => lines.replace(/^.*\[x\].*\n/gm, ''),
     () => check(lines, 1, false),

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseExpression } from '../../../../src-main/logic/evaluator/expression.ts'
-import { renamedInBase } from '../../../../src-main/logic/evaluator/renamed-names.ts'
+import { renameInBase } from '../../../../src-main/logic/evaluator/renamed-names.ts'
 import { fillTemplate } from '../../../../src-shared/daily/templates.ts'
 import { baseFencesIn } from '../../../../src-shared/markdown/base-fences.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
@@ -24,18 +24,18 @@ test.each([
     const view = { name: 'link("x")', filters: { or: [{ not: [text] }] } }
     return { filters: text, formulas: { x: text }, summaries: { x: text }, views: [view] }
   }
-  expect(readData(renamedInBase(JSON.stringify(base('x')), what, renamed))).toEqual(base('y'))
+  expect(readData(renameInBase(JSON.stringify(base('x')), what, renamed))).toEqual(base('y'))
 })
 
 test('a board’s columns follow a note, and no tag of its name', () => {
   const base = (name: string) => `views:\n  - groupOrder: ["[[${name}]]", x, ""]\n`
-  expect(renamedInBase(base('x'), 'note', renamed)).toBe(base('y'))
-  expect(renamedInBase(base('x'), 'tag', renamed)).toBe(base('x'))
+  expect(renameInBase(base('x'), 'note', renamed)).toBe(base('y'))
+  expect(renameInBase(base('x'), 'tag', renamed)).toBe(base('x'))
 })
 
 test.each(['a: [', 'filters: file.hasTag("x"', 'a: &a file.hasTag("x")\nb: *a\nfilters: *a\nc: ['])(
   'what cannot be read stays: %s',
-  (source) => expect(renamedInBase(source, 'tag', renamed)).toBe(source),
+  (source) => expect(renameInBase(source, 'tag', renamed)).toBe(source),
 )
 
 const names = fc
@@ -75,7 +75,7 @@ test('[Y5] any new name reads as itself, and nothing else changes', () => {
   fc.assert(
     fc.property(notes, names, (note, name) => {
       const before = note('x')
-      const edits = baseFenceEdits(before, (yaml) => renamedInBase(yaml, 'notebook', () => name))
+      const edits = baseFenceEdits(before, (yaml) => renameInBase(yaml, 'notebook', () => name))
       expect(read(applyEdits(before, edits))).toEqual({ ...read(before), folder: name })
     }),
   )
