@@ -97,7 +97,12 @@ function withFixedKeyOrder({ reads, voterLimit, ...metadata }: MemberEntry): Mem
 
 export function encodeSeries({ parts, ...header }: Series): KeyedRecord {
   const lengths = parts.map((part) => part.length)
-  return encodeRecord('series', `series/${header.client}`, { ...header, lengths }, concatBytes(parts))
+  return encodeRecord(
+    'series',
+    `series/${header.client}`,
+    { ...header, lengths },
+    concatBytes(parts),
+  )
 }
 
 /** Files are grouped into this many records (hash buckets), so that startup reads ten thousand in a few milliseconds. */
