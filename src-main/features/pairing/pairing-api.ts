@@ -57,7 +57,7 @@ const beingAdded: ApiError = userError(
   ),
 )
 
-/** Also decides when the peer port is open, and with which key. */
+/** Passes each call to the joining or the adding side, and decides when the peer port is open and with which key. */
 export class PairingApi {
   readonly #ports: PairingPorts
   readonly #joiner: Joiner

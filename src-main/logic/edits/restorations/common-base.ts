@@ -60,7 +60,7 @@ function withSharedLines(
   [base, theirs, ours]: Texts,
   isShared: (place: SharedPlace) => boolean,
 ): string {
-  const lines = mapThree([base, ours, theirs], linesOf)
+  const lines = mapThree([base, ours, theirs], nonBlankLinesOf)
   const edits = sharedPlaces(lines)
     .filter(isShared)
     .map(({ at, pairs }) => {
@@ -72,7 +72,7 @@ function withSharedLines(
   return applyEdits(base, edits)
 }
 
-function linesOf(whole: string): readonly Piece[] {
+function nonBlankLinesOf(whole: string): readonly Piece[] {
   return Array.from(whole.matchAll(/[^\r\n]+/g), ({ 0: text, index: from }) => {
     return { from, to: from + text.length, text }
   }).filter(({ text }) => text.trim() !== '')
