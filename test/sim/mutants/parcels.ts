@@ -99,7 +99,7 @@ export const parcelsMutants: readonly Mutant[] = [
     name: '[G6] a parcel that changes nothing makes no revision',
     file: `${parcels}/proposal.ts`,
     from: '  const reportedRev = reports',
-    to: '  if (isIdle(command.changes)) return { parcel, command: emptyCommand(command), run: null }\n  const reportedRev = reports',
+    to: '  if (text === note.body) return { parcel, command: emptyCommand(command), run: null }\n  const reportedRev = reports',
     tests,
   },
   {
