@@ -34,7 +34,11 @@ export function oldestShownRev(note: Pick<Note, 'historyStart'>, document?: Docu
 export function* pastTexts(history: NoteHistory, document?: Document): Iterable<PastText> {
   const { note, known, texts } = history
   const pending = composeChanges(note.body, document === undefined ? [] : pendingChanges(document))
-  yield { rev: note.rev, text: note.body, undoing: invert(pending, removedTextOf(note.body, pending)) }
+  yield {
+    rev: note.rev,
+    text: note.body,
+    undoing: invert(pending, removedTextOf(note.body, pending)),
+  }
   let text: string | null = note.body
   for (let rev = note.rev - 1, oldest = oldestShownRev(note, document); rev >= oldest; rev--) {
     const step = known.get(rev + 1)

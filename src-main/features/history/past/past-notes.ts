@@ -168,7 +168,8 @@ export class PastNotes {
   /** Builds the row of a note that has changed since. Resolves to null if its old text is unknown. */
   async #pastRow(state: NoteState): Promise<PastRow | null> {
     if (isUnknown(state.history)) return null
-    const facts = this.#facts.known(state) ?? (await this.#facts.of(state, await this.text(state)))
+    const facts =
+      this.#facts.get(state) ?? (await this.#facts.derive(state, await this.text(state)))
     const today = this.ports.view.summary(state.id)
     if (facts === null || today === null) return null
     const { id, rev, index, trashed, createdAt, updatedAt, history } = state

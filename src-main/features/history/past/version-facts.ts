@@ -44,12 +44,12 @@ export class VersionFacts {
     this.#ports = ports
   }
 
-  known(state: NoteState): Facts | null {
+  get(state: NoteState): Facts | null {
     return this.#cache.get(keyOf(state)) ?? null
   }
 
   /** Parses the version's text and caches the result. Resolves to null if the text is unknown. */
-  async of(state: NoteState, text: string | null): Promise<Facts | null> {
+  async derive(state: NoteState, text: string | null): Promise<Facts | null> {
     if (text === null) return null
     const head = headOf({ ...state, body: text })
     const facts = deepCopy({

@@ -118,7 +118,7 @@ test('the first rows begin with the notes that were pinned, and need no other no
   const index = await atRest(device)
   applied(await device.notes.edit(oldest, { pinned: false }, wait))
   await Promise.all(ids.map((id, n) => put(device, id, `Note ${n}\nLater`)))
-  const parse = vi.spyOn(VersionFacts.prototype, 'of')
+  const parse = vi.spyOn(VersionFacts.prototype, 'derive')
   expect(value(await run(device, 'past/first', { index }))).toHaveLength(firstRowsMax)
   expect(parse).toHaveBeenCalledTimes(firstRowsMax)
   expect((await checkedFirstRows(device, index))[0].id).toBe(oldest)
