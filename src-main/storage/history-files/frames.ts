@@ -14,8 +14,7 @@
 
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import { readJson, writeJson } from '../../../src-shared/base/json.ts'
+import { readJson } from '../../../src-shared/base/json.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {
@@ -63,18 +62,21 @@ export function versionIn(bytes: Uint8Array): number | null {
   return bytes[magic.length] as number
 }
 
-function encodeFrame(frame: HistoryFrame): Uint8Array {
-  const payload = writeJson(fieldsOf(frame))
-  const bytes = new Uint8Array(frameHeaderBytes + payload.length)
-  const view = new DataView(bytes.buffer)
-  view.setUint32(0, payload.length, true)
-  view.setUint32(4, crc32(payload), true)
-  bytes.set(payload, frameHeaderBytes)
-  return bytes
-}
-
+/** Writes straight into the result: a buffer for each frame would cost more than its JSON. */
 export function encodeFrames(frames: readonly HistoryFrame[]): Uint8Array {
-  return concatBytes(frames.map(encodeFrame))
+  const payloads = frames.map((frame) => JSON.stringify(fieldsOf(frame)))
+  const size = payloads.reduce((sum, json) => sum + frameHeaderBytes + Buffer.byteLength(json), 0)
+  const bytes = new Uint8Array(size)
+  const writer = Buffer.from(bytes.buffer)
+  let at = 0
+  for (const json of payloads) {
+    const start = at + frameHeaderBytes
+    const length = writer.write(json, start)
+    writer.writeUInt32LE(length, at)
+    writer.writeUInt32LE(crc32(bytes.subarray(start, start + length)), at + 4)
+    at = start + length
+  }
+  return bytes
 }
 
 function fieldsOf(frame: HistoryFrame): unknown {
