@@ -39,7 +39,7 @@ function watching({ isLinked = true, aheadMs = 0 } = {}) {
   let index = 10
   const file = (noteId) => {
     const at = new Date(Date.parse(clock.wall()) + aheadMs).toISOString()
-    late.applied(
+    late.onApplied(
       { kind: 'note.set', noteId, client: '2', at, field: 'notebook', value: 'Work' },
       ++index,
     )

@@ -33,7 +33,7 @@ export class MirroredDesk {
   mirror!: MirrorApi
   /** The data directory as it was at the crash. */
   #crashed: LyingDisk | null = null
-  #subscriber: { changed(ids: string[]): void } | null = null
+  #subscriber: { onChanged(ids: string[]): void } | null = null
 
   private constructor(kind: DiskKind) {
     this.files = new MemoryFiles(kind, () => Date.parse(this.desk.clock.wall()))
@@ -148,7 +148,7 @@ export class MirroredDesk {
   }
 
   async #written(id: string): Promise<void> {
-    this.#subscriber?.changed([id])
+    this.#subscriber?.onChanged([id])
     await this.pass(1)
   }
 
@@ -168,7 +168,7 @@ export class MirroredDesk {
         for (const [id, { rev, body }] of notes)
           this.histories.set(id, Object.assign(this.histories.get(id) ?? [''], { [rev]: body }))
         const ids = new Set([...before.keys(), ...notes.keys()])
-        this.#subscriber?.changed([...ids].filter((id) => before.get(id) !== notes.get(id)))
+        this.#subscriber?.onChanged([...ids].filter((id) => before.get(id) !== notes.get(id)))
         calls = -1
       }
     }
