@@ -25,7 +25,8 @@ interface CanvasContent {
   links(): readonly string[]
 }
 
-export interface ReadCanvas extends CanvasContent {
+export interface ParsedCanvas extends CanvasContent {
+  /** A canvas is stored as an attachment or as a note. If `record.note` is set, the record only presents that note as a file. */
   readonly record: FileRecord
 }
 
@@ -53,10 +54,10 @@ export class Canvases {
   }
 
   /** The canvases whose bytes are on this device. It includes trashed ones, but not the former contents that saving leaves in the trash. */
-  async all(): Promise<readonly ReadCanvas[]> {
+  async all(): Promise<readonly ParsedCanvas[]> {
     const { contents, records } = this.#ports
     const cache = new Map<string, CanvasContent>()
-    const canvases: ReadCanvas[] = []
+    const canvases: ParsedCanvas[] = []
     for (const record of [...records()].filter(isCanvas)) {
       if (isFormerContent(record) || record.size > canvasBytesMax) continue
       const content =

@@ -48,7 +48,7 @@ export const rangeBytesMax = 4 * 1024 * 1024
 /** For this long after an edit, the fetcher requests one chunk at a time, pauses `throttlePauseMs` before each and syncs each. */
 export const throttleMs = 1_000
 export const throttlePauseMs = 160
-/** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
+/** Debounce delay, so that a snapshot or a burst of new files causes only one scan for missing contents. */
 export const scanDebounceMs = 200
 /** Retry interval while a content is still missing. */
 const retryMs = 15_000
@@ -62,6 +62,7 @@ const rangeSchema = requestSchema.extend({ to: z.int().min(0).max(fileBytesMax) 
 
 export class Fetcher {
   readonly #ports: FetcherPorts
+  /** Offers each online peer once it has shown that it responds, so that a frozen one holds up no fetch. */
   readonly #answering: AnsweringPeers
   #cancelTimer: () => void = () => undefined
   #isScanning = false
@@ -284,8 +285,9 @@ export class Fetcher {
         .request(from, rangeRequest, range, chunkTimeoutMs)
         .then((response) => response.ok || pipe.close())
       if (!(await filling)) return null
-      const requested = rangeBytes * widening(clock.now() - requestedAt, paceMs)
-      rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, requested))
+      // The next range doubles if this one arrived well within `paceMs`, and halves if it took longer than `paceMs`.
+      const adapted = rangeBytes * widening(clock.now() - requestedAt, paceMs)
+      rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, adapted))
       offset = range.to
       ;[buffer, spare] = [spare, buffer]
       return bytes

@@ -1,4 +1,7 @@
-/** Keeps `NoteLinks` up to date in the background: it scans changed texts in slices, and loads evicted texts where that is necessary. */
+/**
+ * Keeps `NoteLinks`, the index of the files that each note links to, up to date in the background. It scans changed texts in slices,
+ * and reads those that were evicted from memory from disk (`wholeEach`) where that is necessary.
+ */
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import type { NoteLinks } from './note-links.ts'
 
@@ -23,11 +26,12 @@ export class LinkScanner {
     this.#cancelTimer()
   }
 
-  /** Parsing every note after a start takes seconds, so it is done in slices. */
+  /** Called periodically. Parsing every note after a start takes seconds, so it is done in slices. */
   scan(): void {
     this.#cancelTimer()
     void this.#scanEvicted()
-    if (this.#links.scanChanged()) return
+    const isDone = this.#links.scanChanged()
+    if (isDone) return
     this.#cancelTimer = this.#ports.clock.after(scanPauseMs, () => this.scan())
   }
 

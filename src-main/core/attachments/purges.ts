@@ -11,7 +11,7 @@ import type { Log } from '../../consensus/replica/ports.ts'
 import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
 import { textAfterParcels } from '../../logic/edits/parcels/parcel-list.ts'
 import { createStatusReader } from '../../logic/edits/parcels/slots.ts'
-import { hasText } from '../../logic/edits/queue.ts'
+import { hasTextEdits } from '../../logic/edits/queue.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
@@ -102,7 +102,7 @@ export class Purges {
     const found = new Set<FileRecord>()
     let names: FileNames | null = null
     for (const document of byKey.size === 0 ? [] : pending()) {
-      const draft = hasText(document.pending) ? draftOfDocument(document) : null
+      const draft = hasTextEdits(document.pending) ? draftOfDocument(document) : null
       if (draft === null || draft.purged) continue
       // The whole text of a purged note is about to become a new note.
       const before = countLinks(

@@ -1,4 +1,7 @@
-/** Prepares commands for being repeated in another log: by a device that changes its group, or by a phone whose group has forked. */
+/**
+ * Prepares commands for being repeated in another log: by a device that changes its group, or by a phone after a fork, when its host
+ * has lost the log that the phone had copied.
+ */
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { resolvedConflictOf } from '../../logic/edits/resolving.ts'
 import { authorField } from '../../storage/history-files/authors.ts'
@@ -15,6 +18,7 @@ export function metadataCommands(
     case 'note.restore':
       return [command]
     case 'note.set':
+      // This field is no edit by the user: an earlier change of group set it, to say which device wrote the versions that follow.
       return command.field === authorField ? [] : [command]
     default: {
       const conflictIndex = resolvedConflictOf(command)
@@ -27,7 +31,7 @@ export function metadataCommands(
 }
 
 /** A key that identifies a command without its device id and seq, so that one that was sent under two ids is recognized. */
-export function withoutSender(command: NoteCommand): string {
+export function deduplicationKey(command: NoteCommand): string {
   const { kind, at } = command
   if (kind === 'note.set') return `${kind} ${at} ${command.field} ${command.value}`
   return `${kind} ${at}`

@@ -13,13 +13,14 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { advance } from './advance.ts'
 import { pendingCreation } from './creation.ts'
 import { type Document, type EditError, noneOffline, reject } from './document.ts'
-import { withProposal } from './parcels/carrying.ts'
+import { withCreationProposal } from './parcels/carrying.ts'
 import type { PendingNote } from './pending.ts'
 import { textOf } from './queue.ts'
 
 export interface Opening {
   readonly noteId: NoteId
   readonly client: DeviceId
+  /** The committed note. Null: its creation is not applied here, and may still be a parcel (an edit passed between devices). */
   readonly note: Note | null
   /** The note's record in the outbox. */
   readonly pending: PendingNote | null
@@ -53,9 +54,9 @@ export function openDocument(opening: Opening): Document {
     proposedSeq: 0,
     isSeqConfirmed: false,
   }
-  // Commands found in the outbox count as offline edits.
+  // Commands found in the outbox count as offline edits, which `advance` merges by words instead of mapping them by characters.
   const offlineUpTo = opening.pending === null ? noneOffline : Number.POSITIVE_INFINITY
-  return note === null ? withProposal(document) : advance(document, note, [], offlineUpTo)
+  return note === null ? withCreationProposal(document) : advance(document, note, [], offlineUpTo)
 }
 
 export type Creation = Omit<CreateNote, 'kind' | 'noteId' | 'client' | 'seq'>

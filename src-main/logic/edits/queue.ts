@@ -1,5 +1,8 @@
 /**
- * Pure operations on the command queue of a PendingNote.
+ * Pure operations on the command queue of a PendingNote: the edits of one note that the group has yet to apply.
+ *
+ * A parcel is a pending command that was sealed (made immutable) to be passed between devices. If the note has parcels (`carried`),
+ * its queue begins with `shownCount` stand-ins: commands that only show the parcels' effect.
  *
  * [Q1] Seqs are consecutive. A change's base is the note's rev after all earlier commands are applied.
  * [Q2] Only unsent commands are composed, dropped or renumbered; sent commands are only mapped.
@@ -178,7 +181,8 @@ export function raisesRev(command: NoteCommand): boolean {
 function renumber(command: NoteCommand, seq: number, base: number): NoteCommand {
   if (command.kind !== 'note.change') return command.seq === seq ? command : { ...command, seq }
   const over = command.receipt?.over
-  // A conflict record may name revisions that pending changes were expected to create. After a rebase, those may not exist.
+  // `over` is the first and last revision that the change was merged with. It may name revisions that pending changes were
+  // expected to create. After a rebase, those may not exist.
   if (over !== undefined && (over[0] > over[1] || over[1] > base)) {
     return { ...command, seq, base, receipt: conflictWithoutSides(base) }
   }
@@ -217,7 +221,7 @@ export function pendingTextLength(pending: PendingNote): number {
   return length
 }
 
-export function hasText(pending: PendingNote): boolean {
+export function hasTextEdits(pending: PendingNote): boolean {
   return pending.commands.some(writesText)
 }
 

@@ -11,7 +11,7 @@ import {
 import type { Document } from './document.ts'
 import type { NoteDraft } from './draft.ts'
 import type { PendingNote } from './pending.ts'
-import { hasText, pendingCount, unsealedOf } from './queue.ts'
+import { hasTextEdits, pendingCount, unsealedOf } from './queue.ts'
 
 /** Whether a trashed note has edits that the device which trashed it had not seen. `draft` must be the document's draft. */
 export function isDraftEditedInTrash(document: Document, draft: NoteDraft): boolean {
@@ -19,7 +19,7 @@ export function isDraftEditedInTrash(document: Document, draft: NoteDraft): bool
   const { note, pending, text } = document
   const recorded = draft.fields[trashedAsField]
   if (recorded !== undefined) return recorded !== trashRecordOf({ title: draft.title, text }).value
-  return note?.trashed === true && (hasText(pending) || endsWithEdit(note))
+  return note?.trashed === true && (hasTextEdits(pending) || endsWithEdit(note))
 }
 
 function authorsOf({ note, pending }: Document): ReadonlySet<string> {

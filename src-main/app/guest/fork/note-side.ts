@@ -1,7 +1,7 @@
 /** A note in each of two logs that have forked. */
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import { withoutSender } from '../../../core/notes/repeated-commands.ts'
+import { deduplicationKey } from '../../../core/notes/repeated-commands.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
 import type { HistoryFrame, StepFrame } from '../../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory } from '../../../storage/history-files/note-history.ts'
@@ -52,7 +52,7 @@ export class Stamps {
     // Without its history, a note knows only its recent changes and the time of its creation.
     if (side !== null && !side.history.known.has(1)) versions.push(side.note.createdAt)
     const others = side?.steps.flatMap(({ command }) =>
-      raisesRev(command) ? [] : withoutSender(command),
+      raisesRev(command) ? [] : deduplicationKey(command),
     )
     for (const stamp of [...versions, ...(others ?? [])]) {
       this.#counts.set(stamp, (this.#counts.get(stamp) ?? 0) + 1)
@@ -66,7 +66,7 @@ export class Stamps {
 
   /** False: the note has not had this command. */
   take(command: NoteCommand): boolean {
-    return this.#take(raisesRev(command) ? command.at : withoutSender(command))
+    return this.#take(raisesRev(command) ? command.at : deduplicationKey(command))
   }
 
   #take(stamp: string): boolean {

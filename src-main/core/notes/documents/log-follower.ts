@@ -27,6 +27,9 @@ type AppliedToNote = Extract<Applied, { kind: 'note' }>
  * Brings the open notes up to date with the entries that the state machine has applied. Own commands that are committed leave the
  * note's queue, and the others are rebased onto the new text. If the group has rejected an edit or purged its note, the text is
  * rescued into a new note.
+ *
+ * A note may have parcels (`pending.carried`): uncommitted edits that devices have passed to each other, and that any holder may
+ * propose. The stamps (client, seq and time) of the applied commands tell which of them are committed.
  */
 export class LogFollower {
   readonly #ports: DocumentsPorts
@@ -48,6 +51,7 @@ export class LogFollower {
         if (applied.change !== null && applied.change.client !== this.#ports.client) {
           this.#ports.contact.recordArrival(applied.command.noteId, applied.change.rev)
         }
+        // Text that was deleted permanently must not stay in the outbox's files.
         if (deletesText(applied)) this.#ports.proposer.scrubber.erase(applied.command.noteId)
         if (this.#notes.byId.has(applied.command.noteId)) this.#onNoteCommand(applied)
         return
@@ -110,12 +114,14 @@ export class LogFollower {
     if (open === undefined) return
     open.applied.note = applied.note ?? open.applied.note
     const isOurs = command.client === this.#ports.client
+    // `removed`: this device is no longer a member of the group.
     if (isOurs && result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
     if (open.document.pending.carried !== undefined)
       return this.#onCommandWithParcels(open, applied)
     if (!isOurs) return
     if (result.kind !== 'gap' && result.kind !== 'invalid') return
-    if (result.kind === 'invalid' && result.reason === changedSinceSeen) return // see withoutOutdated
+    // A purge of a note that another device has changed. `withoutOutdated` withdraws it when the document catches up.
+    if (result.kind === 'invalid' && result.reason === changedSinceSeen) return
     const response = handleResult(open.document, command, result)
     if (response.rescued !== null) this.#notes.rescue(response.rescued)
     this.#notes.update(open, response.document)

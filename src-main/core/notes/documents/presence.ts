@@ -1,6 +1,7 @@
 /**
  * Presence: which notes the other devices have open, and where their cursors are. Each device's text includes its own pending edits,
- * so cursors travel as positions in the committed text, and the receiver maps them to its screen.
+ * so cursors travel as positions in the committed text, and the receiver maps them to its screen. If a note has parcels (uncommitted
+ * edits that devices have passed to each other), `carried` also gives the positions in the text that includes those.
  */
 import { z } from 'zod'
 import type { Clock } from '../../../../src-shared/base/clock.ts'
@@ -119,7 +120,7 @@ export class PresenceExchange {
     ports.peers.on(carriedPresenceRequest, carriedSchema, (report, from) =>
       this.#onPeerPresence(from, report),
     )
-    this.#stopClock = ports.clock.every(1_000, () => this.#expire())
+    this.#stopClock = ports.clock.every(1_000, () => this.#expireAndRenew())
     this.#sending = new Coalesced(ports.clock, presenceGapMs, () => this.#send())
     this.#redrawing = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
   }
@@ -222,7 +223,7 @@ export class PresenceExchange {
     this.#redrawing.close()
   }
 
-  #expire(): void {
+  #expireAndRenew(): void {
     const now = this.#ports.clock.now()
     let hasExpired = false
     for (const [id, { at }] of this.#peerPresence) {

@@ -140,7 +140,8 @@ function retagEdit(rename: Rename): Edit {
     const kind = dataKindOf(draft.fields)
     const inMarkdown = editsFor(asMarkdown(kind, document.text), rename, !draft.trashed)
     const edits = sourceEdits(kind, document.text, inMarkdown)
-    // The job may not have reached this note yet, and must not rename the result again.
+    // The rename's own pass over the texts may not have reached this note yet. `step` is recorded in a field of the note, so that
+    // the pass does not rename the result again. If it is recorded already, passing it would skip these edits.
     const step = `${rename.id} tag`
     const renameTag = (tag: string) => renameOnce(tag, rename)
     return withRewrites(

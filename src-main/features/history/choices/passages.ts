@@ -32,17 +32,17 @@ export function splitText(text: string): SplitText {
   return { text, passages, counts: countsOf(passages.map(({ key }) => key)) }
 }
 
-const viewRangeCache = new WeakMap<SplitText, readonly Span[]>()
+const baseRangeCache = new WeakMap<SplitText, readonly Span[]>()
 
-/** Whether the range lies in an embedded view: a `base` code fence, whose YAML is merged by key. */
-export function isInView(whole: SplitText, range: Span): boolean {
-  if (!viewRangeCache.has(whole))
-    viewRangeCache.set(
+/** Whether the range lies in an embedded base: a `base` code fence, whose YAML is merged by key. */
+export function isInEmbeddedBase(whole: SplitText, range: Span): boolean {
+  if (!baseRangeCache.has(whole))
+    baseRangeCache.set(
       whole,
       /base\s/i.test(whole.text) ? outlineOf(whole.text).bases.filter(mergesByKey) : [],
     )
   return (
-    viewRangeCache.get(whole)?.some(({ from, to }) => from <= range.from && range.to <= to) === true
+    baseRangeCache.get(whole)?.some(({ from, to }) => from <= range.from && range.to <= to) === true
   )
 }
 
@@ -114,7 +114,7 @@ export interface SideEdits {
   readonly versions: ReadonlyMap<Passage, Passage>
   readonly added: readonly Passage[]
   /** True if the side neither deleted, joined nor split a passage. */
-  readonly isOneToOne: boolean
+  readonly onlyRewordsOrAdds: boolean
 }
 
 /** `originals` are the conflict's passages in `base`, and `range` is the conflict's range in `side`. */
@@ -151,6 +151,6 @@ export function editsOf(
     const words = wordsOf(each)
     return words.filter((word) => missing.has(word)).length * 2 <= words.length
   })
-  const isOneToOne = versions.size === changed.length && added.length === rest.length
-  return { versions, added, isOneToOne }
+  const onlyRewordsOrAdds = versions.size === changed.length && added.length === rest.length
+  return { versions, added, onlyRewordsOrAdds }
 }

@@ -9,7 +9,7 @@ import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
 import {
   editsOf,
-  isInView,
+  isInEmbeddedBase,
   type Passage,
   pairByWords,
   passagesIn,
@@ -58,7 +58,7 @@ export function swapsFor(parts: Parts, searchRange: Span): readonly Swap[] {
   // A value in YAML is replaced whole: lines of both sides would not be valid together.
   if (
     passagesOf(merged).some(({ form }) => form === 'field') ||
-    isInView(merged.whole, merged.range)
+    isInEmbeddedBase(merged.whole, merged.range)
   ) {
     return [{ rejected: all, chosen: textOf(chosen) }]
   }
@@ -79,7 +79,7 @@ function swapPassages(
     Math.max(countIn(chosen, key), countIn(rejected, key))
   const isDoubled = ({ key }: Passage) =>
     sideCountMax(key) > 0 && countIn(merged, key) > sideCountMax(key)
-  if (!own.isOneToOne || !other.isOneToOne) return null
+  if (!own.onlyRewordsOrAdds || !other.onlyRewordsOrAdds) return null
   const delimiters = mergedPassages.filter(({ text }) => delimiterLine.test(text))
   if (delimiters.length > 1 || mergedPassages.some(isDoubled)) return null
   const pairs = [...own.versions].flatMap(([original, version]) => {

@@ -3,7 +3,7 @@ import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
-import { metadataCommands, withoutSender } from '../../../core/notes/repeated-commands.ts'
+import { deduplicationKey, metadataCommands } from '../../../core/notes/repeated-commands.ts'
 import type { NoteDraft } from '../../../logic/edits/draft.ts'
 import { isFromFile } from '../../../logic/edits/file-creation.ts'
 import { authorIn } from '../../../logic/edits/parcels/authors.ts'
@@ -59,7 +59,7 @@ export async function migrateDiverged(
   const { id } = draft
   const local = await readLocal(from, draft)
   const history = await known.history(id)
-  const theirs = new Set((await known.commands(id)).map(withoutSender))
+  const theirs = new Set((await known.commands(id)).map(deduplicationKey))
   await to.texts.load(id)
   const note = loadedNote(to.machine.state, id)
   if (history === null || note === undefined) return 'nothing'
@@ -73,7 +73,7 @@ export async function migrateDiverged(
   const isMissing = (command: NoteCommand, index: number): boolean => {
     const isSeqUsed = command.seq <= (note.seqs[command.client]?.seq ?? 0)
     return (
-      !theirs.has(withoutSender(command)) && (!isSeqUsed || (isWhole && Number.isFinite(index)))
+      !theirs.has(deduplicationKey(command)) && (!isSeqUsed || (isWhole && Number.isFinite(index)))
     )
   }
   const isOpenThere = (conflictIndex: number) =>

@@ -172,7 +172,7 @@ export function estimateMergeLength(
 }
 
 /** Prepares the first proposal of a newly opened document whose note is yet to be created by a parcel. */
-export function withProposal(document: Document): Document {
+export function withCreationProposal(document: Document): Document {
   const { carried, base } = document.pending
   if (carried === undefined || base > 0) return document
   return replayAll(document)
