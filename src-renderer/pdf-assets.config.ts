@@ -1,11 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
+import { exposeCatalog } from '../src-shared/files/pdf-page-list.ts'
 
 const source = fileURLToPath(new URL('../node_modules/pdfjs-dist/', import.meta.url))
 const { version } = JSON.parse(readFileSync(`${source}package.json`, 'utf8'))
 const scripts = String(version).replaceAll('.', '-')
 const library = 'pdfjs-dist/legacy/build/pdf.mjs'
+const parser = `pdfjs/${scripts}/patched-pdf-worker.js`
 const isPdfWorker = ({ name }: { readonly name: string }): boolean => name === 'pdf-worker'
 
 /**
@@ -31,7 +33,7 @@ export function pdfAssets(): Plugin {
               isPdfWorker(chunk) ? 'assets/[hash]-[name].js' : 'assets/[name]-[hash].js',
             // Workers are built as classic scripts, which could not import the parser.
             postBanner: (chunk) =>
-              isPdfWorker(chunk) ? `import '../pdfjs/${scripts}/pdf-worker.js';` : '',
+              isPdfWorker(chunk) ? `import '../${parser}';` : '',
           },
         },
       },
@@ -47,7 +49,8 @@ export function pdfAssets(): Plugin {
         for (const name of readdirSync(source + from))
           if (names.test(name)) copy(`${from}/${name}`, `${to}/${name}`)
       }
-      copy('legacy/build/pdf.worker.min.mjs', `${scripts}/pdf-worker.js`)
+      const script = readFileSync(`${source}legacy/build/pdf.worker.min.mjs`, 'utf8')
+      this.emitFile({ type: 'asset', fileName: parser, source: exposeCatalog(script) })
       // The device extracts text with this, the worker's script and the character maps.
       copy('legacy/build/pdf.min.mjs', `${scripts}/pdf.js`)
       // The content security policy allows no WebAssembly. The worker itself has the other decoders for scans as scripts.

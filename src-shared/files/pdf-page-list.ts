@@ -38,21 +38,23 @@ async function wholeList(catalog: Catalog): Promise<ReadonlyMap<number, PageEntr
 }
 
 /**
- * Applies `answerFromList` to every file that pdf.js opens in this thread, which must run nothing else. The parser exports none
- * of its classes, so the catalog is caught where it is assigned to its document.
+ * The parser's script exports none of its classes. This adds a line to it, which puts `Catalog` into the parser's own global.
+ * Browsers cache the result for good, so another patch needs another file name (pdf-assets.config.ts).
  */
+export function exposeCatalog(script: string): string {
+  if (!/\bclass Catalog\b/.test(script)) throw new Error('pdf.js has no class Catalog')
+  return `${script}\nglobalThis.pdfjsWorker.Catalog = Catalog;\n`
+}
+
+declare const pdfjsWorker: { readonly Catalog: { readonly prototype: Catalog } }
+
+/** Applies `answerFromList` to each catalog at its first lookup. Call it after the script of `exposeCatalog` has run. */
 export function listPagesOnce(): void {
-  Object.defineProperty(Object.prototype, 'catalog', {
-    configurable: true,
-    set(this: object, first: Catalog) {
-      let catalog: Catalog
-      // Repairing a file gives its document a second catalog.
-      const set = (next: Catalog): void => {
-        if (typeof next?.getAllPageDicts === 'function') answerFromList(next)
-        catalog = next
-      }
-      Object.defineProperty(this, 'catalog', { get: () => catalog, set })
-      set(first)
-    },
-  })
+  const { prototype } = pdfjsWorker.Catalog
+  const { getPageDict } = prototype
+  prototype.getPageDict = function (index) {
+    this.getPageDict = getPageDict
+    answerFromList(this)
+    return this.getPageDict(index)
+  }
 }

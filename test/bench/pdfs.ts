@@ -1,6 +1,7 @@
-/** Reading PDFs on a real device, and searching them. Needs Linux, for the device's processor time. */
+/** Reading PDFs on a real device, and searching them. Needs Linux, for the processor time. */
 import { readFileSync } from 'node:fs'
-import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
+import { readText } from '../../src-main/entry/launch/read-text.ts'
+import { startGroup } from '../support/headless-device.ts'
 import { pdfOf, samplePdf } from '../support/sample-pdfs.ts'
 
 const smallPdfs = 300
@@ -16,9 +17,19 @@ function prose(pages: number, seed: number): Buffer {
   return pdfOf(Array.from({ length: pages }, () => Array.from({ length: 50 }, line).join('\n')))
 }
 
-function processorMs({ pid }: HeadlessDevice): number {
-  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? []
-  return 10 * (Number(fields[11]) + Number(fields[12]))
+/** Of a process and its children, running or ended. */
+function processorMs(pid: number): number {
+  const children = () => readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')
+  for (;;) {
+    const before = children()
+    const ticks = [pid, ...(before.match(/\d+/g) ?? [])].flatMap((each) => {
+      const fields = readText(`/proc/${each}/stat`)?.split(') ')[1]?.split(' ') ?? []
+      // User and system time: its own, and that of its ended children.
+      return fields.slice(11, 15).map(Number)
+    })
+    // A child that has ended meanwhile may have been missed.
+    if (children() === before) return 10 * ticks.reduce((sum, each) => sum + each, 0)
+  }
 }
 
 export async function benchPdfs(print: (line: object) => void): Promise<void> {
@@ -34,13 +45,13 @@ export async function benchPdfs(print: (line: object) => void): Promise<void> {
   }
   const measure = async (what: string, times: number, work: () => Promise<void>) => {
     const began = performance.now()
-    const used = processorMs(device)
+    const used = processorMs(device.pid)
     for (let turn = 0; turn < times; turn++) await work()
     const each = (ms: number) => Math.round(ms / times)
     print({
       what,
       ms: each(performance.now() - began),
-      processorMs: each(processorMs(device) - used),
+      processorMs: each(processorMs(device.pid) - used),
     })
   }
   try {

@@ -221,7 +221,7 @@ test('the viewer does not walk a flat tree of pages anew for each page', async (
   const pages = Array.from({ length }, (_, at) => `Entry ${at + 1}.`)
   await openWith(editor, '[[long.pdf]]\n\nEnd', { 'long.pdf': pdfOf(pages) })
   // Before the parser gets the file, it is made to count its lookups.
-  await page.context().route('**/pdfjs/*/pdf-worker.js', async (route) => {
+  await page.context().route('**/pdfjs/*/patched-pdf-worker.js', async (route) => {
     const response = await route.fetch()
     const counting =
       'globalThis.lookups = 0; { const { get } = Map.prototype; Map.prototype.get = function (key) { lookups++; return get.call(this, key) } }'
@@ -495,7 +495,7 @@ for (const way of ['clicked', 'typed'] as const) {
     const released = new Promise<void>((resolve) => {
       release = resolve
     })
-    await page.context().route('**/pdfjs/*/pdf-worker.js', async (route) => {
+    await page.context().route('**/pdfjs/*/patched-pdf-worker.js', async (route) => {
       await released
       await route.continue()
     })

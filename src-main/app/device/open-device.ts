@@ -20,6 +20,7 @@ import type { RestoreOptions } from '../../features/backup/restore.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { StartListener } from '../../features/guests/phones/listener-port.ts'
 import { StoredPhones } from '../../features/guests/phones/phones-file.ts'
+import { type StartProcess, startNodeProcess } from '../../core/subprocess/start-process.ts'
 import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import {
@@ -105,7 +106,9 @@ export interface DeviceOptions {
   readonly random?: Random
   readonly offload?: Offload
   readonly channel?: ChannelOf
-  /** How the process that reads imports is started, its limits, and the size of a batch. */
+  /** Starts the processes that read imports and PDFs. */
+  readonly startProcess?: StartProcess
+  /** The limits of the process that reads imports, and the size of a batch. */
   readonly importing?: ImportOptions
   /** A lower cost for the passphrase of backups. */
   readonly workFactor?: number
@@ -200,6 +203,8 @@ export async function openLocked(parts: {
   }
   const listener = await createListener(options.listen, settings.value.peerPort, probing)
   if (!listener.ok) return listener
+  // Electron cannot fork itself as Node. Its shell passes in another way, and its `mcp` needs neither imports nor PDFs.
+  const { startProcess = 'electron' in process.versions ? undefined : startNodeProcess } = options
   const device = new Device({
     id: identity.value.nodeId,
     dataDir,
@@ -217,7 +222,8 @@ export async function openLocked(parts: {
     vault,
     caution: options.caution ?? null,
     workFactor: options.workFactor,
-    importing: options.importing,
+    startProcess,
+    importing: { start: startProcess, ...options.importing },
     tickMs: options.tickMs,
     limits: options.limits,
     guestTable: options.guestTable,

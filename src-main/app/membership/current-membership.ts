@@ -35,6 +35,7 @@ export interface MembershipsPorts
     | 'random'
     | 'log'
     | 'offload'
+    | 'startProcess'
     | 'notices'
     | 'isPresenceOn'
     | 'tickMs'
@@ -255,7 +256,6 @@ export class CurrentMembership {
       identity,
       addresses: () => listener.addresses,
       beginning,
-      readsPdfs: true,
       isBeside: disk !== this.ports.disk,
       guests,
       outdatedGuests: () => this.ports.guests?.listOutdated() ?? [],

@@ -55,7 +55,7 @@ export function createFeatureParts(parts: NoteParts) {
     attachments,
     documents,
     contents: parts.options.contents,
-    isOn: parts.options.readsPdfs === true && !parts.options.isBeside,
+    startProcess: parts.options.isBeside ? undefined : parts.options.startProcess,
     changed: () => events.files(),
   })
   const debounced = new DebouncedStatus({

@@ -13,6 +13,7 @@ import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
 import type { Recorder } from '../../core/notes/writes/recorder.ts'
 import type { TextLimits } from '../../core/state/text-eviction.ts'
+import type { StartProcess } from '../../core/subprocess/start-process.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { Identity } from '../../network/identity/identity.ts'
@@ -49,8 +50,8 @@ export interface MemberOptions {
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
   readonly offload: Offload
-  /** Reading PDFs takes real threads, which the simulator lacks. */
-  readonly readsPdfs?: boolean
+  /** Absent: no PDFs are read, as on a phone and in the simulator. */
+  readonly startProcess?: StartProcess | undefined
   /** Whether presence (open notes and cursors) is sent and shown. */
   readonly isPresenceOn: () => boolean
   readonly events: MemberEvents

@@ -148,10 +148,10 @@ async function build(into: string): Promise<void> {
       },
     })
   }
-  // As an entry of its own, a thread loads only the code that it shares with the main program.
+  // As an entry of its own, a thread or a child process loads only the code that it shares with the main program.
   const workers = {
     worker: join(root, 'src-main/app/threads/worker.ts'),
-    'pdf-worker': join(root, 'src-main/features/pdf-text/worker.ts'),
+    'pdf-reader': join(root, 'src-main/features/pdf-text/program.ts'),
     'import-reader': join(root, 'src-main/features/import/reader/program.ts'),
   }
   await cached('headless', { main: join(root, 'src-main/entry/cli/engine/entry.ts'), ...workers })

@@ -53,7 +53,7 @@ export async function openWithRetry(
       caution,
       isKeyLost,
       ...deviceOptions,
-      importing: { ...deviceOptions.importing, start: startUtilityProcess },
+      startProcess: startUtilityProcess,
       mcpProgram: mcpProgram(process.platform),
       early: (device) => {
         isVisible = true

@@ -1,10 +1,12 @@
-/** Loads pdf.js into a worker thread, without a canvas, a network or evaluated code. It changes the thread's globals. */
-import { readFile } from 'node:fs/promises'
+/** Loads pdf.js into the reader's process, without a canvas, a network or evaluated code. It changes that process's globals. */
+import { readdir, readFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
+import { pathToFileURL } from 'node:url'
 import type { PDFDocumentLoadingTask } from 'pdfjs-dist'
-import { listPagesOnce } from '../../../src-shared/files/pdf-page-list.ts'
+import { exposeCatalog, listPagesOnce } from '../../../src-shared/files/pdf-page-list.ts'
 
 /** Where pdf.js lies. The addresses are URLs. */
-export interface LibraryFiles {
+interface LibraryFiles {
   readonly api: string
   readonly parser: string
   /** A folder. */
@@ -13,12 +15,11 @@ export interface LibraryFiles {
 
 export type OpenPdf = (bytes: Uint8Array) => PDFDocumentLoadingTask
 
-export async function loadLibrary(files: LibraryFiles): Promise<OpenPdf> {
+export async function loadLibrary(): Promise<OpenPdf> {
+  const files = await (import.meta.url.endsWith('.ts') ? findInPackage() : findInBuild())
   // pdf.js makes one matrix as it loads, and looks for a native canvas. Only drawing would use them.
   Object.assign(globalThis, { DOMMatrix: class {}, fetch: undefined })
   Object.assign(process, { getBuiltinModule: undefined })
-  // Its warnings may quote the file, and standard output belongs to the command line.
-  for (const level of ['log', 'info', 'warn', 'error'] as const) console[level] = () => undefined
   // The parser announces itself in a global, and then runs in this thread.
   await import(/* @vite-ignore */ files.parser)
   const { getDocument }: typeof import('pdfjs-dist') = await import(/* @vite-ignore */ files.api)
@@ -36,8 +37,36 @@ export async function loadLibrary(files: LibraryFiles): Promise<OpenPdf> {
       useWorkerFetch: false,
       isEvalSupported: false,
       useWasm: false,
+      // pdf.js takes Electron's utility process for a browser.
+      isOffscreenCanvasSupported: false,
+      isImageDecoderSupported: false,
       disableFontFace: true,
       useSystemFonts: false,
       verbosity: 0,
     })
+}
+
+/** The window's copy, whose scripts lie in a folder that is named by their version. Every built program lies one folder below `dist`. */
+async function findInBuild(): Promise<LibraryFiles> {
+  const root = new URL(/* @vite-ignore */ '../renderer/pdfjs/', import.meta.url)
+  const version = (await readdir(root)).find((name) => /^\d/.test(name))
+  return {
+    api: `${root}${version}/pdf.js`,
+    parser: `${root}${version}/patched-pdf-worker.js`,
+    cmaps: `${root}cmaps/`,
+  }
+}
+
+/** For running from the source. The parser gets the patch that the build would give it. */
+async function findInPackage(): Promise<LibraryFiles> {
+  const manifest = createRequire(import.meta.url).resolve('pdfjs-dist/package.json')
+  const root = new URL('.', pathToFileURL(manifest))
+  const parser = await readFile(new URL('legacy/build/pdf.worker.min.mjs', root), 'utf8')
+  // Without a name, each line of a stack trace would hold the whole script.
+  const script = `${exposeCatalog(parser)}//# sourceURL=patched-pdf-worker.js`
+  return {
+    api: `${root}legacy/build/pdf.min.mjs`,
+    parser: `data:text/javascript;base64,${Buffer.from(script).toString('base64')}`,
+    cmaps: `${root}cmaps/`,
+  }
 }

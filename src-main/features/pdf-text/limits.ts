@@ -9,10 +9,8 @@ export interface PdfLimits {
   /** For opening the file, and again for each page. */
   readonly stepMsMax: number
   readonly totalMsMax: number
-  /** The thread's heap. */
-  readonly heapBytesMax: number
-  /** Decompressed streams and fonts, which lie outside the heap. The file itself does not count. */
-  readonly bufferBytesMax: number
+  /** All that the reader's process takes after it has loaded pdf.js: the file, the heap, and decompressed streams and fonts. */
+  readonly memoryBytesMax: number
   /** Texts that the disk does not take stay in memory, up to this many bytes for all PDFs. */
   readonly heldBytesMax: number
 }
@@ -26,8 +24,7 @@ export const pdfLimits: PdfLimits = {
   textLengthMax: 10_000_000,
   stepMsMax: 30_000,
   totalMsMax: 180_000,
-  heapBytesMax: 384 * mebibyte,
-  bufferBytesMax: 256 * mebibyte,
+  memoryBytesMax: 768 * mebibyte,
   heldBytesMax: 64 * mebibyte,
 }
 
@@ -36,8 +33,6 @@ export function overtakingLimits(limits: PdfLimits): PdfLimits {
   return {
     ...limits,
     fileBytesMax: limits.fileBytesMax / 4,
-    // pdf.js itself would not always fit in a quarter.
-    heapBytesMax: limits.heapBytesMax / 2,
-    bufferBytesMax: limits.bufferBytesMax / 4,
+    memoryBytesMax: limits.memoryBytesMax / 3,
   }
 }

@@ -4,6 +4,7 @@ import { isPdf } from '../../../src-shared/files/media.ts'
 import type { FileInfo, Searchability } from '../../../src-shared/ipc/files.ts'
 import type { LinkPorts } from '../../core/attachments/linked-files.ts'
 import type { SearchedFiles } from '../../core/search/file-matches.ts'
+import type { StartProcess } from '../../core/subprocess/start-process.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import { type PdfLimits, pdfLimits } from './limits.ts'
 import type { CachePorts, Pdf, TextCache } from './text-cache.ts'
@@ -12,8 +13,8 @@ import { keepOnly } from './text-dir.ts'
 export interface PdfTextsPorts extends LinkPorts, Pick<CachePorts, 'disk' | 'clock' | 'changed'> {
   readonly contents: Pick<Contents, 'read' | 'stream' | 'hashes'>
   readonly log: { warn(line: string): void }
-  /** False in the simulator, and for a membership that is made ready beside the current one. */
-  readonly isOn: boolean
+  /** Undefined: no PDFs are read, as for a membership that is made ready beside the current one. */
+  readonly startProcess: StartProcess | undefined
   /** Lowered only in tests. */
   readonly limits?: PdfLimits
 }
@@ -43,7 +44,7 @@ export class PdfTexts {
   }
 
   start(): void {
-    this.#isRunning = this.#ports.isOn && !this.#isClosed
+    this.#isRunning = this.#ports.startProcess !== undefined && !this.#isClosed
     this.#followSoon(startDelayMs)
   }
 
@@ -120,15 +121,16 @@ export class PdfTexts {
 
   /** Null: it is not needed, or its code cannot be loaded, as after an update. Notes are searched all the same. */
   async #current(): Promise<TextCache | null> {
-    if (!this.#ports.isOn || this.#isClosed) return null
+    const { startProcess } = this.#ports
+    if (startProcess === undefined || this.#isClosed) return null
     if (this.#cache === null && this.#all().size === 0) return null
-    this.#cache ??= this.#load()
+    this.#cache ??= this.#load(startProcess)
     const cache = await this.#cache.catch(() => null)
     await cache?.refresh()
     return cache
   }
 
-  async #load(): Promise<TextCache> {
+  async #load(startProcess: StartProcess): Promise<TextCache> {
     const { clock, contents, limits = pdfLimits } = this.#ports
     const loading = Promise.all([import('./text-cache.ts'), contents.hashes()])
     loading.catch((error: unknown) => this.#warn(String(error)))
@@ -136,6 +138,7 @@ export class PdfTexts {
     return new TextCache({
       ...this.#ports,
       limits,
+      startProcess,
       warn: (line) => this.#warn(line),
       pdfs: () => this.#all(),
       isHere: (hash) => here.has(hash),

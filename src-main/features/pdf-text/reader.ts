@@ -1,13 +1,16 @@
-import type { Worker } from 'node:worker_threads'
+/** The device's side of the process that reads PDFs. read-pages.ts has the other side. */
+import { fileURLToPath } from 'node:url'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
+import type { ChildProgram, StartProcess } from '../../core/subprocess/start-process.ts'
 import type { PdfLimits } from './limits.ts'
-import { startThread } from './start-thread.ts'
-import type { Report } from './worker.ts'
+import { program, purpose } from './program.ts'
+import type { Report, Request } from './read-pages.ts'
 
 export interface ReaderPorts {
   readonly clock: Clock
   readonly limits: PdfLimits
+  readonly startProcess: StartProcess
   warn(line: string): void
 }
 
@@ -20,82 +23,89 @@ export interface Reading {
 
 export type OnPage = (text: string, words: readonly string[]) => void
 
-/** What a thread has left of a larger file would count against the next one. */
-const reusedBytesMax = 8 * 1024 * 1024
+type ProcessEvent = Report | { readonly kind: 'exited' }
 
-/** Reads PDFs in threads, and ends a thread that exceeds a limit. A thread serves the next file too, because it is slow to start. */
+/** Reads one PDF at a time, and kills a process that takes too long. A process serves the next file too, because it is slow to start. */
 export class PdfReader {
   readonly #ports: ReaderPorts
-  #idle: Worker[] = []
+  #child: ChildProgram | null = null
+  /** Null: no file is being read. */
+  #onEvent: ((event: ProcessEvent) => void) | null = null
 
   constructor(ports: ReaderPorts) {
     this.#ports = ports
   }
 
-  /** Takes over the buffer of `bytes`. Never rejects. */
-  async read(
-    bytes: Uint8Array<ArrayBuffer>,
-    onPage: OnPage,
-    signal: AbortSignal,
-  ): Promise<Reading> {
-    const isSmall = bytes.length <= reusedBytesMax
-    try {
-      const thread = this.#idle.pop() ?? (await this.#start())
-      const { isSound, ...reading } = await this.#run(thread, bytes, onPage, signal)
-      if (isSound && isSmall) this.#idle.push(thread)
-      else await thread.terminate()
-      return reading
-    } catch (error) {
-      // An update may have replaced the program's files since the start.
-      this.#ports.warn(`cannot start a thread: ${String(error)}`)
-      return { pages: 0, reason: 'failed' }
-    }
-  }
-
-  /** Ends the threads that have no work. */
-  async rest(): Promise<void> {
-    await Promise.all(this.#idle.splice(0).map((thread) => thread.terminate()))
-  }
-
-  async #start(): Promise<Worker> {
-    const thread = await startThread(this.#ports.limits)
-    thread.on('error', () => undefined) // `#run` reports it
-    return thread.once('exit', () => {
-      this.#idle = this.#idle.filter((each) => each !== thread)
-    })
-  }
-
-  #run(thread: Worker, bytes: Uint8Array<ArrayBuffer>, onPage: OnPage, signal: AbortSignal) {
+  /** Rejects only if `startProcess` throws. */
+  async read(bytes: Uint8Array, onPage: OnPage, signal: AbortSignal): Promise<Reading> {
+    if (signal.aborted) return { pages: 0, reason: 'failed' }
     const { clock, limits, warn } = this.#ports
-    return new Promise<Reading & { readonly isSound: boolean }>((resolve) => {
+    this.#child ??= this.#start()
+    const send: (request: Request) => void = this.#child.send
+    return new Promise((resolve) => {
       let pages = 0
-      const end = (reason: UnreadReason | null, isSound = false): void => {
+      let hasBegun = false
+      const end = (reason: UnreadReason | null, isReusable = false): void => {
         stopStep()
         stopTotal()
-        thread.off('message', onReport).off('error', onError).off('exit', onStop)
-        signal.removeEventListener('abort', onStop)
-        resolve({ pages, reason, isSound })
+        signal.removeEventListener('abort', onAbort)
+        this.#onEvent = null
+        if (!isReusable) this.endIdleProcess()
+        resolve({ pages, reason })
       }
-      const onTimeout = (): void => end('too-slow')
-      const onStop = (): void => end('failed')
-      const onError = (error: NodeJS.ErrnoException): void => {
-        if (error.code === 'ERR_WORKER_OUT_OF_MEMORY') return end('too-large')
-        warn(`the thread failed: ${String(error)}`)
+      const fail = (cause: string): void => {
+        warn(`the reader failed: ${cause}`)
         end('failed')
       }
-      const onReport = (report: Report): void => {
-        if (report.kind === 'end') return end(report.reason, report.isLast !== true)
-        if (report.kind === 'opened') pages = report.pages
-        else onPage(report.text, report.words)
-        stopStep()
-        stopStep = clock.after(limits.stepMsMax, onTimeout)
-      }
+      const onTimeout = (): void => end('too-slow')
+      const onAbort = (): void => end('failed')
       let stopStep = clock.after(limits.stepMsMax, onTimeout)
       const stopTotal = clock.after(limits.totalMsMax, onTimeout)
-      thread.on('message', onReport).on('error', onError).on('exit', onStop)
-      signal.addEventListener('abort', onStop)
-      if (signal.aborted) onStop()
-      else thread.postMessage(bytes, [bytes.buffer])
+      signal.addEventListener('abort', onAbort)
+      this.#onEvent = (event) => {
+        stopStep()
+        stopStep = clock.after(limits.stepMsMax, onTimeout)
+        switch (event.kind) {
+          case 'chunk-wanted':
+            hasBegun = true
+            // A copy, because Electron would send the whole buffer of a view.
+            return send({ kind: 'chunk', bytes: bytes.slice(event.from, event.to) })
+          case 'opened':
+            pages = event.pages
+            return
+          case 'page':
+            return onPage(event.text, event.words)
+          case 'end':
+            return end(event.reason, event.isReusable)
+          case 'failed':
+            return fail(event.cause)
+          case 'exited':
+            // Its watchdog has killed it, or an update has replaced the program's files since the device started.
+            return hasBegun ? end('too-large') : fail('its process did not start')
+        }
+      }
+      send({ kind: 'file', size: bytes.length })
     })
+  }
+
+  endIdleProcess(): void {
+    if (this.#onEvent !== null) return
+    this.#child?.kill()
+    this.#child = null
+  }
+
+  #start(): ChildProgram {
+    const { startProcess, limits } = this.#ports
+    const emit = (event: ProcessEvent): void => {
+      if (this.#child !== child) return // a late message of a killed process
+      // Between two files, a process can only fail or exit.
+      if (this.#onEvent === null) this.endIdleProcess()
+      else this.#onEvent(event)
+    }
+    const child = startProcess(fileURLToPath(program), [purpose, JSON.stringify(limits)], {
+      message: emit,
+      ended: () => emit({ kind: 'exited' }),
+    })
+    return child
   }
 }

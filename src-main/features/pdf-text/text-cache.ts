@@ -27,10 +27,10 @@ export interface CachePorts extends ReaderPorts, ExtractionPorts {
   changed(): void
 }
 
-/** Once a PDF has taken this long, the others go on in a second thread, with less memory [P11]. */
+/** Once a PDF has taken this long, the others go on in a second process, with less memory [P11]. */
 export const overtakeMs = 2_000
-export const threadsMax = 2
-/** A PDF during which the process ended this often is given up [P14]. */
+export const processesMax = 2
+/** A PDF during which the device's process ended this often is given up [P14]. */
 export const attemptsMax = 3
 /** The machine may have been busy, so a PDF that ran out of time is read once more, after the next start. */
 export const slowAttemptsMax = 2
@@ -46,7 +46,7 @@ interface Unread {
   readonly attempts: number
   /** When it was first seen. */
   readonly since: number
-  /** It has exceeded the limits of the second thread. */
+  /** It has exceeded the limits of the second process. */
   readonly isHeavy?: true
 }
 
@@ -116,11 +116,11 @@ export class TextCache {
     this.#conditions.close()
     await this.#lock.settled()
     await this.#stop([...this.#jobs.values()])
-    await this.#rest()
+    this.#endIdleProcesses()
   }
 
-  async #rest(): Promise<void> {
-    await Promise.all([this.#first, this.#second].map(({ reader }) => reader.rest()))
+  #endIdleProcesses(): void {
+    for (const { reader } of [this.#first, this.#second]) reader.endIdleProcess()
   }
 
   async #refresh(): Promise<void> {
@@ -162,14 +162,14 @@ export class TextCache {
   #schedule(): void {
     const { clock, isHere, busyMs } = this.#ports
     this.#stopTimer()
-    if (this.#isClosed || this.#jobs.size >= threadsMax) return
+    if (this.#isClosed || this.#jobs.size >= processesMax) return
     const isOvertaking = [...this.#jobs.values()].some(({ lane }) => lane === this.#first)
     const lane = isOvertaking ? this.#second : this.#first
     const [next] = this.#due()
       .filter(({ hash }) => isHere(hash) && !this.#jobs.has(hash))
       .filter(({ hash }) => !(isOvertaking && this.#unread.get(hash)?.isHeavy))
       .sort((a, b) => a.size - b.size)
-    if (next === undefined) return void this.#rest()
+    if (next === undefined) return void this.#endIdleProcesses()
     const delayMs = Math.max(
       this.#waiting > 0 ? 0 : busyMs(),
       ...Array.from(this.#jobs.values(), ({ began }) => began + overtakeMs - clock.now()),

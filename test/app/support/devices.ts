@@ -9,7 +9,7 @@ import {
 import type { Written } from '../../../src-main/core/notes/writes/write-requests.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
-import { builtReader } from '../../support/built-reader.ts'
+import { startReader } from '../../support/built-reader.ts'
 
 /** Only what hangs takes so long: on a busy machine everything may take many times its usual time. */
 const patienceMs = 240_000
@@ -18,8 +18,6 @@ const pollMsMin = 5
 const pollMsMax = 50
 /** Elections and handovers take less waiting than with the app's tick. The tests of real processes keep that one. */
 const tickMs = 40
-/** Only in a suite is the build known to be up to date. */
-const importing = process.env.QUIRE_KEEP_DIST ? builtReader : {}
 
 /** Polls until there is a result. On a timeout, fails with the last value seen. */
 export async function until<T>(
@@ -76,7 +74,7 @@ export class Household {
       listen,
       discovery: false,
       tickMs,
-      importing,
+      startProcess: startReader,
       ...more,
     })
     const device = value(opened)

@@ -17,7 +17,7 @@ import type { CallName } from '../../../src-shared/ipc/calls.ts'
 import type { NewNote, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
-import { builtReader } from '../../support/built-reader.ts'
+import { startBuiltReader } from '../../support/built-reader.ts'
 import { noteAt } from '../../support/data-notes.ts'
 import { windowUnderTest } from './build.ts'
 import { WindowProxy } from './window-proxy.ts'
@@ -255,7 +255,7 @@ export class TestDevice {
     const options = {
       clock: this.#clock,
       offload: noOffload,
-      importing: builtReader,
+      startProcess: startBuiltReader,
       startPhoneListener,
       mcpProgram: ['/opt/My Apps/quire'],
     }

@@ -25,7 +25,7 @@ test('the quire command works beside the desktop app, and after it has quit', as
   expect(run('status').stdout).toContain('this device')
   expect(existsSync(join(machine.notes, 'api.json'))).toBe(false)
   await listed(page, 'From the terminal')
-  // The app itself reads the PDF, with the thread and the character maps of its own build.
+  // The app itself reads the PDF, with the reader and the character maps of its own build.
   const papers = join(machine.home, 'papers')
   mkdirSync(papers)
   writeFileSync(join(papers, 'Lease.md'), '![[lease.pdf]]')

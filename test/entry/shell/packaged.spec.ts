@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import { expect, test } from '@playwright/test'
 import { readText } from '../../../src-main/entry/launch/read-text.ts'
 import { zipOf } from '../../features/import/exports.ts'
+import { samplePdf } from '../../support/sample-pdfs.ts'
 import { createTestHost, prepareStart } from './support/any-system.ts'
 import { App } from './support/app.ts'
 import { packagedApp } from './support/packaged.ts'
@@ -14,7 +15,7 @@ import { desktopSkipReason, root } from './support/runtime.ts'
 
 const named = process.env.QUIRE_PACKAGED_APP
 
-test('the packaged app starts, saves typed text, and runs its worker thread and the reader of imports', async () => {
+test('the packaged app starts, saves typed text, and runs its worker thread and the readers of imports and PDFs', async () => {
   const reason = named ? null : desktopSkipReason()
   test.info().skip(reason !== null, reason ?? '')
   test.slow()
@@ -40,13 +41,21 @@ test('the packaged app starts, saves typed text, and runs its worker thread and 
     await app.until('the worker', () => /ran in a thread|the worker thread failed/.test(log()))
     expect(log()).not.toContain('the worker thread failed')
 
-    // The packaged app cannot run as Node, so the reader must be a process of Electron's.
+    // The packaged app cannot run as Node, so each reader must be a process of Electron's.
     const zip = join(place.home, 'Pages.zip')
-    writeFileSync(zip, zipOf({ 'Harbor.html': '<p>A page</p>' }))
+    writeFileSync(zip, zipOf({ 'Harbor.html': '<p>A page</p>', 'Lease.md': '![[lease.pdf]]', 'lease.pdf': samplePdf('reportlab-chinese') }))
     await app.api()
-    const command = [join(root, 'dist/quire.cjs'), 'import', zip, '--yes', '--data-dir', notes]
-    await promisify(execFile)(process.execPath, command)
+    const quire = (...command: string[]) => promisify(execFile)(process.execPath, [join(root, 'dist/quire.cjs'), ...command, '--data-dir', notes])
+    await quire('import', zip, '--yes')
     expect(await app.texts()).toContainEqual(expect.stringContaining('A page'))
+
+    // pdf.js and the character maps that this PDF needs lie inside the app's archive.
+    const found = await app.until('the text of the PDF', async () => {
+      const { stdout } = await quire('search', '--files', '房租')
+      expect(log()).not.toContain('the text of PDFs')
+      return stdout !== '' && stdout
+    })
+    expect(found).toContain('lease.pdf\t2')
   } finally {
     await app.end('SIGKILL') // an orderly quit may ask a question
     await place.close()

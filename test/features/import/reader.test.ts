@@ -11,7 +11,7 @@ import {
 import {
   type StartProcess,
   startNodeProcess,
-} from '../../../src-main/features/import/reader/start-process.ts'
+} from '../../../src-main/core/subprocess/start-process.ts'
 import { Household, value } from '../../app/support/devices.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { enexNote, enexOf, enexResource, md5, notesOn, wordDocument, zipOf } from './exports.ts'

@@ -22,6 +22,7 @@ import { textDir, textFileOf } from '../../../src-main/features/pdf-text/text-di
 import { writeAll } from '../../../src-main/storage/disk/durable.ts'
 import { until } from '../../app/support/devices.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
+import { startReader } from '../../support/built-reader.ts'
 import { pdfOf } from '../../support/sample-pdfs.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { hashOf } from './support.ts'
@@ -55,7 +56,7 @@ function setUp(files: Buffer[], disk = new WatchedDisk(), limits = pdfLimits) {
     disk,
     clock,
     limits,
-    isOn: true,
+    startProcess: startReader,
     log: { warn: () => {} },
     changed: () => {},
     contents: { hashes: async () => here, read: async () => new Uint8Array(0), stream },

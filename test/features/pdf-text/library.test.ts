@@ -18,6 +18,7 @@ test('[P16] four times the pages in a flat tree take about four times the steps,
   const short = observe(pdfOf(pages.slice(0, 100)))
   const long = observe(pdfOf(pages))
   expect(long.texts).toEqual(pages)
+  expect(long.addedToAllObjects).toEqual([])
   expect(short.mapLookups).toBeGreaterThan(100)
   expect(long.mapLookups / short.mapLookups).toBeLessThan(4.5)
 })

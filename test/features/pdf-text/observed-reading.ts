@@ -9,14 +9,13 @@ export interface Observed {
   /** The source of the PDF's scripts, and of all that was compiled. */
   readonly scripts: unknown
   readonly compiled: readonly string[]
+  readonly addedToAllObjects: readonly string[]
 }
 
-const root = new URL('../../../node_modules/pdfjs-dist/', import.meta.url)
-const open = await loadLibrary({
-  api: `${root}legacy/build/pdf.min.mjs`,
-  parser: `${root}legacy/build/pdf.worker.min.mjs`,
-  cmaps: `${root}cmaps/`,
-})
+// pdf.js warns of the missing canvas, and the standard output is for the result.
+console.log = console.warn = () => undefined
+const inherited = Object.getOwnPropertyNames(Object.prototype)
+const open = await loadLibrary()
 const bytes = new Uint8Array(await buffer(process.stdin))
 
 let mapLookups = 0
@@ -45,5 +44,5 @@ for (let number = 1; number <= document.numPages; number++) {
 }
 // Only drawing would compile a function. The reader does not draw, but its options must forbid that too.
 await (await document.getPage(1)).getOperatorList()
-const observed: Observed = { texts, mapLookups, scripts: await document.getJSActions(), compiled }
+const observed: Observed = { texts, mapLookups, scripts: await document.getJSActions(), compiled, addedToAllObjects: Object.getOwnPropertyNames(Object.prototype).filter((name) => !inherited.includes(name)) }
 process.stdout.write(JSON.stringify(observed))

@@ -1,18 +1,21 @@
-/** Reading PDFs in real threads, and each limit. */
-import { afterAll, expect, test } from 'vitest'
+/** Reading PDFs in real processes, and each limit. */
+import { afterAll, expect, test, vi } from 'vitest'
 import { type PdfLimits, pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
 import { readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
-import { PdfReader } from '../../../src-main/features/pdf-text/reader.ts'
+import { PdfReader, type ReaderPorts } from '../../../src-main/features/pdf-text/reader.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
+import { chunkBytesMax } from '../../../src-main/core/subprocess/child.ts'
+import { startNodeProcess } from '../../../src-main/core/subprocess/start-process.ts'
+import { startReader } from '../../support/built-reader.ts'
 import { pdfOf, samplePdf } from '../../support/sample-pdfs.ts'
 import { bomb, positioned } from './support.ts'
 
 const readers: PdfReader[] = []
-afterAll(() => Promise.all(readers.map((reader) => reader.rest())))
+afterAll(() => { for (const reader of readers) reader.endIdleProcess() })
 
-function readerWith(limits: Partial<PdfLimits> = {}, clock = new ManualClock()) {
+function readerWith(limits: Partial<PdfLimits> = {}, ports: Partial<ReaderPorts> = {}) {
   const warn = (line: string) => expect.unreachable(line)
-  const reader = new PdfReader({ clock, limits: { ...pdfLimits, ...limits }, warn })
+  const reader = new PdfReader({ clock: new ManualClock(), limits: { ...pdfLimits, ...limits }, startProcess: startReader, warn, ...ports })
   readers.push(reader)
   return async (bytes: Uint8Array, onPage: () => void = () => undefined) => {
     const texts: string[] = []
@@ -25,7 +28,8 @@ function readerWith(limits: Partial<PdfLimits> = {}, clock = new ManualClock()) 
   }
 }
 
-const read = readerWith()
+/** From the source, also in a suite. */
+const read = readerWith({}, { startProcess: startNodeProcess })
 const mebibyte = 2 ** 20
 
 test.each(['chromium', 'ghostscript', 'restricted'] as const)(
@@ -83,7 +87,7 @@ test('the values of a form and comments are read, and a scan with a comment is s
   })
 })
 
-test('an unreadable file names its reason, and the thread serves the next one', async () => {
+test('an unreadable file names its reason, and the process serves the next one', async () => {
   expect(await read(samplePdf('encrypted'))).toMatchObject({ reason: 'encrypted', texts: [] })
   for (const bytes of [samplePdf('damaged'), Buffer.from('%PDF-1.4\n'), Buffer.alloc(0)])
     expect(await read(bytes)).toMatchObject({ reason: 'damaged', texts: [] })
@@ -108,11 +112,11 @@ test('pages and text are read up to their limits, and what is beyond makes the f
     expect(await limited(pdfOf(pages))).toMatchObject({ texts, reason })
 })
 
-test('[P11] a page that exhausts the buffers or the heap ends its thread; earlier pages and other files are read', async () => {
-  const limited = readerWith({ bufferBytesMax: 48 * mebibyte, heapBytesMax: 160 * mebibyte })
+test('[P11] a page that exhausts the buffers or the heap ends its process; earlier pages and other files are read', async () => {
+  const limited = readerWith({ memoryBytesMax: 96 * mebibyte })
   const manyArrays = bomb(12 * mebibyte, '[]', '[', '] TJ')
   expect(await limited(pdfOf(['First', bomb(mebibyte)]))).toMatchObject({ reason: null })
-  for (const page of [bomb(49 * mebibyte), manyArrays])
+  for (const page of [bomb(192 * mebibyte), manyArrays])
     expect(await limited(pdfOf(['First', page]))).toEqual({
       pages: 2,
       reason: 'too-large',
@@ -126,9 +130,39 @@ test.each([
   ['the file', { stepMsMax: 100, totalMsMax: 50 }, 50],
 ] as const)('[P11] reading ends when %s has used up its time', async (_, limits, ms) => {
   const clock = new ManualClock()
-  const limited = readerWith(limits, clock)
+  const limited = readerWith(limits, { clock })
   const pdf = pdfOf(['First', bomb(mebibyte, 'q Q ')])
   const reading = await limited(pdf, () => queueMicrotask(() => clock.advance(ms)))
   expect(reading).toEqual({ pages: 2, reason: 'too-slow', texts: ['First'] })
   expect(await limited(pdfOf(['Plums']))).toMatchObject({ reason: null, texts: ['Plums'] })
+})
+
+test('a file arrives whole at the edge of a chunk', async () => {
+  const padded = (spaces: number) => pdfOf([{ stream: Buffer.alloc(spaces, ' ') }, 'Last'])
+  const spaces = 2 * chunkBytesMax - padded(chunkBytesMax).length
+  for (const extra of [0, 1]) {
+    const pdf = padded(spaces + extra)
+    expect(pdf.length).toBe(chunkBytesMax + extra)
+    expect(await read(pdf)).toEqual({ pages: 2, reason: null, texts: ['', 'Last'] })
+  }
+})
+
+test('a process serves further files until one leaves it large', async () => {
+  const startProcess = vi.fn(startReader)
+  const limited = readerWith({ memoryBytesMax: 256 * mebibyte }, { startProcess })
+  const small = pdfOf(['Plums'])
+  const starts: number[] = []
+  for (const pdf of [small, small, pdfOf([bomb(65 * mebibyte)]), small]) {
+    expect(await limited(pdf)).toMatchObject({ reason: null })
+    starts.push(startProcess.mock.calls.length)
+  }
+  expect(starts).toEqual([1, 1, 1, 2])
+})
+
+test('a process that cannot start is logged, and not blamed on the file', async () => {
+  const warn = vi.fn()
+  const startProcess = (_file, args, events) => startNodeProcess('gone.js', args, events)
+  const reading = await readerWith({}, { startProcess, warn })(pdfOf(['Plums']))
+  expect(reading).toEqual({ pages: 0, reason: 'failed', texts: [] })
+  expect(warn.mock.calls).toEqual([['the reader failed: its process did not start']])
 })

@@ -1,4 +1,5 @@
-/** The reader's end of the connection to its device, under Node or as Electron's utility process. */
+/** The reader's end of the connection to its device. */
+import { chunkBytesMax, onDeviceMessage, sendToDevice } from '../../../core/subprocess/child.ts'
 import type { ScratchFile } from '../containers/scratch.ts'
 import {
   aheadWeightMax,
@@ -8,15 +9,6 @@ import {
   type Response,
 } from './messages.ts'
 
-interface UtilityPort {
-  postMessage(message: unknown): void
-  on(event: 'message', listener: (event: { readonly data: Request }) => void): void
-}
-
-const { parentPort } = process as { parentPort?: UtilityPort }
-
-/** More in one message would hold up the device. */
-export const pieceBytesMax = 1024 * 1024
 /** What a message costs apart from its content. */
 const messageWeight = 1024
 
@@ -29,7 +21,7 @@ export class DeviceLink {
   #onTaken = (): void => undefined
 
   constructor(onOrder: (order: Order) => void) {
-    const receive = (request: Request): void => {
+    onDeviceMessage((request: Request) => {
       if (request.kind === 'taken') {
         this.#aheadWeight -= request.weight
         this.#onTaken()
@@ -37,18 +29,10 @@ export class DeviceLink {
         this.#calls.get(request.call)?.(request.bytes)
         this.#calls.delete(request.call)
       } else onOrder(request)
-    }
-    if (parentPort === undefined) process.on('message', receive)
-    else parentPort.on('message', ({ data }) => receive(data))
-  }
-
-  /** Resolves when the message has left this process, so that the device gets it whatever happens next. */
-  send(message: ReaderMessage): Promise<void> {
-    return new Promise((resolve) => {
-      if (parentPort === undefined) process.send?.(message, () => resolve())
-      else resolve(parentPort.postMessage(message))
     })
   }
+
+  readonly send = sendToDevice<ReaderMessage>
 
   /** Waits while the device is behind. */
   async respond(response: Response, size = 0): Promise<void> {
@@ -64,10 +48,10 @@ export class DeviceLink {
   /** The scratch file, through the device: only that may touch its data directory. If the disk fails, the device ends the reader. */
   readonly scratchFile: ScratchFile = {
     read: async (from, to) => {
-      if (to - from <= pieceBytesMax) return this.#call({ kind: 'disk-read', from, to })
+      if (to - from <= chunkBytesMax) return this.#call({ kind: 'disk-read', from, to })
       const whole = new Uint8Array(to - from)
-      for (let at = from; at < to; at += pieceBytesMax) {
-        const end = Math.min(to, at + pieceBytesMax)
+      for (let at = from; at < to; at += chunkBytesMax) {
+        const end = Math.min(to, at + chunkBytesMax)
         whole.set(await this.#call({ kind: 'disk-read', from: at, to: end }), at - from)
       }
       return whole

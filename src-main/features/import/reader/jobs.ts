@@ -2,6 +2,7 @@
 import { assert } from '../../../../src-shared/base/assert.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
+import { chunkBytesMax, startWatchdog } from '../../../core/subprocess/child.ts'
 import { noOffload } from '../../../logic/scheduling/offload.ts'
 import { Scratch } from '../containers/scratch.ts'
 import { Unreadable } from '../importer.ts'
@@ -9,16 +10,13 @@ import { type OpenedImport, openImport } from '../open-import.ts'
 import { watchSteps } from '../steps.ts'
 import type { StoredFile } from '../uploads.ts'
 import { decodeFile } from './decoded-file.ts'
-import { DeviceLink, type Order, pieceBytesMax } from './device-link.ts'
+import { DeviceLink, type Order } from './device-link.ts'
 import type { Job, Refusals } from './messages.ts'
 import { type AttachmentItem, readItems, textOfItem } from './read-items.ts'
-import { startWatchdog } from './watchdog.ts'
 
 type JobOf<Kind> = Extract<Job, { kind: Kind }>
 
 export function serve(memoryBytesMax: number): Promise<void> {
-  // Ctrl+C in a terminal reaches this process too. It ends with its device.
-  process.on('SIGINT', () => undefined)
   startWatchdog(memoryBytesMax)
   return new Jobs().link.respond({ kind: 'ready' })
 }
@@ -80,9 +78,9 @@ class Jobs {
     await this.link.respond({ kind: 'attachment', item: { ...item, file: { path, bytes: [] } } })
     try {
       for await (const chunk of withBytes ? bytes : []) {
-        for (let at = 0; at < chunk.length; at += pieceBytesMax) {
+        for (let at = 0; at < chunk.length; at += chunkBytesMax) {
           // A copy, because Electron would send the whole buffer of a view.
-          const piece = new Uint8Array(chunk.subarray(at, at + pieceBytesMax))
+          const piece = new Uint8Array(chunk.subarray(at, at + chunkBytesMax))
           await this.link.respond({ kind: 'chunk', bytes: piece }, piece.length)
         }
       }

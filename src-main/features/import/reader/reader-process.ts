@@ -9,10 +9,10 @@ import {
   type Request,
   type Response,
 } from './messages.ts'
-import { type ChildProgram, type StartProcess, startNodeProcess } from './start-process.ts'
+import { type ChildProgram, type StartProcess, startNodeProcess } from '../../../core/subprocess/start-process.ts'
 
 export interface ReaderOptions {
-  readonly start?: StartProcess
+  readonly start?: StartProcess | undefined
   /** Only tests lower them. */
   readonly limits?: ReaderLimits
 }

@@ -1,46 +1,63 @@
-/** The program of a thread that reads PDFs. It starts from this module's URL, so the build keeps the module in a separate file. */
-import { isMainThread, parentPort, workerData } from 'node:worker_threads'
+/** What runs in the process that reads PDFs: it gets a file from the device, and reports the text of each page. */
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
 import { signatureOf } from '../../logic/text/signature.ts'
-import { guardBuffers } from './buffer-guard.ts'
-import { type LibraryFiles, loadLibrary, type OpenPdf } from './library.ts'
+import { chunkBytesMax, onDeviceMessage, sendToDevice, startWatchdog } from '../../core/subprocess/child.ts'
+import { loadLibrary, type OpenPdf } from './library.ts'
 import type { PdfLimits } from './limits.ts'
 import { linesOf, type TextPiece } from './page-lines.ts'
 import { pageTextOf, readingsOf } from './page-text.ts'
 
-export const program = import.meta.url
-export const purpose = 'quire: PDFs'
+/** The device announces a file, and then answers each `chunk-wanted`. */
+export type Request =
+  | { readonly kind: 'file'; readonly size: number }
+  | { readonly kind: 'chunk'; readonly bytes: Uint8Array }
 
-export interface WorkerSetup {
-  readonly purpose: typeof purpose
-  readonly limits: PdfLimits
-  readonly library: LibraryFiles
-}
-
-/** The thread gets the bytes of a file, and reports each page at once, so that those before a fatal one are kept. */
+/** Each page is reported at once, so that those before a fatal one are kept. */
 export type Report =
+  | { readonly kind: 'chunk-wanted'; readonly from: number; readonly to: number }
   | { readonly kind: 'opened'; readonly pages: number }
   | { readonly kind: 'page'; readonly text: string; readonly words: readonly string[] }
-  /** `isLast`: the thread ends. */
-  | { readonly kind: 'end'; readonly reason: UnreadReason | null; readonly isLast?: true }
+  | { readonly kind: 'end'; readonly reason: UnreadReason | null; readonly isReusable: boolean }
+  /** A bug or a broken install, and not the file's fault. */
+  | { readonly kind: 'failed'; readonly cause: string }
 
-function report(message: Report): void {
-  parentPort?.postMessage(message)
-}
+/** A process that keeps more than this share of its memory limit gets no further file, against which that memory would count. */
+const retainedShareMax = 1 / 4
 
-async function serve({ limits, library }: WorkerSetup): Promise<void> {
-  const allowBuffers = guardBuffers(() => {
-    report({ kind: 'end', reason: 'too-large', isLast: true })
-    process.exit() // ends only this thread
-  })
-  const open = await loadLibrary(library)
+const report = sendToDevice<Report>
+let onChunk: (bytes: Uint8Array) => void = () => undefined
+
+export function serve(limits: PdfLimits): void {
+  const fail = (error: unknown) => report({ kind: 'failed', cause: String(error) })
+  process.on('uncaughtException', fail)
   // pdf.js reads ahead, and nobody awaits that. Whatever matters fails again when it is asked for.
   process.on('unhandledRejection', () => undefined)
-  parentPort?.on('message', async (bytes: Uint8Array) => {
-    allowBuffers(limits.bufferBytesMax)
-    report({ kind: 'end', reason: await readFile(open, bytes, limits) })
+  loadLibrary()
+    .then((open) => serveFiles(open, limits))
+    .catch(fail)
+}
+
+function serveFiles(open: OpenPdf, limits: PdfLimits): void {
+  const reusableBytesMax = process.memoryUsage.rss() + limits.memoryBytesMax * retainedShareMax
+  startWatchdog(limits.memoryBytesMax)
+  onDeviceMessage(async (request: Request) => {
+    if (request.kind === 'chunk') return onChunk(request.bytes)
+    const reason = await readFile(open, await receiveFile(request.size), limits)
+    await report({ kind: 'end', reason, isReusable: process.memoryUsage.rss() <= reusableBytesMax })
   })
+}
+
+async function receiveFile(size: number): Promise<Uint8Array> {
+  const bytes = new Uint8Array(size)
+  for (let from = 0; from < size; from += chunkBytesMax) {
+    const chunk = await new Promise<Uint8Array>((resolve) => {
+      onChunk = resolve
+      void report({ kind: 'chunk-wanted', from, to: from + chunkBytesMax })
+    })
+    bytes.set(chunk, from)
+  }
+  return bytes
 }
 
 /** Returns why some text is missing. */
@@ -52,7 +69,7 @@ async function readFile(
   const task = open(bytes)
   try {
     const document = await task.promise
-    report({ kind: 'opened', pages: document.numPages })
+    await report({ kind: 'opened', pages: document.numPages })
     let reason: UnreadReason | null = null
     let room = limits.textLengthMax
     let hasPrint = false
@@ -64,7 +81,7 @@ async function readFile(
       hasPrint ||= lines.length > 0
       hasRemarks ||= page.remarks !== ''
       const text = pageTextOf([...lines, page.remarks])
-      report({ kind: 'page', text, words: signatureOf(readingsOf(text)) })
+      await report({ kind: 'page', text, words: signatureOf(readingsOf(text)) })
       reason ??= page.reason
       room -= text.length
     }
@@ -126,5 +143,3 @@ async function readPage(
     return { pieces, remarks: '', reason: 'damaged' }
   }
 }
-
-if (!isMainThread && workerData?.purpose === purpose) void serve(workerData)

@@ -1,3 +1,4 @@
+/** The device's side of a child process. child.ts has the other side. */
 import { fork } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
@@ -25,7 +26,7 @@ export type StartProcess = (
  * because V8 leaves more garbage in a larger heap.
  */
 const heapMiBMax = 1536
-/** V8 takes three times this for new objects. Its default of 16 would be a third of the reader. */
+/** V8 takes three times this for new objects. Its default of 16 would be a third of the process. */
 const semiSpaceMiBMax = 4
 
 /** The desktop app cannot run as Node, and brings its own. */
