@@ -1,4 +1,4 @@
-/** Enforces invariant I1: each file that an importer has claimed becomes something, or is named in the report. */
+/** Enforces invariant [I41]: each file that an importer has claimed becomes something, or is named in the report. */
 import { createHash } from 'node:crypto'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { rejectedFile } from '../../core/note-files/reading/report-lines.ts'

@@ -24,7 +24,7 @@ const exports: readonly Files[] = [
   { 'A.textbundle/text.md': 'exported6', 'A.textbundle/info.json': '{}' },
 ]
 
-test('I1: among any exports, each other file is a note, an attachment or a line in the report', async () => {
+test('[I41] among any exports, each other file is a note, an attachment or a line in the report', async () => {
   const stray = fc.tuple(
     fc.constantFrom('', 'source/', 'trash/', 'logseq/', 'pages/', 'Items/Note/', 'A.textbundle/'),
     fc.constantFrom('txt', 'md', 'html', 'json', 'enex', 'png', 'csv', 'docx', 'org'),
@@ -171,7 +171,7 @@ test('the report names the settings of Tasks that change what a query finds', as
   ])
 })
 
-test('I2: XHTML keeps its text, and words that a page loses are reported', async () => {
+test('[I42] XHTML keeps its text, and words that a page loses are reported', async () => {
   const xhtml =
     '<?xml version="1.0"?><html><head><script src="a.js"/><title/></head><body><p>Dear <![CDATA[Ann & Bob]]></p></body></html>'
   expect(await read('a.xhtml', xhtml)).toMatchObject({

@@ -1,4 +1,4 @@
-/** The reader as a real process: its limits, and what an import gives when it is ended [I5]. */
+/** The reader as a real process: its limits, and what an import gives when it is ended [I45]. */
 import { afterEach, expect, test, vi } from 'vitest'
 import { DiskScratch } from '../../../src-main/features/import/containers/scratch.ts'
 import { readerLimits, wordParagraphsMax } from '../../../src-main/features/import/limits.ts'

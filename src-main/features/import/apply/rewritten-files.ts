@@ -1,4 +1,4 @@
-/** [I4] Finds the notes of files whose text is wholly new: by their path in a source of the same name. */
+/** [I44] Finds the notes of files whose text is wholly new: by their path in a source of the same name. */
 import { pushTo } from '../../../../src-shared/base/collections.ts'
 import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'

@@ -1,4 +1,4 @@
-/** Reads the exports in one scratch file in another process, and starts that again after each file that exceeds a limit [I5]. */
+/** Reads the exports in one scratch file in another process, and starts that again after each file that exceeds a limit [I45]. */
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { assert } from '../../../../src-shared/base/assert.ts'

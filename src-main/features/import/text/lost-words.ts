@@ -1,4 +1,4 @@
-/** Compares the words that went into a conversion with those that came out (invariant I2). */
+/** Compares the words that went into a conversion with those that came out [I42]. */
 import { decodeHTML } from 'entities'
 import type { HtmlElement, HtmlNode } from '../../../../src-shared/html/dom.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'

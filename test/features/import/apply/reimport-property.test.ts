@@ -1,4 +1,4 @@
-/** Invariant I3: however a vault's files are moved, edited, copied and added to, each file has one note, and no word is lost. */
+/** Invariant [I43]: however a vault's files are moved, edited, copied and added to, each file has one note, and no word is lost. */
 import { Readable } from 'node:stream'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -41,7 +41,7 @@ function importZip(bench: ImportBench, files: Files, source = 'Vault') {
   return bench.importZip(Readable.from([zip]), source)
 }
 
-test('[I3] after random moves, edits, copies and new files, each file has one note with all words', async () => {
+test('[I43] after random moves, edits, copies and new files, each file has one note with all words', async () => {
   await fc.assert(
     fc.asyncProperty(anyHistory, async ({ source, paths, changes, added, isReversed }) => {
       const bench = await ImportBench.open()
@@ -85,7 +85,7 @@ test('[I3] after random moves, edits, copies and new files, each file has one no
   )
 })
 
-test('[I4] whichever files are rewritten, each keeps its note and what was written in Quire', async () => {
+test('[I44] whichever files are rewritten, each keeps its note and what was written in Quire', async () => {
   const anyChange = fc.record({
     path: anyPath,
     isRewritten: fc.boolean(),
