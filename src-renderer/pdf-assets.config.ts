@@ -32,8 +32,7 @@ export function pdfAssets(): Plugin {
             entryFileNames: (chunk) =>
               isPdfWorker(chunk) ? 'assets/[hash]-[name].js' : 'assets/[name]-[hash].js',
             // Workers are built as classic scripts, which could not import the parser.
-            postBanner: (chunk) =>
-              isPdfWorker(chunk) ? `import '../${parser}';` : '',
+            postBanner: (chunk) => (isPdfWorker(chunk) ? `import '../${parser}';` : ''),
           },
         },
       },

@@ -1,4 +1,4 @@
-import { packed, unpacked } from '../../src-main/app/threads/packing.ts'
+import { pack, unpack } from '../../src-main/app/threads/packing.ts'
 import type { Offload } from '../../src-main/logic/scheduling/offload.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 
@@ -19,5 +19,5 @@ export function slowOffload(clock: Pick<Clock, 'after'>): Offload {
 }
 
 function sent<T>(value: T): T {
-  return unpacked(structuredClone(packed(value)))
+  return unpack(structuredClone(pack(value)))
 }

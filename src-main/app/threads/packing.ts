@@ -15,7 +15,7 @@ export interface Packed<T> {
 }
 
 /** Leaves `value` as it is. It must have no cycles. */
-export function packed<T>(value: T): Packed<T> {
+export function pack<T>(value: T): Packed<T> {
   const joined: [number, string][] = []
   const copies = new Map<object, unknown>()
   const copyOf = (part: object): unknown => {
@@ -34,7 +34,7 @@ export function packed<T>(value: T): Packed<T> {
 }
 
 /** Modifies its argument, which must not be used again. */
-export function unpacked<T>({ value, joined }: Packed<T>): T {
+export function unpack<T>({ value, joined }: Packed<T>): T {
   for (const section of joined) splitInsertion(section)
   return value
 }

@@ -9,7 +9,7 @@ import { advance } from '../../logic/edits/advance.ts'
 import { receive } from '../../logic/edits/parcels/carrying.ts'
 import { rebaseEdit, rebaseFile } from '../../logic/edits/rebase.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
-import { type Packed, packed, unpacked } from './packing.ts'
+import { type Packed, pack, unpack } from './packing.ts'
 import type { Job } from './worker.ts'
 
 /** Work on a shorter text is not noticed by other calls. */
@@ -57,9 +57,9 @@ class Thread {
       // Copying the arguments and the result takes a while too, so each gets a turn of its own.
       await sleep(this.#clock, 1)
       // The thread fails if an update has replaced the program's files since the start.
-      this.#worker ??= this.#watched(new Worker(new URL(program), { workerData: purpose }))
-      const job = { work: works.indexOf(work), args: packed(args) }
-      const result = unpacked(await resultOf<Packed<R>>(this.#worker, job))
+      this.#worker ??= this.#watch(new Worker(new URL(program), { workerData: purpose }))
+      const job = { work: works.indexOf(work), args: pack(args) }
+      const result = unpack(await resultOf<Packed<R>>(this.#worker, job))
       await sleep(this.#clock, 1)
       this.#log.debug(`app: ${work.name} ran in a thread`)
       this.#stopLingering = this.#clock.after(lingerMs, () => this.#end())
@@ -73,7 +73,7 @@ class Thread {
     }
   }
 
-  #watched(worker: Worker): Worker {
+  #watch(worker: Worker): Worker {
     worker.on('error', () => undefined) // resultOf reports the error
     return worker.once('exit', () => {
       if (this.#worker === worker) this.#worker = null
@@ -89,10 +89,10 @@ class Thread {
 /** Rejects when the thread ends without a result. */
 function resultOf<R>(worker: Worker, job: Job): Promise<R> {
   return new Promise((resolve, reject) => {
-    const ended = (code: number): void => reject(new Error(`the thread ended (${code})`))
-    worker.once('error', reject).once('exit', ended)
+    const onExit = (code: number): void => reject(new Error(`the thread ended (${code})`))
+    worker.once('error', reject).once('exit', onExit)
     worker.once('message', (result: R) => {
-      worker.off('error', reject).off('exit', ended)
+      worker.off('error', reject).off('exit', onExit)
       resolve(result)
     })
     worker.postMessage(job)

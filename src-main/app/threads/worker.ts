@@ -23,7 +23,7 @@ import { mentionsIn } from '../../logic/text/mentions.ts'
 import { encodeFrames } from '../../storage/history-files/frames.ts'
 import { walkFrames } from '../../storage/history-files/walk.ts'
 import { encodeRecord } from '../../storage/store/record-file.ts'
-import { type Packed, packed, unpacked } from './packing.ts'
+import { type Packed, pack, unpack } from './packing.ts'
 
 export const program = import.meta.url
 export const purpose = 'quire: long texts'
@@ -64,6 +64,6 @@ export interface Job {
 
 if (!isMainThread && workerData === purpose) {
   parentPort?.on('message', ({ work, args }: Job) => {
-    parentPort?.postMessage(packed(works[work]?.(...(unpacked(args) as never))))
+    parentPort?.postMessage(pack(works[work]?.(...(unpack(args) as never))))
   })
 }

@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { chmod, cp, mkdir, rename, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -12,7 +12,7 @@ import type { BuildEnvironmentOptions } from 'vite'
 import { appVersion } from '../../app/version.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
 import { loadCached, writeCaches } from './cached-code.ts'
-import { drawingFontNotices, missingLicense } from './drawing-licenses.ts'
+import { modulesFile, workerModulesFile, writeLicenses } from './licenses.ts'
 import { listPhoneFiles } from './phone-build.ts'
 import { phoneWorkerConfig } from './phone-worker.ts'
 import { readText } from './read-text.ts'
@@ -23,8 +23,6 @@ const lock = join(root, '.build.lock')
 const waitMsMax = 180_000
 const denialsMax = 20
 let denials = 0
-const modulesFile = 'modules.json'
-const workerModulesFile = 'worker-modules.json'
 const sources = ['src-shared', 'src-main', 'src-renderer', 'package-lock.json', 'LICENSE']
 
 /** A fingerprint of everything that a build reads: names, sizes and times, and the Node that compiles it. */
@@ -123,7 +121,7 @@ async function build(into: string): Promise<void> {
       output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
     },
   })
-  const cached = async (folder: string, input: Record<string, string>): Promise<void> => {
+  const buildCacheable = async (folder: string, input: Record<string, string>): Promise<void> => {
     await forNode({
       outDir: join(into, folder),
       sourcemap: true,
@@ -154,12 +152,15 @@ async function build(into: string): Promise<void> {
     'pdf-reader': join(root, 'src-main/features/pdf-text/program.ts'),
     'import-reader': join(root, 'src-main/features/import/reader/program.ts'),
   }
-  await cached('headless', { main: join(root, 'src-main/entry/cli/engine/entry.ts'), ...workers })
-  await cached('cli', { main: join(root, 'src-main/entry/cli/process-main.ts') })
+  await buildCacheable('headless', {
+    main: join(root, 'src-main/entry/cli/engine/entry.ts'),
+    ...workers,
+  })
+  await buildCacheable('cli', { main: join(root, 'src-main/entry/cli/process-main.ts') })
   for (const folder of ['headless', 'cli']) loadCached(join(into, folder, 'main.cjs'))
   await writeCaches()
   // Electron has another V8, so the desktop app writes its caches itself.
-  await cached('desktop', { main: launch('desktop-program'), ...workers })
+  await buildCacheable('desktop', { main: launch('desktop-program'), ...workers })
   await forNode({
     rolldownOptions: { input: { main: launch('desktop') }, output: { comments: false } },
   })
@@ -171,56 +172,6 @@ async function build(into: string): Promise<void> {
   await chmod(join(into, 'quire.cjs'), 0o755)
   // A sandboxed preload script must be one file of CommonJS.
   await singleFile({ preload: join(root, 'src-main/entry/shell/preload.ts') })
-}
-
-interface BuiltIn {
-  readonly name: string
-  readonly version: string
-  readonly text?: string
-}
-
-/** Some old packages have the text of their license only at the end of their README. */
-function licenseInReadme(name: string): string | undefined {
-  const readme = join(root, 'node_modules', name, 'README.md')
-  if (!existsSync(readme)) return undefined
-  return /^#+ Licen[cs]e\s+(.*Copyright.*)/ms.exec(readFileSync(readme, 'utf8'))?.[1]?.trim()
-}
-
-/** What ships with pdf.js: the files of pdf-assets.config.ts, and the code of other projects in its prebuilt scripts. */
-function pdfNotices(mitTerms: string): readonly string[] {
-  const read = (file: string) =>
-    readFileSync(join(root, 'node_modules/pdfjs-dist', file), 'utf8').trim()
-  return [
-    `Adobe character maps, in pdfjs-dist\n\n${read('cmaps/LICENSE')}`,
-    `Foxit fonts, in pdfjs-dist\n\n${read('standard_fonts/LICENSE_FOXIT')}`,
-    `OpenJPEG, in pdfjs-dist\n\n${read('wasm/LICENSE_OPENJPEG')}\n\n${read('wasm/LICENSE_PDFJS_OPENJPEG')}`,
-    `core-js and Brotli, in pdfjs-dist\n\nCopyright (c) Denis Pushkarev (core-js)\nCopyright (c) the Brotli Authors\n\n${mitTerms}`,
-  ]
-}
-
-/** Collects the licenses of all bundled third-party code and fonts, each text once. */
-async function writeLicenses(into: string): Promise<void> {
-  const lists = ['', 'cli', 'headless', 'desktop', 'renderer'].map((part) =>
-    join(into, part, modulesFile),
-  )
-  lists.push(join(into, 'renderer', workerModulesFile))
-  const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])
-  const byText = new Map<string, Set<string>>()
-  const license = readFileSync(join(root, 'LICENSE'), 'utf8').trim()
-  const mitTerms = license.slice(license.indexOf('Permission is hereby granted'))
-  for (const { name, version, text: own } of modules) {
-    const text = own ?? missingLicense(name, mitTerms) ?? licenseInReadme(name)
-    if (text === undefined) throw new Error(`${name} comes without the text of its licence`)
-    const names = byText.get(text) ?? new Set()
-    byText.set(text, names.add(`${name} ${version}`))
-  }
-  const others = [...byText].map(([text, names]) => `${[...names].sort().join('\n')}\n\n${text}`)
-  // Mermaid's prebuilt script contains code of other projects.
-  others.push(readFileSync(join(root, 'node_modules/mermaid/THIRD_PARTY_NOTICES'), 'utf8').trim())
-  others.push(...pdfNotices(mitTerms), ...drawingFontNotices(root, mitTerms))
-  const line = `\n\n${'-'.repeat(80)}\n\n`
-  writeFileSync(join(into, 'licences.txt'), `${[`Quire\n\n${license}`, ...others].join(line)}\n`)
-  await Promise.all(lists.map((file) => rm(file)))
 }
 
 const deadline = Date.now() + waitMsMax

@@ -28,7 +28,7 @@ const macTypes = [
   ['ic10', 1024],
 ] as const
 
-function drawn(svg: string, size: number): Uint8Array {
+function renderPng(svg: string, size: number): Uint8Array {
   return new Resvg(svg, { fitTo: { mode: 'width', value: size } }).render().asPng()
 }
 
@@ -43,13 +43,13 @@ const template = drawing
 mkdirSync(join(resources, 'icons'), { recursive: true })
 mkdirSync(join(resources, 'tray'), { recursive: true })
 for (const size of linuxSizes) {
-  writeFileSync(join(resources, 'icons', `${size}x${size}.png`), drawn(drawing, size))
+  writeFileSync(join(resources, 'icons', `${size}x${size}.png`), renderPng(drawing, size))
 }
 const ico = new IconIco()
-for (const size of windowsSizes) await ico.addFromPng(drawn(drawing, size))
+for (const size of windowsSizes) await ico.addFromPng(renderPng(drawing, size))
 writeFileSync(join(resources, 'icon.ico'), ico.encode())
 const icns = new IconIcns()
-for (const [type, size] of macTypes) await icns.addFromPng(drawn(withMargin, size), [type])
+for (const [type, size] of macTypes) await icns.addFromPng(renderPng(withMargin, size), [type])
 writeFileSync(join(resources, 'icon.icns'), icns.encode())
 for (const [name, svg, size] of [
   ['tray.png', drawing, 24],
@@ -57,7 +57,7 @@ for (const [name, svg, size] of [
   ['trayTemplate.png', template, 18],
   ['trayTemplate@2x.png', template, 36],
 ] as const) {
-  writeFileSync(join(resources, 'tray', name), drawn(svg, size))
+  writeFileSync(join(resources, 'tray', name), renderPng(svg, size))
 }
 
 /** A phone cuts an icon to a shape of its own. */
@@ -70,5 +70,5 @@ for (const [name, svg, size] of [
   ['filled', filled, 180],
   ['filled', filled, 512],
 ] as const) {
-  writeFileSync(join(phoneIcons, `${name}-${size}.png`), drawn(svg, size))
+  writeFileSync(join(phoneIcons, `${name}-${size}.png`), renderPng(svg, size))
 }

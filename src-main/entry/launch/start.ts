@@ -22,7 +22,7 @@ const print = createPrinter()
 
 // Build in parallel with the download.
 const built = build()
-const runtime = findElectron(lookup) ?? (await fetched())
+const runtime = findElectron(lookup) ?? (await downloadElectron())
 await built
 if (runtime === null) await openInBrowser()
 else openDesktop(runtime)
@@ -34,7 +34,7 @@ async function build(): Promise<void> {
   if (code !== 0) process.exit(1) // the build has printed its error
 }
 
-async function fetched(): Promise<string | null> {
+async function downloadElectron(): Promise<string | null> {
   if (packageDir === null || env.ELECTRON_OVERRIDE_DIST_PATH) return null
   print('Downloading Electron (first start only). Press Ctrl+C to cancel.')
   const outcome = await fetchRuntime({ packageDir, env, print })

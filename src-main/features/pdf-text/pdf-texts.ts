@@ -71,7 +71,7 @@ export class PdfTexts {
   }
 
   /** Adds `search` to the PDFs outside the trash. */
-  async described<File extends FileInfo>(
+  async addSearchability<File extends FileInfo>(
     files: readonly File[],
   ): Promise<(File & { readonly search?: Searchability })[]> {
     const cache = await this.#current()

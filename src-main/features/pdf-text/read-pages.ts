@@ -1,8 +1,13 @@
 /** What runs in the process that reads PDFs: it gets a file from the device, and reports the text of each page. */
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
+import {
+  chunkBytesMax,
+  onDeviceMessage,
+  sendToDevice,
+  startWatchdog,
+} from '../../core/subprocess/child.ts'
 import { signatureOf } from '../../logic/text/signature.ts'
-import { chunkBytesMax, onDeviceMessage, sendToDevice, startWatchdog } from '../../core/subprocess/child.ts'
 import { loadLibrary, type OpenPdf } from './library.ts'
 import type { PdfLimits } from './limits.ts'
 import { linesOf, type TextPiece } from './page-lines.ts'

@@ -191,9 +191,9 @@ export class TextCache {
   async #read(pdf: Pdf, lane: Lane, signal: AbortSignal): Promise<void> {
     const { hash } = pdf
     const { attempts: before = 0, since = 0 } = this.#unread.get(hash) ?? {}
-    const unfinished = (attempts: number) =>
+    const encodeAttempt = (attempts: number) =>
       encodeText(hash, { pages: 0, reason: 'failed', attempts }, null)
-    await this.#write(hash, unfinished(before + 1))
+    await this.#write(hash, encodeAttempt(before + 1))
     const extracted = await extract(
       { ...this.#ports, limits: lane.limits },
       lane.reader,
@@ -206,7 +206,7 @@ export class TextCache {
     const isHeavy = lane === this.#second && extracted?.reason === 'too-large'
     // None of these is the PDF's fault, so the attempt does not count.
     if (signal.aborted || isHeavy || extracted === null || extracted.reason === 'failed')
-      await this.#write(hash, unfinished(before))
+      await this.#write(hash, encodeAttempt(before))
     if (signal.aborted || (extracted === null && !this.#ports.isHere(hash))) return
     if (isHeavy) return void this.#unread.set(hash, { attempts: before, since, isHeavy })
     const { text, ...reading } = extracted ?? failure
@@ -216,7 +216,7 @@ export class TextCache {
     const held = [...this.#texts.values()].reduce((sum, each) => sum + each.heldBytes, bytes.length)
     this.#texts.set(
       hash,
-      stored ?? StoredText.inMemory(hash, held <= heldBytesMax ? bytes : unfinished(before)),
+      stored ?? StoredText.inMemory(hash, held <= heldBytesMax ? bytes : encodeAttempt(before)),
     )
     this.#unread.delete(hash)
     this.#ports.changed()

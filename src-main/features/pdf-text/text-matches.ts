@@ -85,8 +85,8 @@ class TextMatch implements SearchedFile {
   }
 
   async #bestPage(): Promise<FoundPage | null> {
-    const [page = 0] = this.#ranked()
-    for (const [term, set] of this.#wanted()) {
+    const [page = 0] = this.#rankPages()
+    for (const [term, set] of this.#wantedTerms()) {
       const text = hasBit(set, page) ? await this.#readingWith(term, page) : null
       if (text === null) continue
       const terms = [...this.#sets.keys()]
@@ -109,7 +109,7 @@ class TextMatch implements SearchedFile {
   }
 
   async #firstWith(term: Term, set: NoteBitset): Promise<number | null> {
-    for (const page of this.#ranked()) {
+    for (const page of this.#rankPages()) {
       if (!hasBit(set, page)) continue
       if (this.#text.isBroken || !this.#query.isInTime()) break
       if ((await this.#readingWith(term, page)) !== null) return page
@@ -118,7 +118,7 @@ class TextMatch implements SearchedFile {
   }
 
   /** The rarest first. */
-  #wanted(): readonly (readonly [Term, NoteBitset])[] {
+  #wantedTerms(): readonly (readonly [Term, NoteBitset])[] {
     return [...this.#sets]
       .filter(([term]) => term.isWanted)
       .sort(
@@ -127,8 +127,8 @@ class TextMatch implements SearchedFile {
   }
 
   /** All pages: first those with the most wanted terms, among them those with the rarest, and then by number. */
-  #ranked(): readonly number[] {
-    const sets = this.#wanted().map(([, set]) => set)
+  #rankPages(): readonly number[] {
+    const sets = this.#wantedTerms().map(([, set]) => set)
     const scores = this.#index.pages.map((_, page) =>
       sets.reduce((sum, set, at) => sum + (hasBit(set, page) ? (at === 0 ? 1.5 : 1) : 0), 0),
     )

@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { packed, unpacked } from '../../../src-main/app/threads/packing.ts'
+import { pack, unpack } from '../../../src-main/app/threads/packing.ts'
 
 const lines = Array.from({ length: 2_000 }, (_, at) => (at % 7 === 0 ? '' : `Line ${at}\r`))
-const sent = <T>(value: T): T => unpacked(structuredClone(packed(value)))
+const sent = <T>(value: T): T => unpack(structuredClone(pack(value)))
 
 test('a long insertion is sent as one string, and keeps its object identity on arrival', () => {
   const changes = [3, [2, ...lines]]
   const value = { commands: [{ changes }], result: changes, bytes: Uint8Array.of(1, 2) }
   const before = structuredClone(value)
-  expect(packed(value).value.result).toEqual([3, [2, lines.join('\n')]])
+  expect(pack(value).value.result).toEqual([3, [2, lines.join('\n')]])
   const arrived = sent(value)
   expect([value, arrived]).toEqual([before, before])
   expect(arrived.commands[0]?.changes).toBe(arrived.result)

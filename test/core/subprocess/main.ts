@@ -1,5 +1,9 @@
 /** A program that stands in for a device: it starts itself as a child, and passes messages between that child and the test. */
-import { onDeviceMessage, sendToDevice, startWatchdog } from '../../../src-main/core/subprocess/child.ts'
+import {
+  onDeviceMessage,
+  sendToDevice,
+  startWatchdog,
+} from '../../../src-main/core/subprocess/child.ts'
 import { startNodeProcess } from '../../../src-main/core/subprocess/start-process.ts'
 
 if (process.argv.includes('child')) {

@@ -43,9 +43,22 @@ test('the packaged app starts, saves typed text, and runs its worker thread and 
 
     // The packaged app cannot run as Node, so each reader must be a process of Electron's.
     const zip = join(place.home, 'Pages.zip')
-    writeFileSync(zip, zipOf({ 'Harbor.html': '<p>A page</p>', 'Lease.md': '![[lease.pdf]]', 'lease.pdf': samplePdf('reportlab-chinese') }))
+    writeFileSync(
+      zip,
+      zipOf({
+        'Harbor.html': '<p>A page</p>',
+        'Lease.md': '![[lease.pdf]]',
+        'lease.pdf': samplePdf('reportlab-chinese'),
+      }),
+    )
     await app.api()
-    const quire = (...command: string[]) => promisify(execFile)(process.execPath, [join(root, 'dist/quire.cjs'), ...command, '--data-dir', notes])
+    const quire = (...command: string[]) =>
+      promisify(execFile)(process.execPath, [
+        join(root, 'dist/quire.cjs'),
+        ...command,
+        '--data-dir',
+        notes,
+      ])
     await quire('import', zip, '--yes')
     expect(await app.texts()).toContainEqual(expect.stringContaining('A page'))
 

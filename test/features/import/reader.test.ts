@@ -1,5 +1,9 @@
 /** The reader as a real process: its limits, and what an import gives when it is ended [I45]. */
 import { afterEach, expect, test, vi } from 'vitest'
+import {
+  type StartProcess,
+  startNodeProcess,
+} from '../../../src-main/core/subprocess/start-process.ts'
 import { DiskScratch } from '../../../src-main/features/import/containers/scratch.ts'
 import { readerLimits, wordParagraphsMax } from '../../../src-main/features/import/limits.ts'
 import { ExportReader } from '../../../src-main/features/import/reader/export-reader.ts'
@@ -8,10 +12,6 @@ import {
   type ReaderOptions,
   ReaderProcess,
 } from '../../../src-main/features/import/reader/reader-process.ts'
-import {
-  type StartProcess,
-  startNodeProcess,
-} from '../../../src-main/core/subprocess/start-process.ts'
 import { Household, value } from '../../app/support/devices.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { enexNote, enexOf, enexResource, md5, notesOn, wordDocument, zipOf } from './exports.ts'

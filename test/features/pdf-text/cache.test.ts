@@ -65,7 +65,7 @@ function setUp(files: Buffer[], disk = new WatchedDisk(), limits = pdfLimits) {
   opened.push(pdfs)
   pdfs.start()
   const states = async () =>
-    (await pdfs.described(records() as never[])).map(({ search }) => search)
+    (await pdfs.addSearchability(records() as never[])).map(({ search }) => search)
   const isRead = async () => (await states()).every(({ state }) => state !== 'pending')
   const settled = async () => {
     await until('all are read', () => {

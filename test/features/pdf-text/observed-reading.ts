@@ -44,5 +44,13 @@ for (let number = 1; number <= document.numPages; number++) {
 }
 // Only drawing would compile a function. The reader does not draw, but its options must forbid that too.
 await (await document.getPage(1)).getOperatorList()
-const observed: Observed = { texts, mapLookups, scripts: await document.getJSActions(), compiled, addedToAllObjects: Object.getOwnPropertyNames(Object.prototype).filter((name) => !inherited.includes(name)) }
+const observed: Observed = {
+  texts,
+  mapLookups,
+  scripts: await document.getJSActions(),
+  compiled,
+  addedToAllObjects: Object.getOwnPropertyNames(Object.prototype).filter(
+    (name) => !inherited.includes(name),
+  ),
+}
 process.stdout.write(JSON.stringify(observed))

@@ -1,21 +1,29 @@
 /** Reading PDFs in real processes, and each limit. */
 import { afterAll, expect, test, vi } from 'vitest'
+import { chunkBytesMax } from '../../../src-main/core/subprocess/child.ts'
+import { startNodeProcess } from '../../../src-main/core/subprocess/start-process.ts'
 import { type PdfLimits, pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
 import { readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
 import { PdfReader, type ReaderPorts } from '../../../src-main/features/pdf-text/reader.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
-import { chunkBytesMax } from '../../../src-main/core/subprocess/child.ts'
-import { startNodeProcess } from '../../../src-main/core/subprocess/start-process.ts'
 import { startReader } from '../../support/built-reader.ts'
 import { pdfOf, samplePdf } from '../../support/sample-pdfs.ts'
 import { bomb, positioned } from './support.ts'
 
 const readers: PdfReader[] = []
-afterAll(() => { for (const reader of readers) reader.endIdleProcess() })
+afterAll(() => {
+  for (const reader of readers) reader.endIdleProcess()
+})
 
 function readerWith(limits: Partial<PdfLimits> = {}, ports: Partial<ReaderPorts> = {}) {
   const warn = (line: string) => expect.unreachable(line)
-  const reader = new PdfReader({ clock: new ManualClock(), limits: { ...pdfLimits, ...limits }, startProcess: startReader, warn, ...ports })
+  const reader = new PdfReader({
+    clock: new ManualClock(),
+    limits: { ...pdfLimits, ...limits },
+    startProcess: startReader,
+    warn,
+    ...ports,
+  })
   readers.push(reader)
   return async (bytes: Uint8Array, onPage: () => void = () => undefined) => {
     const texts: string[] = []
@@ -151,8 +159,9 @@ test('a process serves further files until one leaves it large', async () => {
   const startProcess = vi.fn(startReader)
   const limited = readerWith({ memoryBytesMax: 256 * mebibyte }, { startProcess })
   const small = pdfOf(['Plums'])
+  const large = pdfOf([{ stream: Buffer.alloc(80 * mebibyte, '%') }])
   const starts: number[] = []
-  for (const pdf of [small, small, pdfOf([bomb(65 * mebibyte)]), small]) {
+  for (const pdf of [small, small, large, small]) {
     expect(await limited(pdf)).toMatchObject({ reason: null })
     starts.push(startProcess.mock.calls.length)
   }

@@ -85,7 +85,7 @@ const searchability = z.object({
 })
 
 async function listWithPdfInfo(device: NotesDevice, filter: ListFiles) {
-  return (await device.member()).pdfs.described(await device.files.list(filter))
+  return (await device.member()).pdfs.addSearchability(await device.files.list(filter))
 }
 
 export const fileOperations = [

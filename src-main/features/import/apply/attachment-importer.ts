@@ -146,7 +146,7 @@ export class AttachmentImporter {
   }
 
   /** The vault's files that this import lacks, and whose content it has brought under a new name. */
-  movedFrom(isOfVault: (record: FileRecord) => boolean): FileRecord[] {
+  findMoved(isOfVault: (record: FileRecord) => boolean): FileRecord[] {
     return [...this.#attachments.records()].filter(
       (record) =>
         record.state === 'active' &&

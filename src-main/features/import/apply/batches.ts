@@ -32,7 +32,7 @@ export class Batches {
     }
   }
 
-  created(text: string): void {
+  countText(text: string): void {
     this.#bytes += Buffer.byteLength(text)
   }
 

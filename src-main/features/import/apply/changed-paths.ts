@@ -55,7 +55,9 @@ export class ChangedPaths {
     const before = await note.text()
     const edits = (await this.linksIn(note, before)).flatMap(({ link, target }) => {
       const path = this.#paths.get(target)
-      return path === undefined ? [] : { ...link.pathSpan, insert: spelled(link, note.path, path) }
+      return path === undefined
+        ? []
+        : { ...link.pathSpan, insert: formatLinkPath(link, note.path, path) }
     })
     if (edits.length === 0) return note
     const text = applyEdits(before, edits)
@@ -68,7 +70,7 @@ function hasEnding(path: string): boolean {
   return /\.\w+$/.test(path)
 }
 
-function spelled(like: MarkdownLink, from: string, to: string): string {
+function formatLinkPath(like: MarkdownLink, from: string, to: string): string {
   const path = hasEnding(like.path) ? to : to.replace(/\.md$/, '')
   if (like.kind !== 'wiki') return relativeLink(from, path)
   return escapeForQuote(pathFrom(folderOf(from), path), like.quote)

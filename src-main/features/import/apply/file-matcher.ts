@@ -96,7 +96,7 @@ export class FileMatcher {
     const named = this.#known.get(file.keyedId ?? file.entry?.id)
     const members = this.#membersByPath.get(file.path.normalize()) ?? []
     const atPath = () =>
-      new Set([...this.#known.at(file), ...this.#known.mirrored(file), ...members])
+      new Set([...this.#known.at(file), ...this.#known.findMirrored(file), ...members])
     for (const note of named ? [named] : file.keyedId === undefined ? atPath() : []) {
       const same = await compare(file, note, this.#texts)
       if (same === null || (same.isChanged && note !== named)) continue
@@ -117,7 +117,7 @@ export class FileMatcher {
   async matchAtPath(file: HeldFile & Pick<KnownFile, 'entry'>): Promise<Matched> {
     const { entry } = file
     const at = this.#known.at(file)
-    const imported = [...new Set([...at, ...this.#known.mirrored(file)])].filter((note) =>
+    const imported = [...new Set([...at, ...this.#known.findMirrored(file)])].filter((note) =>
       entry === null ? note.origin !== null : sharesOrigin(note, entry),
     )
     if (entry !== null && imported.length === 0) return null
@@ -162,7 +162,7 @@ export class FileMatcher {
     const isSure = [...this.#sizes.keys()].every(isNamed)
     const trial = await match(isNamed, !isSure)
     const fileCount = this.#found.size + held.length
-    const vaults = this.#recognized([...trial.values()], fileCount)
+    const vaults = this.#recognizeVaults([...trial.values()], fileCount)
     const final = isSure ? trial : await match((vault) => vaults.includes(vault), false)
     this.#vaults = vaults
     const notes = new Map([...final].map(([{ file }, { note }]) => [file, note]))
@@ -173,13 +173,13 @@ export class FileMatcher {
     const matches = new Map<F, Matched>([...unsure].map((file) => [file, 'unsure']))
     for (const [file, note] of notes) {
       this.#found.add(note)
-      matches.set(file, { note, movedTo: this.#movedTo(file, note) })
+      matches.set(file, { note, movedTo: this.#newPathOf(file, note) })
     }
     return matches
   }
 
   /** Those with this import's name, and those that half of its files belong to, or that it has half of. */
-  #recognized(matched: readonly Candidate[], fileCount: number): Vault[] {
+  #recognizeVaults(matched: readonly Candidate[], fileCount: number): Vault[] {
     const notes = [...this.#found, ...matched.map(({ note }) => note)]
     const counts = countsOf(notes.map((note) => this.#members.get(note)?.vault))
     const countOf = (vault: Vault) => counts.get(vault) ?? 0
@@ -192,7 +192,7 @@ export class FileMatcher {
       .sort((a, b) => countOf(b) - countOf(a))
   }
 
-  #movedTo(file: HeldFile, note: KnownNote): string | null {
+  #newPathOf(file: HeldFile, note: KnownNote): string | null {
     const member = this.#members.get(note)
     if (member === undefined || note.origin === null) return null
     if (this.numbered.isRenumbered(file, note)) return null

@@ -179,8 +179,8 @@ export class Importing {
   ): Result<ImportPreview> {
     const member = await this.#member()
     if (!member.ok) return member
-    const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
-    const writes = { create: written, importFile: written, editMetadata: written }
+    const skipWrite = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
+    const writes = { create: skipWrite, importFile: skipWrite, editMetadata: skipWrite }
     const ports = () => ({ ...this.#ports(member.value, language, writes), files: unwrittenFiles })
     const {
       files,
@@ -258,7 +258,7 @@ const unwrittenFiles: ImporterPorts['files'] = {
   name: async () => ok(null),
   asDataNote: async () => null,
   isTaken: () => false,
-  movedFrom: () => [],
+  findMoved: () => [],
   records: () => [],
   drop: () => undefined,
   settle: async () => undefined,

@@ -104,7 +104,7 @@ export class KeyedNotes {
       const notes = [...family.notes, ...family.vacated.map(withoutOrigin)]
       const found = await findTwins(left(), notes, (note) => this.#isFree(note), this.#ports)
       for (const [file, note] of found.matches) identities.set(file, this.#take(file.claim, note))
-      for (const file of await this.#deletedHere(left(), family))
+      for (const file of await this.#findDeletedHere(left(), family))
         identities.set(file, { kind: 'deleted' })
       for (const file of left()) identities.set(file, this.#create(file.claim.ids, found.isUnsure))
     }
@@ -121,7 +121,7 @@ export class KeyedNotes {
   }
 
   /** Those in the other app's trash that are deleted here too. A purged note has no text, and may be any of them. */
-  async #deletedHere<F extends ClaimedFile>(files: readonly F[], family: Family): Promise<F[]> {
+  async #findDeletedHere<F extends ClaimedFile>(files: readonly F[], family: Family): Promise<F[]> {
     const trashed = files.filter(({ claim }) => claim.isTrashed)
     if (trashed.length === 0) return []
     const deleted = family.deleted.map(withoutOrigin)

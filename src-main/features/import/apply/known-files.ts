@@ -38,11 +38,11 @@ export class KnownFiles {
     for (const note of notes) {
       this.#notes.set(note.id, note)
       this.#linkKeys.add(linkKey(note.path))
-      if (note.path !== note.origin?.path) this.#byCurrentPath.set(composed(note.path), note)
+      if (note.path !== note.origin?.path) this.#byCurrentPath.set(composeUnicode(note.path), note)
       if (note.origin === null) continue
       const { path, imported } = note.origin
-      pushTo(this.#byName, named(imported.source, path), note)
-      pushTo(this.#byPath, composed(path), note)
+      pushTo(this.#byName, fullNameOf(imported.source, path), note)
+      pushTo(this.#byPath, composeUnicode(path), note)
     }
   }
 
@@ -64,8 +64,8 @@ export class KnownFiles {
    * file without a source matches by path; if several sources have that path, the text must match too.
    */
   at({ source, path, hash }: FileName): ReadonlySet<KnownNote> {
-    const name = named(source, path)
-    const alone = composed(path)
+    const name = fullNameOf(source, path)
+    const alone = composeUnicode(path)
     const below = this.#byPath.get(name) ?? []
     const isImported = ({ origin }: KnownNote) => origin?.imported.text === hash
     const others = [
@@ -81,8 +81,8 @@ export class KnownFiles {
   }
 
   /** The notes that the mirror made from a file with this path. Its folder may have any name. */
-  mirrored({ path }: FileName): readonly KnownNote[] {
-    return this.#byName.get(named(mirrorSource, path)) ?? []
+  findMirrored({ path }: FileName): readonly KnownNote[] {
+    return this.#byName.get(fullNameOf(mirrorSource, path)) ?? []
   }
 }
 
@@ -95,15 +95,15 @@ export function sharesOrigin(
   if (own.imported.text === imported) return true
   const sources = [own.imported.source, origin.source]
   const isUnnamed = sources.includes('') || sources.includes(mirrorSource)
-  if (isUnnamed && composed(own.path) === composed(origin.path)) return true
-  return named(own.imported.source, own.path) === named(origin.source, origin.path)
+  if (isUnnamed && composeUnicode(own.path) === composeUnicode(origin.path)) return true
+  return fullNameOf(own.imported.source, own.path) === fullNameOf(origin.source, origin.path)
 }
 
-function named(source: string, path: string): string {
-  return composed(source === '' ? path : `${source}/${path}`)
+function fullNameOf(source: string, path: string): string {
+  return composeUnicode(source === '' ? path : `${source}/${path}`)
 }
 
 /** Some systems store names decomposed (NFD), so their zips spell the same name differently. */
-function composed(path: string): string {
+function composeUnicode(path: string): string {
   return path.normalize('NFC')
 }

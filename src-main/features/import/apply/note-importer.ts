@@ -98,7 +98,7 @@ export class NoteImporter {
   get movedFiles(): readonly FileRecord[] {
     const { vaults } = this.#matcher
     if (vaults.length === 0 || this.#control.isCancelled) return []
-    return this.#ports.files.movedFrom((record) => isInVaults(vaults, record))
+    return this.#ports.files.findMoved((record) => isInVaults(vaults, record))
   }
 
   /** Imports the files through ordinary create and edit commands. */
@@ -184,17 +184,17 @@ export class NoteImporter {
     const kind = kindOfFile(given)
     if (kind === 'attachment')
       return this.#attachment({ kind, file: { path: given, bytes: [bytes] } }, report)
-    const path = this.#checked(given, report)
+    const path = this.#checkPath(given, report)
     if (path === null) return
     if (kind !== 'note') return void report.reject(path, kind.reason)
     const entry = this.#manifest.notes.get(path) ?? null
     const decoded = await decodeFile(bytes, entry, this.#ports)
-    const file = { path, modifiedAt, entry, decoded, reread: reread && this.#rereading(reread) }
+    const file = { path, modifiedAt, entry, decoded, reread: reread && this.#textRereader(reread) }
     await this.#decodedFile(file, report)
   }
 
   async #readFile(file: TextItem, report: Report): Promise<void> {
-    const path = this.#checked(file.path, report)
+    const path = this.#checkPath(file.path, report)
     if (path !== null) await this.#decodedFile({ ...file, path }, report)
   }
 
@@ -210,7 +210,7 @@ export class NoteImporter {
     await this.#text(file, report, undefined, reread)
   }
 
-  #rereading(reread: () => Promise<Uint8Array>): () => Promise<string> {
+  #textRereader(reread: () => Promise<Uint8Array>): () => Promise<string> {
     return async () => {
       const decoded = await decodeFile(await reread(), null, this.#ports)
       if (!decoded.ok) throw new Unreadable(decoded.error)
@@ -263,7 +263,7 @@ export class NoteImporter {
   }
 
   /** The normalized path; null if it was rejected. */
-  #checked(given: string, report: Report): string | null {
+  #checkPath(given: string, report: Report): string | null {
     const checked = normalizePath(given)
     const error = !checked.ok
       ? checked.error
@@ -279,7 +279,7 @@ export class NoteImporter {
   async #attachment(item: AttachmentItem, report: Report): Promise<void> {
     const { file: given, source } = item
     const { files } = this.#ports
-    const path = this.#checked(given.path, report)
+    const path = this.#checkPath(given.path, report)
     if (path === null) return
     const exported = item.exported ?? this.#manifest.files.get(path)
     const named = exported ?? { source: source ?? this.#source, path }

@@ -108,7 +108,7 @@ export class NoteWriter {
     const created = await this.#create(file, report, converted, place)
     if (!created.ok) return report.reject(path, causeOf(created.error))
     const { id } = created.value
-    this.#ports.batches?.created(file.text)
+    this.#ports.batches?.countText(file.text)
     const isTrashed =
       converted?.trashed &&
       (await this.#ports.writes.editMetadata(id, { kind: 'trash' }, this.wait())).ok

@@ -57,7 +57,7 @@ const noArticle = message(
 const unreadable = message('clip.unreadable', 'Quire couldn’t read the HTML of this page.')
 
 export function articleOf({ url, html, encoding }: Page): Outcome<Article, Message> {
-  const text = typeof html === 'string' ? html : decoded(html, encoding)
+  const text = typeof html === 'string' ? html : decodePage(html, encoding)
   if (text === undefined) return fail(unreadable)
   try {
     return articleIn(parseHtml(printable(text)), url)
@@ -66,7 +66,7 @@ export function articleOf({ url, html, encoding }: Page): Outcome<Article, Messa
   }
 }
 
-function decoded(bytes: Uint8Array, encoding = ''): string | undefined {
+function decodePage(bytes: Uint8Array, encoding = ''): string | undefined {
   const head = Buffer.from(bytes.subarray(0, headBytes)).toString('latin1')
   const decode = (all: Uint8Array) =>
     decodeText(all, systemLanguage(), encoding || declaredEncoding(head))?.text

@@ -52,7 +52,7 @@ export async function downloadPictures(
     const msLeft = deadline - performance.now()
     if (size > bytesMax) return tooLarge
     if (msLeft <= 0) return fail('Downloading the page’s images took too long.')
-    const opened = address.startsWith('data:') ? embedded(address) : await open(address, msLeft)
+    const opened = address.startsWith('data:') ? openEmbedded(address) : await open(address, msLeft)
     if (!opened.ok) return fail(causeOf(opened.error))
     const chunks: Uint8Array[] = []
     for await (const chunk of opened.value.bytes) {
@@ -71,7 +71,7 @@ export async function downloadPictures(
   return results
 }
 
-function embedded(address: string): Outcome<OpenedPicture, string> {
+function openEmbedded(address: string): Outcome<OpenedPicture, string> {
   const { bytes } = dataIn(address)
   const type = typeOf(bytes)
   if (mediaKindOf(type) !== 'picture') return fail('It isn’t an image.')

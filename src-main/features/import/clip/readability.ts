@@ -32,7 +32,7 @@ export function isPiece(node: HtmlNode): boolean {
   return /^(IMG|VIDEO|AUDIO|IFRAME|EMBED|HR|PRE)$/.test(node.nodeName)
 }
 
-function escaped(text: string | null): string {
+function escapeXml(text: string | null): string {
   return (text ?? '').replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)
 }
 
@@ -40,13 +40,13 @@ function escaped(text: string | null): string {
 function xmlOf(node: HtmlNode, pieces: HtmlNode[]): string {
   const place = isPiece(node) ? ` ${placeAttribute}="${pieces.push(node) - 1}"` : ''
   if (node.nodeType === 3) {
-    const text = escaped(node.parentNode?.getAttribute(markdownAttribute) ?? node.textContent)
+    const text = escapeXml(node.parentNode?.getAttribute(markdownAttribute) ?? node.textContent)
     return place ? `<data${place}>${text}</data>` : text
   }
   // Long footnotes could be taken for the article.
   if (!isElement(node) || node.hasAttribute(noteAttribute)) return ''
   // Highlighted code has classes such as `comment` and `header`.
-  if (node.nodeName === 'PRE') return `<pre${place}>${escaped(textWithLines(node))}</pre>`
+  if (node.nodeName === 'PRE') return `<pre${place}>${escapeXml(textWithLines(node))}</pre>`
   // A block of many links is left out, and an anchor without an address is none.
   const isAnchor = node.nodeName === 'A' && !node.hasAttribute('href')
   const tag = xmlName.test(node.nodeName) && !isAnchor ? node.nodeName.toLowerCase() : 'span'
@@ -54,9 +54,9 @@ function xmlOf(node: HtmlNode, pieces: HtmlNode[]): string {
   // What styles hide is marked already.
   for (const name of (node as Attributed).getAttributeNames())
     if (xmlName.test(name) && name !== placeAttribute && name !== 'style')
-      xml += ` ${name}="${escaped(node.getAttribute(name))}"`
+      xml += ` ${name}="${escapeXml(node.getAttribute(name))}"`
   xml += '>'
-  if (/^(script|style|title)$/.test(tag)) xml += escaped(node.textContent)
+  if (/^(script|style|title)$/.test(tag)) xml += escapeXml(node.textContent)
   else
     for (let child = node.firstChild; child; child = child.nextSibling) xml += xmlOf(child, pieces)
   return `${xml}</${tag}>`

@@ -40,8 +40,8 @@ export async function* listTar(range: ByteRange): AsyncGenerator<ListedEntry> {
   for await (const chunk of chunksOf(range)) {
     if (!tar.write(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length))) {
       await new Promise<void>((resolve) => {
-        const done = (): void => void resolve(void tar.off('drain', done).off('close', done))
-        if (failure === null) tar.on('drain', done).on('close', done)
+        const resume = (): void => void resolve(void tar.off('drain', resume).off('close', resume))
+        if (failure === null) tar.on('drain', resume).on('close', resume)
         else resolve()
       })
     }
@@ -56,7 +56,7 @@ export async function* listTar(range: ByteRange): AsyncGenerator<ListedEntry> {
 }
 
 /** Yields what can be unpacked of a gzip file that is cut off, so that the format inside can name the loss. */
-export async function* gunzipped(range: ByteRange): AsyncGenerator<Uint8Array> {
+export async function* gunzip(range: ByteRange): AsyncGenerator<Uint8Array> {
   const gunzip = createGunzip({ chunkSize: 128 * 1024, finishFlush: constants.Z_SYNC_FLUSH })
   try {
     yield* pipeline(Readable.from(chunksOf(range), { objectMode: false }), gunzip, () => {})

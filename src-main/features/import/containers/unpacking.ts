@@ -30,7 +30,7 @@ import { headOf } from '../text/reading.ts'
 import { decodeName, guessCodePage, isDoubleByte } from './code-pages.ts'
 import { containerKind, ImportRejectedError, type ListedEntry, storedEntry } from './listing.ts'
 import type { ByteRange, Scratch } from './scratch.ts'
-import { gunzipped, listTar } from './tar.ts'
+import { gunzip, listTar } from './tar.ts'
 import { listZip, withSlashes, type ZipEntry } from './zip.ts'
 
 export interface UnpackOptions {
@@ -150,7 +150,7 @@ export class Unpacking {
 
   async #list(name: string, packed: ByteRange): Promise<ListedEntry[]> {
     const isGzip = containerKind(await packed.read(0, 512)) === 'gzip'
-    const range = isGzip ? await this.#spool(gunzipped(packed)) : packed
+    const range = isGzip ? await this.#spool(gunzip(packed)) : packed
     const kind = containerKind(await range.read(0, 512))
     if (isGzip && kind === null)
       return [storedEntry(nameOf(name).replace(/\.gz$/i, '') || 'Notes.enex', range)]

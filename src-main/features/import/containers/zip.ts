@@ -113,8 +113,8 @@ function entryOf(zip: ByteRange, entry: Entry): ZipEntry {
     error: validateEntry(entry, name, isUnix),
     rawName: isPlain ? undefined : Uint8Array.from(fileNameRaw),
     isUnix,
-    bytes: () => unpacked(packed).catch(asDamage),
-    stream: () => streamed(packed),
+    bytes: () => unpackWhole(packed).catch(asDamage),
+    stream: () => unpackInChunks(packed),
   }
 }
 
@@ -151,7 +151,7 @@ async function dataOf({ zip, offset, packedSize }: Packed): Promise<ByteRange> {
  * Inflates synchronously: a zlib stream would queue in the thread pool behind the fsyncs of earlier notes. The declared size
  * bounds the work.
  */
-async function unpacked(packed: Packed): Promise<Uint8Array> {
+async function unpackWhole(packed: Packed): Promise<Uint8Array> {
   const { size, packedSize } = packed
   if (packedSize > size + packingBytesMax) throw new TextError(wrongSize)
   const data = await (await dataOf(packed)).read(0, packedSize)
@@ -162,7 +162,7 @@ async function unpacked(packed: Packed): Promise<Uint8Array> {
   return bytes
 }
 
-async function* streamed(packed: Packed): AsyncGenerator<Uint8Array> {
+async function* unpackInChunks(packed: Packed): AsyncGenerator<Uint8Array> {
   try {
     const data = chunksOf(await dataOf(packed))
     const inflate = () => createInflateRaw({ chunkSize: 128 * 1024 })

@@ -49,7 +49,7 @@ export async function* readEnex(
   let mode: 'markup' | 'cdata' | 'comment' | 'data' = 'markup'
   let rest = ''
   await beginStep(entry.path)
-  for await (const chunk of decoded(entry)) {
+  for await (const chunk of decodeChunks(entry)) {
     rest += chunk
     for (let isMore = true; isMore; ) {
       if (mode === 'markup') {
@@ -96,7 +96,7 @@ export async function* readEnex(
   )
 }
 
-async function* decoded(entry: SourceEntry): AsyncGenerator<string> {
+async function* decodeChunks(entry: SourceEntry): AsyncGenerator<string> {
   let decoder: ReturnType<typeof iconv.getDecoder> | undefined
   for await (const chunk of entry.stream()) {
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length)

@@ -30,7 +30,7 @@ import {
   relativeLink,
   withExtension,
 } from '../text/note-paths.ts'
-import { isolated, sniff, tooLongToParse } from '../text/reading.ts'
+import { convertIsolated, sniff, tooLongToParse } from '../text/reading.ts'
 import { Missing, withProperties } from '../text/rewriting.ts'
 import { type EnexFields, type EnexNote, readEnex } from './enex-reader.ts'
 
@@ -58,7 +58,7 @@ export const evernote: Importer = {
           // Reading all files twice is worth it only if there are links.
           if (noteLink.test(note.fields.get('content') ?? '')) titles ??= await titlesIn(entries)
           const known = titles ?? new Map()
-          yield* isolated(path, [entry], () => convert(note, path, known))
+          yield* convertIsolated(path, [entry], () => convert(note, path, known))
         }
       } catch (cause) {
         if (!(cause instanceof Unreadable)) throw cause
@@ -128,7 +128,7 @@ function* convert(note: EnexNote, path: string, titles: Titles): Generator<Impor
       for (const media of selectAll(root, 'en-media')) {
         const hash = media.getAttribute('hash')?.toLowerCase() ?? ''
         if (!links.has(hash)) missing.files.add(`${media.getAttribute('type') ?? 'file'} ${hash}`)
-        replaceByMarkdown(media, sized(links.get(hash) ?? '(missing attachment)', media))
+        replaceByMarkdown(media, addWidth(links.get(hash) ?? '(missing attachment)', media))
         unplaced.delete(hash)
       }
       for (const secret of selectAll(root, 'en-crypt')) {
@@ -198,7 +198,7 @@ function asHtml(enml: string): string {
 }
 
 /** Adds the width that the user gave a picture. */
-function sized(link: string, media: HtmlElement): string {
+function addWidth(link: string, media: HtmlElement): string {
   const width = styleOf(media, 'width') || (media.getAttribute('width') ?? '')
   const pixels = /^[\d.]+(px)?$/.test(width) ? Math.round(Number.parseFloat(width)) : 0
   if (!link.startsWith('!') || !(pixels > 1) || closest(media, /^TABLE$/)) return link

@@ -13,7 +13,7 @@ import { warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
 import { convertHtml, declaredEncoding } from '../text/html-note.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
-import { isolated, readText, sniff } from '../text/reading.ts'
+import { convertIsolated, readText, sniff } from '../text/reading.ts'
 import { Addresses, isWebAddress, Missing, percentDecoded } from '../text/rewriting.ts'
 
 const htmlName = /\.x?html?$/i
@@ -50,7 +50,7 @@ export const html: Importer = {
     for (const { entry, path } of notes) {
       const page = yield* readText(entry, source, declaredEncoding)
       if (page === null) continue
-      yield* isolated(entry.path, [entry], () => convert(entry, page, path, pages))
+      yield* convertIsolated(entry.path, [entry], () => convert(entry, page, path, pages))
       if (isAmongMarkdown)
         yield warning(entry.path, message('import.html', 'It was converted from HTML to Markdown.'))
     }

@@ -15,7 +15,7 @@ import {
 } from '../importer.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { entryPath, NotePaths, relativeLink, withExtension } from '../text/note-paths.ts'
-import { headOf, isolated, quietly, type Reporting, readText } from '../text/reading.ts'
+import { convertIsolated, headOf, quietly, type Reporting, readText } from '../text/reading.ts'
 import { Missing, outsideCode, withProperties } from '../text/rewriting.ts'
 
 const itemName = /(^|\/)[0-9a-f]{32}\.md$/i
@@ -99,7 +99,8 @@ export const joplin: Importer = {
       const item = await quietly(readItem(entry, source))
       const path = targets.get(id) ?? ''
       const context = { path, targets, items, tags: tags.get(id) }
-      if (item !== null) yield* isolated(path, [entry], () => convert({ ...item, title }, context))
+      if (item !== null)
+        yield* convertIsolated(path, [entry], () => convert({ ...item, title }, context))
     }
   },
 }

@@ -19,8 +19,8 @@ import {
   asObject,
   asObjects,
   asText,
+  convertIsolated,
   headOf,
-  isolated,
   type JsonObject,
   readJson,
   sniff,
@@ -55,7 +55,7 @@ export const keep: Importer = {
     const isOverview = (entry: SourceEntry) =>
       nameOf(entry.path) === 'archive_browser.html' ||
       (nameOf(folderOf(entry.path)) === 'Takeout' && pagesAbove.length === 1)
-    const attached = await attachedTo(notes)
+    const attached = await findAttachmentPaths(notes)
     const claimed = new Set([...notes, ...pagesAbove.filter(isOverview)])
     return source.entries.filter((entry) => {
       const { path } = entry
@@ -92,7 +92,9 @@ export const keep: Importer = {
         decorated.push(stemOf(entry.path))
       if (note.isTrashed === undefined) yield attachment(entry)
       else
-        yield* isolated(entry.path, [entry], () => convert(note, stemOf(entry.path), paths, find))
+        yield* convertIsolated(entry.path, [entry], () =>
+          convert(note, stemOf(entry.path), paths, find),
+        )
     }
     for (const entry of unused) yield attachment(entry)
     if (decorated.length > 0)
@@ -108,7 +110,7 @@ export const keep: Importer = {
 }
 
 /** The paths of the notes' attachments, with and without their extensions. */
-async function attachedTo(notes: readonly SourceEntry[]): Promise<ReadonlySet<string>> {
+async function findAttachmentPaths(notes: readonly SourceEntry[]): Promise<ReadonlySet<string>> {
   const paths = new Set<string>()
   for (const note of notes) {
     const head = await headOf(note, sniffedBytes)

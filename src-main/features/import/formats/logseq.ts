@@ -17,7 +17,7 @@ import {
   type SourceEntry,
 } from '../importer.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
-import { headOf, isolated, quietly, type Reporting, readText } from '../text/reading.ts'
+import { convertIsolated, headOf, quietly, type Reporting, readText } from '../text/reading.ts'
 import {
   Addresses,
   isWebAddress,
@@ -101,7 +101,7 @@ export const logseq: Importer = {
       const findFile = (address: string) =>
         files.find(note.entry.path, address) ??
         files.find(joinPath(`${root}pages`, 'page'), address)
-      yield* isolated(note.entry.path, [note.entry], () =>
+      yield* convertIsolated(note.entry.path, [note.entry], () =>
         convert({ ...note, ...page }, graph, findFile),
       )
     }

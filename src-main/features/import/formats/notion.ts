@@ -15,7 +15,7 @@ import { documentBytesMax } from '../limits.ts'
 import { readCsv } from '../text/csv.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { entryPath, NotePaths, relativeLink } from '../text/note-paths.ts'
-import { headOf, isolated, readText } from '../text/reading.ts'
+import { convertIsolated, headOf, readText } from '../text/reading.ts'
 import {
   Addresses,
   isWebAddress,
@@ -112,7 +112,7 @@ export const notion: Importer = {
           ? null
           : yield* readText(table, source)
       if (text !== null)
-        yield* isolated(page.entry.path, [page.entry, ...(copies.get(page.id) ?? [])], () =>
+        yield* convertIsolated(page.entry.path, [page.entry, ...(copies.get(page.id) ?? [])], () =>
           convert(page, text, csv, { pages, files, children, databases }),
         )
     }
@@ -200,14 +200,14 @@ function* convert(
       )
   const table =
     csv === null ? '' : tableOf(csv, page, children.get(withoutIds(bareName(entry.path))) ?? [])
-  const named = (pattern: RegExp) => [...properties].find(([key]) => pattern.test(key))?.[1]
-  const tags = [named(/^tags?$/i) ?? []].flatMap((value) =>
+  const findProperty = (pattern: RegExp) => [...properties].find(([key]) => pattern.test(key))?.[1]
+  const tags = [findProperty(/^tags?$/i) ?? []].flatMap((value) =>
     typeof value === 'string' ? value.split(',') : value,
   )
   const parts = [body.trimEnd(), table].filter((part) => part !== '').map((part) => `${part}\n`)
   const text = withProperties(parts.join('\n'), Object.fromEntries(properties))
-  const createdAt = timeFrom(named(/^(date )?created( time| at| on)?$/i))
-  const updatedAt = timeFrom(named(/^(last edited|updated)( time| at| on)?$/i))
+  const createdAt = timeFrom(findProperty(/^(date )?created( time| at| on)?$/i))
+  const updatedAt = timeFrom(findProperty(/^(last edited|updated)( time| at| on)?$/i))
   yield* missing.itemsOf({ path, key: page.id, title, text, tags, createdAt, updatedAt })
 }
 

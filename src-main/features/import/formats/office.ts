@@ -11,7 +11,7 @@ import { beginStep, StepRefused } from '../steps.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { lossReport, lostWords, textOfMarkup } from '../text/lost-words.ts'
 import { attachmentLink, attachmentPath, NotePaths } from '../text/note-paths.ts'
-import { headOf, isolated, tooLongToParse } from '../text/reading.ts'
+import { convertIsolated, headOf, tooLongToParse } from '../text/reading.ts'
 
 const notConvertible = message(
   'import.office',
@@ -88,7 +88,7 @@ export async function wordImporter(
       const path = new NotePaths().add('', title)
       const original = attachmentPath(hash, file.path)
       yield { kind: 'attachment', file: { path: original, bytes: file.stream() } }
-      yield* isolated(file.path, [file], function* () {
+      yield* convertIsolated(file.path, [file], function* () {
         const body = yield* convertHtml(html, path)
         const text = `${`${body}\n\n${attachmentLink(path, original)}`.trimStart()}\n`
         yield { kind: 'note', note: { path, title, text, updatedAt: file.modifiedAt } }

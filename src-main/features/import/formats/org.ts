@@ -23,7 +23,7 @@ export function orgToOutline(org: string): string {
         .replace(/^(?:#\+|:)([\w-]+): */, (_, key: string) => `${key.toLowerCase()}:: `)
     )
   })
-  const marked = (mark: string) =>
+  const patternFor = (mark: string) =>
     new RegExp(
       `(?<=^|[\\s(])[${mark}]([^\\s${mark}](?:[^\\n${mark}]{0,300}[^\\s${mark}])?)[${mark}](?=$|[\\s.,;:!?)])`,
       'gm',
@@ -40,9 +40,9 @@ export function orgToOutline(org: string): string {
       .replace(/\[\[(?:file:)?((?:https?:|\.\.\/assets\/)[^\]\n]+)\]\]/g, (_, target: string) =>
         target.startsWith('.') ? `![](${linkDestination(target)})` : target,
       )
-      .replace(marked('*'), '**$1**')
-      .replace(marked('/'), '*$1*')
-      .replace(marked('+'), '~~$1~~')
-      .replace(marked('~='), '`$1`'),
+      .replace(patternFor('*'), '**$1**')
+      .replace(patternFor('/'), '*$1*')
+      .replace(patternFor('+'), '~~$1~~')
+      .replace(patternFor('~='), '`$1`'),
   )
 }

@@ -4,7 +4,14 @@ import { timeFromMs } from '../../../core/note-files/reading/dates.ts'
 import { formatNames, warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { Importer, ImportItem } from '../importer.ts'
 import { NotePaths } from '../text/note-paths.ts'
-import { asObjects, asText, isolated, type JsonObject, readJson, sniff } from '../text/reading.ts'
+import {
+  asObjects,
+  asText,
+  convertIsolated,
+  type JsonObject,
+  readJson,
+  sniff,
+} from '../text/reading.ts'
 import { Missing, outsideCode } from '../text/rewriting.ts'
 import { bracketedTags, convertOutline, dayOf, type Graph, withBlockId } from './outline.ts'
 
@@ -51,7 +58,7 @@ export const roam: Importer = {
         blocks: new Map(blocks.filter(([id]) => used.has(id))),
       }
       for (const { page, title, path } of pages)
-        yield* isolated(path, [entry], () => convert(page, title, path, graph))
+        yield* convertIsolated(path, [entry], () => convert(page, title, path, graph))
       const empty = all.filter(isEmpty).map((page) => asText(page.title))
       if (empty.length > 0)
         yield warning(

@@ -7,7 +7,7 @@ import {
   asObject,
   asObjects,
   asText,
-  isolated,
+  convertIsolated,
   quietly,
   readJson,
   readText,
@@ -51,7 +51,7 @@ export const simplenote: Importer = {
           return target === undefined ? written : relativeLink(path, target)
         }
         const link = /(?<=\]\()simplenote:\/\/note\/([\w-]+)/g
-        yield* isolated(path, [entry], () =>
+        yield* convertIsolated(path, [entry], () =>
           missing.itemsOf({
             path,
             key: asText(note.id) || `${note.creationDate}\n${title}`,

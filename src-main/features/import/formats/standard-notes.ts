@@ -18,7 +18,7 @@ import {
   asObject,
   asObjects,
   asText,
-  isolated,
+  convertIsolated,
   type JsonObject,
   readJson,
   sniff,
@@ -99,7 +99,7 @@ export const standardNotes: Importer = {
         ]),
       )
       for (const [id, path] of notes)
-        yield* isolated(path, [entry], () => convert(id, path, { items, notes, tags }))
+        yield* convertIsolated(path, [entry], () => convert(id, path, { items, notes, tags }))
     }
   },
 }

@@ -23,8 +23,8 @@ import { entryPath, NotePaths, relativeLink } from '../text/note-paths.ts'
 import {
   asObject,
   asText,
+  convertIsolated,
   headOf,
-  isolated,
   type JsonObject,
   quietly,
   readJson,
@@ -152,7 +152,7 @@ async function* readBundles(
       if (entry.size === 0) continue
     }
     const text = yield* readText(entry, source)
-    if (text !== null) yield* isolated(folder, [entry], () => convert(note, text, targets))
+    if (text !== null) yield* convertIsolated(folder, [entry], () => convert(note, text, targets))
   }
 }
 

@@ -58,7 +58,7 @@ export class ExportReader {
     const one: Export = { id: ++this.#exports, upload, options, opening, reading, process: null }
     for (;;) {
       try {
-        const facts = await this.#open(one, await this.#running())
+        const facts = await this.#open(one, await this.#ensureProcess())
         if (!facts.ok) return facts
         return ok({ ...facts.value, items: (withAttachments) => this.#items(one, withAttachments) })
       } catch (cause) {
@@ -79,7 +79,7 @@ export class ExportReader {
     await process?.release()
   }
 
-  async #running(): Promise<ReaderProcess> {
+  async #ensureProcess(): Promise<ReaderProcess> {
     if (this.#process?.isAlive) return this.#process
     await this.close()
     const process = await ReaderProcess.take(this.#scratch.file, this.#options)
@@ -106,8 +106,8 @@ export class ExportReader {
   }
 
   /** A process that has this export open. */
-  async #holding(one: Export): Promise<ReaderProcess> {
-    const process = await this.#running()
+  async #ensureOpen(one: Export): Promise<ReaderProcess> {
+    const process = await this.#ensureProcess()
     if (one.process === process) return process
     const again = await this.#open(one, process)
     assert(again.ok, 'an export opens each time if it has opened once')
@@ -136,7 +136,7 @@ export class ExportReader {
   ): AsyncGenerator<ReadItem> {
     const { id, reading } = one
     reading.setStep(null)
-    const process = await this.#holding(one)
+    const process = await this.#ensureOpen(one)
     process.send({ kind: 'read', id, fromStep, withAttachments, refusals: reading.refusals })
     const slice = turns()
     let response = await process.next()
@@ -160,7 +160,7 @@ export class ExportReader {
   /** For use after the last item. */
   #rereader(one: Export, path: string): () => Promise<string> {
     const reread = async (): Promise<string> => {
-      const process = await this.#holding(one)
+      const process = await this.#ensureOpen(one)
       process.send({ kind: 'reread', id: one.id, path })
       const response = await process.next()
       assert(response.kind === 'text', 'the reader answers the job that it was given')

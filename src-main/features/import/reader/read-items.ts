@@ -54,7 +54,7 @@ export async function* readItems(
   let manifest = noManifest
   for await (const item of items) {
     if (item.kind === 'attachment')
-      yield { ...item, exported: manifest.files.get(normalized(item.file.path)) }
+      yield { ...item, exported: manifest.files.get(normalizeIfValid(item.file.path)) }
     else if (item.kind !== 'file') yield item
     else {
       const { path, bytes } = item.file
@@ -76,7 +76,7 @@ export async function* readItems(
 
 async function readFile(file: SourceFile, manifest: Manifest, language: string): Promise<ReadItem> {
   const { bytes, modifiedAt } = file
-  const path = normalized(file.path)
+  const path = normalizeIfValid(file.path)
   const kind = kindOfFile(path)
   if (kind === 'attachment') return { kind, file: { path, bytes: [bytes] } }
   if (kind !== 'note') return rejectedFile(path, kind.reason)
@@ -94,7 +94,7 @@ export function textOfItem(item: ReadItem): string | null {
   return item.kind === 'text' && item.decoded.ok ? item.decoded.value.text : null
 }
 
-function normalized(path: string): string {
+function normalizeIfValid(path: string): string {
   const checked = normalizePath(path)
   return checked.ok ? checked.value : path
 }

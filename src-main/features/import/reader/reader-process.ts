@@ -1,5 +1,10 @@
 /** The device's end of one reader process: it serves the scratch file, queues the responses, and keeps the time. */
 import { fileURLToPath } from 'node:url'
+import {
+  type ChildProgram,
+  type StartProcess,
+  startNodeProcess,
+} from '../../../core/subprocess/start-process.ts'
 import type { ScratchFile } from '../containers/scratch.ts'
 import { type ReaderLimits, readerLimits } from '../limits.ts'
 import {
@@ -9,7 +14,6 @@ import {
   type Request,
   type Response,
 } from './messages.ts'
-import { type ChildProgram, type StartProcess, startNodeProcess } from '../../../core/subprocess/start-process.ts'
 
 export interface ReaderOptions {
   readonly start?: StartProcess | undefined
@@ -84,7 +88,7 @@ export class ReaderProcess {
     for (;;) {
       const first = this.#responses.shift()
       if (first !== undefined) {
-        this.#taken(first.weight)
+        this.#acknowledge(first.weight)
         return first.response
       }
       if (this.#failure !== null) throw this.#failure
@@ -166,7 +170,7 @@ export class ReaderProcess {
     return this.#scratch.read(call.from, call.to)
   }
 
-  #taken(weight: number): void {
+  #acknowledge(weight: number): void {
     this.#workWeight += weight
     this.#takenWeight += weight
     if (this.#takenWeight < aheadWeightMax / 4) return

@@ -198,7 +198,7 @@ export function parseWellFormed(markup: string): HtmlElement | null {
   const root = document.createElement('html')
   let open = root
   let isUnderstood = true
-  const decoded = (text: string): string =>
+  const decodeEntities = (text: string): string =>
     !text.includes('&')
       ? text
       : text.replace(/&(#?\w+);/g, (whole, name: string) => {
@@ -219,7 +219,7 @@ export function parseWellFormed(markup: string): HtmlElement | null {
     if (text !== undefined) {
       const isFirstInPre = open.nodeName === 'PRE' && open.firstChild === null
       open.appendChild(
-        document.createTextNode(decoded(isFirstInPre ? text.replace(/^\n/, '') : text)),
+        document.createTextNode(decodeEntities(isFirstInPre ? text.replace(/^\n/, '') : text)),
       )
     } else if (closed !== undefined) {
       if (closed.toUpperCase() !== open.nodeName || open.parentNode === null) return null
@@ -228,7 +228,7 @@ export function parseWellFormed(markup: string): HtmlElement | null {
       const element = document.createElement(name)
       if (attributes)
         for (const [, key = '', double, single] of attributes.matchAll(attribute))
-          element.setAttribute(key.toLowerCase(), decoded(double ?? single ?? ''))
+          element.setAttribute(key.toLowerCase(), decodeEntities(double ?? single ?? ''))
       open.appendChild(element)
       if (!slash && !voidNames.test(element.nodeName)) open = element
       if (open === element && rawTextNames.test(element.nodeName))

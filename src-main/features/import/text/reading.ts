@@ -95,7 +95,7 @@ export async function quietly<T>(reading: Reporting<T>): Promise<T> {
 }
 
 /** Runs the conversion of one note, so that a note that we fail on does not end the import. The note is made `from` these files. */
-export async function* isolated(
+export async function* convertIsolated(
   path: string,
   from: readonly SourceEntry[],
   convert: () => Iterable<ImportItem>,

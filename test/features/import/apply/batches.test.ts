@@ -15,10 +15,10 @@ const from = { source: 'Garden', isConfirmed: true }
 test('a batch is full at `batchBytesMax` of UTF-8', async () => {
   const batches = new Batches(await (await household.start('Laptop')).member())
   const mebibyte = 'é'.repeat(2 ** 19)
-  for (let count = 1; count < batchBytesMax / 2 ** 20; count++) batches.created(mebibyte)
-  batches.created(`${mebibyte.slice(1)}e`)
+  for (let count = 1; count < batchBytesMax / 2 ** 20; count++) batches.countText(mebibyte)
+  batches.countText(`${mebibyte.slice(1)}e`)
   expect(batches.isFull).toBe(false)
-  batches.created('e')
+  batches.countText('e')
   expect(batches.isFull).toBe(true)
 })
 

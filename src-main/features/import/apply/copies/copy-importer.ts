@@ -154,7 +154,7 @@ export class CopyImporter {
     const created = await writes.create({ ...note, fields }, this.#writer.wait(), entry.id)
     if (!created.ok) return report.reject(path, causeOf(created.error))
     const { id } = created.value
-    batches?.created(text)
+    batches?.countText(text)
     if (entry.trashed && (await writes.editMetadata(id, { kind: 'trash' }, this.#writer.wait())).ok)
       return void report.trashed.push(displayPath(path))
     report.created.push(displayPath(path))

@@ -33,7 +33,7 @@ export function mergeCopy(
   const isDisputed = (key: string): boolean =>
     key === 'trashed' ? !note.trashed && isEditedHere : here[key] !== base.details[key]
   const taken = brought.filter((key) => !isDisputed(key))
-  const warnings = brought.filter(isDisputed).map((key) => disputed(key, details[key]))
+  const warnings = brought.filter(isDisputed).map((key) => describeConflict(key, details[key]))
   if (bringsText && note.trashed && !taken.includes('trashed') && !details.trashed)
     warnings.push(message('import.copy-in-trash', 'Its edits were merged into the note in Trash.'))
 
@@ -52,7 +52,7 @@ export function mergeCopy(
   return { isChanged, edits: isChanged ? edits : [], undo, warnings }
 }
 
-function disputed(key: string, value: unknown): Reason {
+function describeConflict(key: string, value: unknown): Reason {
   if (key === 'trashed')
     return message(
       'import.copy-kept',
