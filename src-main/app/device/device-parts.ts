@@ -41,7 +41,16 @@ import { StoredSettings } from './stored-settings.ts'
 export interface DevicePorts
   extends Pick<
     MembershipsPorts,
-    'disk' | 'clock' | 'random' | 'log' | 'offload' | 'startProcess' | 'channel' | 'vault' | 'tickMs' | 'limits'
+    | 'disk'
+    | 'clock'
+    | 'random'
+    | 'log'
+    | 'offload'
+    | 'startProcess'
+    | 'channel'
+    | 'vault'
+    | 'tickMs'
+    | 'limits'
   > {
   readonly dataDir: string
   /** Has a port, but is not listening yet. */

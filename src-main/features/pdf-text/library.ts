@@ -2,6 +2,7 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
+import { inflateSync } from 'node:zlib'
 import type { PDFDocumentLoadingTask } from 'pdfjs-dist'
 import { exposeCatalog, listPagesOnce } from '../../../src-shared/files/pdf-page-list.ts'
 
@@ -15,10 +16,29 @@ interface LibraryFiles {
 
 export type OpenPdf = (bytes: Uint8Array) => PDFDocumentLoadingTask
 
+/**
+ * Replaces Node's `DecompressionStream`, which is slow because it visits the thread pool for every 16 KiB. For another format or a
+ * damaged stream, pdf.js decompresses in JavaScript.
+ */
+class Inflater extends TransformStream<Uint8Array, Uint8Array> {
+  constructor(format: string) {
+    if (format !== 'deflate') throw new TypeError(`cannot decompress ${format}`)
+    const chunks: Uint8Array[] = []
+    super({
+      transform: (chunk) => void chunks.push(chunk),
+      flush: (output) => output.enqueue(inflateSync(Buffer.concat(chunks))),
+    })
+  }
+}
+
 export async function loadLibrary(): Promise<OpenPdf> {
   const files = await (import.meta.url.endsWith('.ts') ? findInPackage() : findInBuild())
   // pdf.js makes one matrix as it loads, and looks for a native canvas. Only drawing would use them.
-  Object.assign(globalThis, { DOMMatrix: class {}, fetch: undefined })
+  Object.assign(globalThis, {
+    DOMMatrix: class {},
+    fetch: undefined,
+    DecompressionStream: Inflater,
+  })
   Object.assign(process, { getBuiltinModule: undefined })
   // The parser announces itself in a global, and then runs in this thread.
   await import(/* @vite-ignore */ files.parser)
