@@ -1,7 +1,7 @@
 import { Plus, X } from 'lucide-react'
 import type { DragEvent, KeyboardEvent } from 'react'
+import { fileNameOf } from '../../src-shared/base/paths.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { fileNameOf } from '../../src-shared/markdown/paths.ts'
 import { useCommands } from '../commands/commands.ts'
 import { draggedNotes, isNotes } from '../notes/drag-out.ts'
 import { type NotesStoreState, useNoteStore } from '../notes/notes-store.ts'

@@ -1,7 +1,8 @@
 /** What a node shows. */
 
+import { fileNameOf } from '../base/paths.ts'
 import { linkTo } from '../files/links.ts'
-import { fileNameOf, noteEndings } from '../markdown/paths.ts'
+import { noteEndings } from '../markdown/paths.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import { type Item, textOf } from './canvas.ts'
 

@@ -3,6 +3,7 @@
  * notebook, so moving a note never changes which files it shows.
  */
 
+import { fileNameOf } from '../base/paths.ts'
 import {
   decodePercents,
   fragmentStart,
@@ -13,7 +14,7 @@ import type { Edit } from '../markdown/edits.ts'
 import { decodeEntities } from '../markdown/entities.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
-import { fileNameOf, type LinkHome, PathIndex, type VaultPath } from '../markdown/paths.ts'
+import { type LinkHome, PathIndex, type VaultPath } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
 import { type FileRecord, fileKey, sourceOf } from './file.ts'
 

@@ -2,11 +2,13 @@
  * Rewrites links after notes were renamed or moved, and `#tags` after a tag was. A plan names them by how they are written, not
  * by position, so it still fits a text that was edited since, and can be applied again after a crash.
  */
+
 import type { NoteId } from '../base/ids.ts'
+import { fileNameOf } from '../base/paths.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
-import { exactPath, fileNameOf, joinPath } from '../markdown/paths.ts'
+import { exactPath, resolveInFolder } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
 import { tagsOf } from '../markdown/tags.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
@@ -170,7 +172,7 @@ function rewrite(
 function plainnessOf({ names, from }: LinkView, link: LinkName, note: NoteNames): number {
   if (!isPlainPath(names, from, link, note)) return 0
   if (!reaches(names, from, { ...link, name: exactPath(link.name) }, note)) return 0
-  const path = joinPath(from.folder, link.name)?.normalize()
+  const path = resolveInFolder(from.folder, link.name)?.normalize()
   return ['', note.ending].some((end) => path === (pathOf(note) + end).normalize()) ? 2 : 1
 }
 

@@ -1,8 +1,10 @@
 /** Finds the note that a link means. The rules are in README.md. */
+
 import { dataKindOfPath } from '../base/data-kind.ts'
 import type { NoteId } from '../base/ids.ts'
+import { fileNameOf } from '../base/paths.ts'
 import { noteInLink } from '../ipc/note-link.ts'
-import { fileNameOf, pathRanking } from '../markdown/paths.ts'
+import { pathRanking } from '../markdown/paths.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
 import { possibleIds, presentId } from '../notes/restored-id.ts'
 import { foldName } from '../notes/scope.ts'

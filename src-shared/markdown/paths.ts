@@ -3,6 +3,7 @@
 import { firstWhere } from '../base/collections.ts'
 import { compareCodeUnits } from '../base/compare.ts'
 import { foldCase } from '../base/fold.ts'
+import { fileNameOf } from '../base/paths.ts'
 
 /** Where a note or a file lies. `source` is the import that it came from, or "" if it was made in Quire. */
 export interface VaultPath {
@@ -28,12 +29,8 @@ export function nameKey(name: string): string {
   return foldCase(name.normalize())
 }
 
-export function fileNameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
-}
-
 /** Resolves `path` against `folder`. Null if the result is empty or above the root. */
-export function joinPath(folder: string, path: string): string | null {
+export function resolveInFolder(folder: string, path: string): string | null {
   const names = path.startsWith('/') || folder === '' ? [] : folder.split('/')
   for (const name of path.split('/')) {
     if (name === '' || name === '.') continue
@@ -43,7 +40,7 @@ export function joinPath(folder: string, path: string): string | null {
   return names.length === 0 ? null : names.join('/')
 }
 
-/** The way from `folder` to `path`, both from the root. The inverse of `joinPath`. */
+/** The way from `folder` to `path`, both from the root. The inverse of `resolveInFolder`. */
 export function pathFrom(folder: string, path: string): string {
   const from = folder === '' ? [] : folder.split('/')
   const to = path.split('/')
@@ -74,9 +71,9 @@ export function pathRanking(
   // Most links are bare names, and there may be a hundred thousand.
   const isName = !link.includes('/')
   const below = folder === '' ? '' : `${folder}/`
-  const fromFolder = isName ? below + link : joinPath(folder, link)
+  const fromFolder = isName ? below + link : resolveInFolder(folder, link)
   if (/^\.{0,2}\//.test(link)) return (path) => (path === fromFolder ? 0 : null)
-  const fromRoot = isName ? link : joinPath('', link)
+  const fromRoot = isName ? link : resolveInFolder('', link)
   const [first, second] = order === 'root-first' ? [fromRoot, fromFolder] : [fromFolder, fromRoot]
   const end = `/${link}`
   return (path) => {

@@ -1,4 +1,5 @@
 import { fail, type Outcome, ok } from '../base/outcome.ts'
+import { fileNameOf } from '../base/paths.ts'
 import { isWellFormed, utf8Length } from '../base/utf8.ts'
 import { type Message, message } from '../i18n/message.ts'
 import { mergedBodyMaxLabel, pathLengthMax } from './replicated/limits.ts'
@@ -44,18 +45,9 @@ function validatePath(path: string): Message | null {
   return isWellFormed(path) ? null : message('path.unicode', 'Its path is not valid Unicode.')
 }
 
-/** "" at the top level. */
-export function folderOf(path: string): string {
-  return path.slice(0, Math.max(0, path.lastIndexOf('/')))
-}
-
-export function nameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
-}
-
 /** The name without its extension. */
 export function stemOf(path: string): string {
-  return nameOf(path).replace(/(?<=.)\.\w{1,12}$/, '')
+  return fileNameOf(path).replace(/(?<=.)\.\w{1,12}$/, '')
 }
 
 export function joinPath(folder: string, name: string): string {
@@ -64,5 +56,5 @@ export function joinPath(folder: string, name: string): string {
 
 /** The name of an export without its extension. A second download is called `notes (1).zip`. */
 export function exportName(path: string): string {
-  return nameOf(path).replace(/(?: \(\d+\))?(?:\.tar)?\.\w{1,12}$/, '')
+  return fileNameOf(path).replace(/(?: \(\d+\))?(?:\.tar)?\.\w{1,12}$/, '')
 }

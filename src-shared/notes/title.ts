@@ -1,13 +1,13 @@
 /** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
 
 import { dataKindOf, splitDataEnding } from '../base/data-kind.ts'
+import { fileNameOf } from '../base/paths.ts'
 import { asMarkdown } from '../canvas/projection.ts'
 import { isDrawing } from '../drawings/layout.ts'
 import { withoutDrawingData } from '../drawings/words.ts'
 import { withoutBaseFences } from '../markdown/base-fences.ts'
 import { applyEdits, spansBefore } from '../markdown/edits.ts'
 import { type FrontMatter, frontMatterOf, textsOf, textUnder } from '../markdown/front-matter.ts'
-import { fileNameOf } from '../markdown/paths.ts'
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
 import { isLiteral, simplePlainText } from '../markdown/simple-text.ts'
 import { splitNoteEnding } from './file-names.ts'

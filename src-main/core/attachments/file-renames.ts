@@ -5,6 +5,7 @@
  */
 
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
 import {
   addHashSuffix,
   numberUntilFree,
@@ -18,7 +19,7 @@ import {
   type NamedFile,
   validatePath,
 } from '../../../src-shared/files/file.ts'
-import { folderOf, joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
+import { joinPath } from '../../../src-shared/notes/file-path.ts'
 import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { type ApiError, notNow, type Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
@@ -151,7 +152,7 @@ export class FileRenames {
     const beside = (name: string): string => joinPath(folderOf(path), name)
     const isTaken = (name: string): boolean =>
       this.#files.at(addressOf({ source, path: beside(name) })) !== null
-    return beside(numberUntilFree(addHashSuffix(portableFileName(nameOf(path)), hash), isTaken))
+    return beside(numberUntilFree(addHashSuffix(portableFileName(fileNameOf(path)), hash), isTaken))
   }
 
   async #cleanUp(): Promise<void> {

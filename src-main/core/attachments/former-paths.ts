@@ -6,6 +6,7 @@
 
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
+import { folderOf } from '../../../src-shared/base/paths.ts'
 import {
   addressOf,
   type FileRecord,
@@ -14,7 +15,6 @@ import {
   type NamedFile,
 } from '../../../src-shared/files/file.ts'
 import { copyKindOf } from '../../../src-shared/files/replacing.ts'
-import { folderOf } from '../../../src-shared/notes/file-path.ts'
 
 /** A marker's path continues with `NUMBER/DEPTH/FROM/TO/marker`, where DEPTH counts the parts of FROM. The 1 is the format's version. */
 const markerFolder = '.quire-renames/1/'

@@ -2,8 +2,10 @@
  * Adds the attachments of a former membership or of a backup (`from`) to the current group (`to`). Only names are migrated, because the
  * bytes are on this device already.
  */
+
 import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { ClusterId } from '../../../src-shared/base/ids.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import {
   addressOf,
@@ -21,7 +23,6 @@ import {
 } from '../../../src-shared/files/links.ts'
 import type { Replacement } from '../../../src-shared/files/replacing.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import type { NoteDraft } from '../../logic/edits/draft.ts'
 import { MirrorTwins } from '../../logic/matching/mirror-twins.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
@@ -123,7 +124,7 @@ export async function migrateFiles(
     const edits = linksByTarget(asMarkdown(kind, text)).flatMap((link) => {
       const file = names.resolve(link, homeOfNote(origin))
       const now = file === null ? undefined : renamed.get(addressOf(file))
-      if (now === undefined || nameOf(now.path) === nameOf(file?.path ?? '')) return []
+      if (now === undefined || fileNameOf(now.path) === fileNameOf(file?.path ?? '')) return []
       return targetEdit(link, withName(targetOf(link).text, link.kind === 'wiki', now))
     })
     return applyEdits(text, sourceEdits(kind, text, edits))

@@ -2,13 +2,14 @@
  * Tells which devices hold a file, for badges, lists and warnings. The evidence is the peers' reports for a committed file (`Holders`),
  * their replies to offers for a pending one (`Exchange`), and their log positions for a data note.
  */
+
 import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import type { FileNames } from '../../../src-shared/files/links.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { LinkHome } from '../../../src-shared/markdown/paths.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { aliasOf } from '../../logic/edits/parcels/slots.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import type { Exchange } from './carried/exchange.ts'
@@ -132,6 +133,6 @@ export class Whereabouts {
     return [...this.#parts.attachmentRecords()]
       .filter((record) => this.#parts.holders.mayHave(member, record))
       .filter((record) => !others.some((id) => this.#parts.holders.has(id, record)))
-      .map(({ path }) => nameOf(path))
+      .map(({ path }) => fileNameOf(path))
   }
 }

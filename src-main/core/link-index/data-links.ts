@@ -2,11 +2,11 @@
 
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { type FileNames, linkTo } from '../../../src-shared/files/links.ts'
 import { noteLink } from '../../../src-shared/ipc/note-link.ts'
 import type { LinkName } from '../../../src-shared/links/name-table.ts'
-import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
 import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import type { NoteReader } from './note-reader.ts'

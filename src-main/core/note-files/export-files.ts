@@ -1,12 +1,12 @@
 import { foldCase } from '../../../src-shared/base/fold.ts'
+import { folderOf } from '../../../src-shared/base/paths.ts'
 import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
 import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { markdownOf } from '../../../src-shared/canvas/cards.ts'
 import { addressOf, type FileRecord, sourceOf } from '../../../src-shared/files/file.ts'
 import { type FileMatch, FileNames, linksIn } from '../../../src-shared/files/links.ts'
-import { joinPath } from '../../../src-shared/markdown/paths.ts'
+import { resolveInFolder } from '../../../src-shared/markdown/paths.ts'
 import { manifestName, portablePath } from '../../../src-shared/notes/file-names.ts'
-import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type ExportedNote, type ExportPath, foldersOf, originPath } from './export-paths.ts'
 
@@ -65,7 +65,7 @@ export function* exportFilesInSteps(
       const isFound = names.isUniqueName(link) || isWikiPathTo(file.path, link)
       if (isFormer || file.hasOwnPlace || hasOriginalPaths(path, note, file)) continue
       if (isFound && (isImported(file) || kept.has(file))) continue
-      const location = joinPath(folderOf(path), written.normalize())
+      const location = resolveInFolder(folderOf(path), written.normalize())
       if (location !== null) locations.put(location, file)
     }
     yield

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
 import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import {
@@ -17,12 +18,10 @@ import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import {
   exactPath,
-  fileNameOf,
   isDotted,
-  joinPath,
   pathFrom,
+  resolveInFolder,
 } from '../../../src-shared/markdown/paths.ts'
-import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type ExportedFile, hasOriginalPaths, isWikiPathTo } from './export-files.ts'
@@ -168,7 +167,7 @@ export class ExportLinks {
       if (this.#inExport.isUniqueName(fileLinkOf(link))) return null
       // Other programs need the exact path, unless the link works as it did before the import.
       const isAsBefore = found.path === file.path && hasOriginalPaths(path, note, file)
-      const written = joinPath(home.folder, match.path)?.normalize()
+      const written = resolveInFolder(home.folder, match.path)?.normalize()
       if (isAsBefore || found.path.normalize() === written) return null
       if (isWikiPathTo(found.path, fileLinkOf(link))) return null
     }

@@ -1,8 +1,9 @@
 /** Finds notes through the files that they link to. A note and one of its files count as one text. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import {
   type Condition,
   isFound,
@@ -171,7 +172,7 @@ export class FileMatches {
 }
 
 function fieldsOf(path: string): Searchable {
-  const name = nameOf(path)
+  const name = fileNameOf(path)
   const notebook = path === name ? null : path.slice(0, -name.length - 1)
   return { ...noFields, title: name, fileName: name, notebook, text: '' }
 }

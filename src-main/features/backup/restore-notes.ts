@@ -3,13 +3,13 @@
 import { dataKindIn, dataKindOf } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { addressOf, type NamedFile } from '../../../src-shared/files/file.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { BackedUpNote, MissingPart, Restored } from '../../../src-shared/ipc/backups.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { byAge } from '../../../src-shared/notes/list-order.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { restoredId } from '../../../src-shared/notes/restored-id.ts'
@@ -243,7 +243,7 @@ export async function notesIn(
   }
   const data = withDataNotes ? (await BackupFiles.read(backup)).data.values() : []
   for (const { id, file, updatedAt, trashed, fields } of data) {
-    notes.set(id, { id, title: nameOf(file.path), updatedAt, trashed, ...dataKindIn(fields) })
+    notes.set(id, { id, title: fileNameOf(file.path), updatedAt, trashed, ...dataKindIn(fields) })
   }
   return [...notes.values()].sort(byAge)
 }

@@ -2,6 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises'
 import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
@@ -17,7 +18,7 @@ import {
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
-import { joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
+import { joinPath } from '../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { noSuchFile, notHere, tooManyUploads } from '../../core/attachments/errors.ts'
@@ -310,7 +311,7 @@ export class FileApi {
       member.attachments.names.isNameOfOther(name, hash),
     )
     if (!added.ok) return added
-    const written = nameOf(added.value.path)
+    const written = fileNameOf(added.value.path)
     return ok({
       link: linkTo(written),
       name: written,

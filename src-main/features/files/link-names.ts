@@ -1,11 +1,12 @@
 /** How a note's text names attachments. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { type FileNames, homeOf, type LinkHome, linkTo } from '../../../src-shared/files/links.ts'
 import { fileOfOrigin, type LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import { nameRanker, pathRank, searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
@@ -33,7 +34,7 @@ export function homeIn({ attachments, documents, machine }: Parts, id: LinkOrigi
 function wikiNameOf(names: FileNames, file: FileRecord, home: LinkHome): string | null {
   const finds = (name: string): boolean =>
     wikiSpelling(name) === name && isFound(names, `[[${name}]]`, file, home)
-  return [nameOf(file.path), file.path].find(finds) ?? null
+  return [fileNameOf(file.path), file.path].find(finds) ?? null
 }
 
 function isFound(names: FileNames, link: string, file: FileRecord, home: LinkHome): boolean {
@@ -53,7 +54,7 @@ export function suggestFiles(
   const home = from === null ? homeOfNote(null) : homeIn(parts, from)
   const ranked = [...attachments.records()]
     .filter(({ state }) => state === 'active')
-    .map((file) => ({ file, rank: rankOf(searchForm(nameOf(file.path))) ?? pathRank }))
+    .map((file) => ({ file, rank: rankOf(searchForm(fileNameOf(file.path))) ?? pathRank }))
     .filter(({ rank }) => rank < pathRank)
     .sort((a, b) => a.rank - b.rank || a.file.path.length - b.file.path.length)
   return ranked.slice(0, suggestedFilesMax).flatMap(({ file }) => {
@@ -70,6 +71,6 @@ export function linkToPage({ attachments }: Parts, path: string, page: number): 
   const name = wikiNameOf(attachments.names, file, home)
   if (name !== null) return `[[${name}#page=${page}]]`
   const target = `${linkTo(file.path)}#page=${page}`
-  const label = nameOf(file.path).replace(/[[\]\\`<]/g, '\\$&')
+  const label = fileNameOf(file.path).replace(/[[\]\\`<]/g, '\\$&')
   return isFound(attachments.names, target, file, home) ? `[${label}](${target})` : null
 }

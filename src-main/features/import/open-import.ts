@@ -1,8 +1,8 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { causeOf, sentences, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { CodePageGuess, ImportFormat } from '../../../src-shared/ipc/imports.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { warning } from '../../core/note-files/reading/report-lines.ts'
 import { accountedItems } from './accounting.ts'
 import type { Listing } from './apply/vaults.ts'
@@ -78,7 +78,7 @@ async function open(
   const find = (entries: readonly SourceEntry[], isSingleFile: boolean) =>
     detect(sourceOf(entries, isSingleFile))
   const name =
-    upload.kind === 'file' ? nameOf(upload.file.path.replaceAll('\\', '/')) : upload.source
+    upload.kind === 'file' ? fileNameOf(upload.file.path.replaceAll('\\', '/')) : upload.source
   let detected: Detected[] = []
   let isWhole = upload.kind === 'folder' && upload.source !== ''
   if (upload.kind === 'folder') {

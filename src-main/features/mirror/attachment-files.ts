@@ -1,7 +1,7 @@
 /** Imports the attachments that other programs added, replaced or moved. */
 
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { ensureWhole, readData } from './data-files.ts'
 import { nullIfMissing } from './file-system.ts'
 import type { FoundFile } from './folder.ts'
@@ -53,7 +53,9 @@ function findMovedHere(
       (recorded !== undefined && !missing.includes(from))
     )
       continue
-    if ([from, file.path].some((own) => nameOf(own).normalize() === nameOf(path).normalize()))
+    if (
+      [from, file.path].some((own) => fileNameOf(own).normalize() === fileNameOf(path).normalize())
+    )
       return { from, file }
   }
   return undefined

@@ -1,10 +1,10 @@
 /** The files of canvases and bases: which of them a note can take, and the records of those that were attachments. */
 
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { type DataFile, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import {
   dataBytesMax,
@@ -120,7 +120,8 @@ async function findFormerOwner(
     const original = notes.originalOf(file)
     if (original === null) continue
     if (addressOf(original) === address) return file
-    if (address !== undefined || nameOf(portablePath(original.path)) !== nameOf(path)) continue
+    if (address !== undefined || fileNameOf(portablePath(original.path)) !== fileNameOf(path))
+      continue
     if (await notes.hadContent(file, hash)) return file
     if (portablePath(original.path) === path) atPath = file
   }

@@ -5,7 +5,7 @@ import { pushTo } from '../../../src-shared/base/collections.ts'
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import { foldCase } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
 import { matchFiles, type NoteToMatch } from '../../logic/matching/match-files.ts'
 import { comparedWords, differsBy, isVersion } from '../../logic/matching/resemblance.ts'
 import { hashesOf, type Identified, type NoteFile } from './note-files.ts'
@@ -222,5 +222,7 @@ function sourceOf(session: Session, { path, title }: NoteFile, note: Candidate):
   const [from = path] = note.paths
   if (note.ownPaths.some((own) => own.normalize() === path.normalize())) return null
   // A file keeps its name when its first line changes, so that name is no new title.
-  return session.layout.isNamedBy(note.id, title) ? posix.join(folderOf(from), nameOf(path)) : from
+  return session.layout.isNamedBy(note.id, title)
+    ? posix.join(folderOf(from), fileNameOf(path))
+    : from
 }

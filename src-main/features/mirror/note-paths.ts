@@ -3,12 +3,12 @@
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { foldCase } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
-import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import {
   type ExportPath,
   exportPaths,
-  fileNameOf,
+  fileNameOf as noteFileNameOf,
   foldersOf,
   type NamedNote,
   portableFile,
@@ -91,10 +91,10 @@ function keptPath(
 /** Whether the name is the preferred one, but for a number or for characters that some systems reject. */
 function hasNameOf(path: string, preferred: string): boolean {
   const stemOf = (name: string) => splitEnding(name).stem.normalize()
-  const stem = stemOf(nameOf(path))
+  const stem = stemOf(fileNameOf(path))
   return [
     stem.replace(/ \(\d+\)$/, ''),
-    stemOf(portableFile(nameOf(path))),
-    fileNameOf({ title: stem, body: '' }),
-  ].includes(stemOf(nameOf(preferred)))
+    stemOf(portableFile(fileNameOf(path))),
+    noteFileNameOf({ title: stem, body: '' }),
+  ].includes(stemOf(fileNameOf(preferred)))
 }

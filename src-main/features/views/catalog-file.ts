@@ -1,12 +1,12 @@
 /** A note or an attachment as a row of views. It is changed in place, because links find it by identity. */
 
 import { isSameValue } from '../../../src-shared/base/json.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import type { LinkHome } from '../../../src-shared/files/links.ts'
 import type { Target } from '../../../src-shared/ipc/views.ts'
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
-import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
 import { distinctTags } from '../../../src-shared/markdown/tags.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import type { TextFacts } from '../../core/derived/derive-text.ts'

@@ -1,8 +1,9 @@
 /** Matches files to notes, for the mirror and for imports. README.md has the order of the rules. */
+
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { foldCase } from '../../../src-shared/base/fold.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import {
   comparedWords,
   differsBy,
@@ -113,7 +114,7 @@ const pathsOf = (note: NoteToMatch) => [
   ...note.paths,
   ...(note.originPath ? [note.originPath] : []),
 ]
-const stemOf = (path: string) => foldCase(splitNoteEnding(nameOf(path)).stem.normalize())
+const stemOf = (path: string) => foldCase(splitNoteEnding(fileNameOf(path)).stem.normalize())
 const inodeOf = ({ inode }: FileToMatch | NoteToMatch) => (inode ? [inode] : [])
 
 const anything: Keys = { ofFile: () => [''], ofNote: () => [''] }

@@ -1,7 +1,7 @@
 import { pushTo } from '../../../src-shared/base/collections.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import type { FileRecord, NamedFile } from '../../../src-shared/files/file.ts'
 import { nameKey } from '../../../src-shared/markdown/paths.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 
 /** The import source of the notes and attachments that the mirror found in its folder. */
 export const mirrorSource = 'Mirror'
@@ -12,7 +12,7 @@ export class MirrorTwins {
 
   constructor(records: Iterable<FileRecord>) {
     for (const record of records) {
-      if (record.state === 'active') pushTo(this.#byName, nameKey(nameOf(record.path)), record)
+      if (record.state === 'active') pushTo(this.#byName, nameKey(fileNameOf(record.path)), record)
     }
   }
 
@@ -29,7 +29,7 @@ export class MirrorTwins {
   /** The records that would be the file's twins if they had its content. Those with exactly its path come first. */
   candidatesFor(file: Pick<NamedFile, 'source' | 'path'>): readonly FileRecord[] {
     const key = nameKey(file.path)
-    const alike = (this.#byName.get(nameKey(nameOf(file.path))) ?? []).filter(
+    const alike = (this.#byName.get(nameKey(fileNameOf(file.path))) ?? []).filter(
       ({ source }) => (source === mirrorSource) !== (file.source === mirrorSource),
     )
     return [
@@ -39,7 +39,7 @@ export class MirrorTwins {
   }
 
   #has(file: NamedFile, fits: (path: string, other: string) => boolean): boolean {
-    const alike = this.#byName.get(nameKey(nameOf(file.path))) ?? []
+    const alike = this.#byName.get(nameKey(fileNameOf(file.path))) ?? []
     const twin = alike.find(
       ({ source, path, hash }) =>
         hash === file.hash &&

@@ -1,11 +1,11 @@
 /** Decides whether one text is an edited version of another. The weaker the other evidence, the more similar the texts must be. */
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { readCanvas, textOf } from '../../../src-shared/canvas/canvas.ts'
 import { wordsOf } from '../../../src-shared/canvas/cards.ts'
 import { typedTextOf } from '../../../src-shared/drawings/element.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { parseDrawing } from '../../../src-shared/drawings/stored.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { countWords, distance, surplus, totalOf, type WordCounts } from './words.ts'
 
 /** Length of the compared prefix, in UTF-16 units. */
@@ -67,7 +67,7 @@ function bodyOf(text: string): string {
   const cards = /^\s*\{/.test(text) ? (readCanvas(text)?.nodes ?? []) : []
   if (cards.length > 0) {
     const lines = cards.map(
-      (card) => `${card.id} ${wordsOf({ ...card, file: nameOf(textOf(card, 'file')) })}`,
+      (card) => `${card.id} ${wordsOf({ ...card, file: fileNameOf(textOf(card, 'file')) })}`,
     )
     return lines.join('\n').slice(0, scanLengthMax)
   }

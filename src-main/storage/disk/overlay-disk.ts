@@ -1,3 +1,4 @@
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { type Disk, type DiskEntry, DiskFailed } from './disk.ts'
 import { directoryOf, readWholeIfThere } from './durable.ts'
 
@@ -61,11 +62,12 @@ export class OverlayDisk implements Disk {
 
   async list(dir: string): Promise<readonly DiskEntry[]> {
     const sizes = new Map((await this.#base.list(dir)).map(({ name, size }) => [name, size]))
-    for (const path of this.#dirs) if (directoryOf(path) === dir) sizes.set(`${nameOf(path)}/`, 0)
+    for (const path of this.#dirs)
+      if (directoryOf(path) === dir) sizes.set(`${fileNameOf(path)}/`, 0)
     for (const [path, file] of this.#files) {
       if (directoryOf(path) !== dir) continue
-      if (file === null) sizes.delete(nameOf(path))
-      else sizes.set(nameOf(path), file.size)
+      if (file === null) sizes.delete(fileNameOf(path))
+      else sizes.set(fileNameOf(path), file.size)
     }
     return [...sizes.keys()].sort().map((name) => ({ name, size: sizes.get(name) ?? 0 }))
   }
@@ -91,13 +93,9 @@ export class OverlayDisk implements Disk {
 
   async #requireDirOf(name: string): Promise<void> {
     const dir = directoryOf(name)
-    if (dir === '' || (await this.names(directoryOf(dir))).includes(`${nameOf(dir)}/`)) return
+    if (dir === '' || (await this.names(directoryOf(dir))).includes(`${fileNameOf(dir)}/`)) return
     throw new DiskFailed('missing', name, 'there is no such directory')
   }
-}
-
-function nameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
 }
 
 function resize(file: HeldFile, size: number): void {

@@ -1,11 +1,11 @@
 /** A note as a page of its own, with its title, properties, pictures and embedded notes: what is printed and saved. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { originOfFile } from '../../../src-shared/ipc/link-origin.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { fileNameOf } from '../../../src-shared/markdown/paths.ts'
 import {
   type FileEmbedder,
   fragmentOf,

@@ -2,13 +2,14 @@
 
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { Lock } from '../../../src-shared/base/lock.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
 import type { Anchor } from '../../../src-shared/links/anchors.ts'
 import { anchorOf } from '../../../src-shared/links/note-links.ts'
-import { fileNameOf, joinPath } from '../../../src-shared/markdown/paths.ts'
+import { resolveInFolder } from '../../../src-shared/markdown/paths.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
@@ -50,7 +51,7 @@ export function createFollowing(
   const create = async (from: NoteId | null, name: string): Promise<NoteId | string> => {
     const here = (from === null ? null : summary(from)?.notebook) ?? ''
     const isRelative = /^\.\.?\//.test(name) || !name.includes('/')
-    const path = joinPath(isRelative ? here : '', name.replace(/\.md$/i, ''))
+    const path = resolveInFolder(isRelative ? here : '', name.replace(/\.md$/i, ''))
     const title = fileNameOf(path ?? '').trim()
     const notebook = notebookOfPath(path ?? '')
     if (path === null) return t('Couldn’t create the note: its path is outside your notebooks.')

@@ -12,6 +12,7 @@ import { syntaxTree } from '@codemirror/language'
 import { EditorState, type Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
 import { filePathLengthMax } from '../../../src-shared/files/file.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { paragraphLengthMax } from '../../../src-shared/ipc/links.ts'
@@ -22,7 +23,6 @@ import { nameRanker, pathRank, searchForm } from '../../../src-shared/links/name
 import { blockIdsOf, headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { isInside } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
-import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
 import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
 import { acceptingEarly } from '../../editor/early-accept.ts'
@@ -133,7 +133,7 @@ function withFiles(
   const rankOf = nameRanker(query)
   const at = notes.findLastIndex(({ label }) => (rankOf(searchForm(label)) ?? 0) < pathRank) + 1
   const options = files.map(({ path, name }) => ({
-    label: escapeBidi(nameOf(path)),
+    label: escapeBidi(fileNameOf(path)),
     detail: escapeBidi(folderOf(path)),
     apply: inserting(name, null),
   }))

@@ -1,11 +1,12 @@
 /** Shows search hits in PDFs and canvases. */
+
 import { FileText } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { isCanvas } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchHit } from '../../../src-shared/ipc/contract.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
-import { nameOf } from '../../../src-shared/notes/file-path.ts'
 import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import type { Highlight } from '../../../src-shared/notes/search-matches.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
@@ -46,7 +47,7 @@ function HitLocation({ hit }: { readonly hit: FileHit }) {
   return (
     <>
       <FileText size={12} aria-hidden />
-      <bdi className="file-hit-name">{escapeBidi(nameOf(hit.path))}</bdi>{' '}
+      <bdi className="file-hit-name">{escapeBidi(fileNameOf(hit.path))}</bdi>{' '}
       {isByName(hit) || isCanvas(hit) ? null : (
         <span className="file-hit-page">{t('page {page, number}', { page: hit.page })}</span>
       )}
@@ -55,7 +56,7 @@ function HitLocation({ hit }: { readonly hit: FileHit }) {
 }
 
 function locationOf({ path, page }: FileHit): string {
-  const name = escapeBidi(nameOf(path))
+  const name = escapeBidi(fileNameOf(path))
   return isCanvas({ path }) ? name : `${name}, ${t('page {page, number}', { page })}`
 }
 

@@ -1,11 +1,13 @@
 /** The links to files that are renamed, without a device. */
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { FileMoves, fileLinkEdits } from '../../../src-main/features/links/renaming/file-links.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { FileNames, fileLinkOf, linkTo } from '../../../src-shared/files/links.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
-import { fileNameOf, pathFrom } from '../../../src-shared/markdown/paths.ts'
+import { pathFrom } from '../../../src-shared/markdown/paths.ts'
 
 const fileAt = (path: string) => ({ source: '', path, hash: path, state: 'active' })
 

@@ -9,7 +9,7 @@ import {
   relinkingEdits,
 } from '../../../src-shared/files/links.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
-import { joinPath } from '../../../src-shared/markdown/paths.ts'
+import { resolveInFolder } from '../../../src-shared/markdown/paths.ts'
 
 function record(source: string, path: string): FileRecord {
   const named = { source, path, hash: 'a'.repeat(64), size: 1, type: 'image/png' }
@@ -71,10 +71,10 @@ test('links are rewritten in place, and no other text changes', () => {
 })
 
 test('a path resolves from its note’s folder, and never above the root', () => {
-  expect(joinPath('a/b', '../c.png')).toBe('a/c.png')
-  expect(joinPath('a/b', '/c.png')).toBe('c.png')
-  expect(joinPath('a', '../../c.png')).toBeNull()
-  expect(joinPath('', '.')).toBeNull()
+  expect(resolveInFolder('a/b', '../c.png')).toBe('a/c.png')
+  expect(resolveInFolder('a/b', '/c.png')).toBe('c.png')
+  expect(resolveInFolder('a', '../../c.png')).toBeNull()
+  expect(resolveInFolder('', '.')).toBeNull()
 })
 
 test('a link resolves to the nearest file, preferring those imported with its note', () => {

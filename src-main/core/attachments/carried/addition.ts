@@ -63,7 +63,9 @@ export function fallbackNameOf(file: NamedFile, isTaken: (key: string) => boolea
   const within = (folder: string, fileName: string): NamedFile => {
     const withName = (tried: string): NamedFile => ({ ...file, path: folder + tried })
     return withName(
-      numberUntilFree(addHashSuffix(fileName, file.hash), (tried) => isTaken(fileKey(withName(tried)))),
+      numberUntilFree(addHashSuffix(fileName, file.hash), (tried) =>
+        isTaken(fileKey(withName(tried))),
+      ),
     )
   }
   const beside = within(file.path.slice(0, at), name)

@@ -12,6 +12,7 @@ import {
 } from '../../../../src-shared/base/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import { fileNameOf } from '../../../../src-shared/base/paths.ts'
 import { type Slice, sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import { toUtf8 } from '../../../../src-shared/base/utf8.ts'
 import { readCanvas } from '../../../../src-shared/canvas/canvas.ts'
@@ -24,7 +25,6 @@ import {
   sourceOf,
 } from '../../../../src-shared/files/file.ts'
 import { causeOf, TextError } from '../../../../src-shared/i18n/fields.ts'
-import { nameOf } from '../../../../src-shared/notes/file-path.ts'
 import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
 import { MirrorTwins } from '../../../logic/matching/mirror-twins.ts'
@@ -135,9 +135,9 @@ export class DataIntake {
       return other?.state === 'active' && !this.#rules.isBrought(other.note ?? '')
     }
     if (file.state !== 'active' || !isTaken(file.path)) return null
-    const folder = file.path.slice(0, -nameOf(file.path).length)
+    const folder = file.path.slice(0, -fileNameOf(file.path).length)
     const name = numberUntilFree(
-      nameOf(file.path),
+      fileNameOf(file.path),
       (tried) =>
         isTaken(folder + tried) || isBroughtName(fileKey({ ...file, path: folder + tried })),
     )

@@ -7,6 +7,7 @@ import {
   splitDataEnding,
 } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fileNameOf } from '../../../../src-shared/base/paths.ts'
 import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
 import { canvasLengthMax } from '../../../../src-shared/canvas/canvas.ts'
 import { fileKey, type NamedFile } from '../../../../src-shared/files/file.ts'
@@ -14,7 +15,6 @@ import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { isReadableData } from '../../../../src-shared/merging/data-notes/readable.ts'
 import { toStoredFields } from '../../../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
-import { nameOf } from '../../../../src-shared/notes/file-path.ts'
 import { inOrder } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { titleLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
@@ -69,7 +69,7 @@ export function creationOf(
   text: string,
 ): Omit<Creation, 'at'> {
   return {
-    title: titleOfName(splitDataEnding(nameOf(path)).stem),
+    title: titleOfName(splitDataEnding(fileNameOf(path)).stem),
     body: text,
     tags: [],
     fields: inOrder({

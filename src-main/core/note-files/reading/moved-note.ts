@@ -1,8 +1,8 @@
 /** Decides a note's notebook after its file has moved. */
+import { fileNameOf } from '../../../../src-shared/base/paths.ts'
 import { formerNamesIn, namesOf, remembering } from '../../../../src-shared/links/note-names.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { notebookOfPath, splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
-import { nameOf } from '../../../../src-shared/notes/file-path.ts'
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import type { KnownNote } from './known-note.ts'
 
@@ -29,7 +29,7 @@ export function followingMove(
   const root = rootOf(note, destination)
   const wanted = root === undefined ? notebook : inNotebook(root, notebookOfPath(path))
   const target = validateNotebook(wanted) === null ? wanted : notebook
-  const title = splitNoteEnding(nameOf(note.path)).stem
+  const title = splitNoteEnding(fileNameOf(note.path)).stem
   const fields = notebook === null ? names : { ...names, notebook }
   const namesAt = (at: typeof origin) => namesOf({ id, origin: at, fields, title, createdAt })
   const before = namesAt(origin)

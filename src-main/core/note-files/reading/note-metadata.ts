@@ -1,7 +1,7 @@
+import { folderOf } from '../../../../src-shared/base/paths.ts'
 import { isWellFormed } from '../../../../src-shared/base/utf8.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
-import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import { titleLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { frontMatterMetadataOf, validTags } from './front-matter-metadata.ts'
 import type { ImportedNote } from './imported-note.ts'

@@ -1,5 +1,6 @@
 /** Merging a text into a note, and appending one. These edits name no revision, so they work however much the note has changed. */
 
+import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { validateText } from '../../../../src-shared/notes/replicated/command-check.ts'
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
@@ -80,7 +81,7 @@ export function appendLine(document: Document, text: string, at: string): Edited
   const error = validateText(text)
   if (error !== null) return fail(doesNotFit(error))
   const before = document.text
-  const lineBreak = /\r?\n/.exec(before)?.[0] ?? '\n'
+  const lineBreak = lineBreakOf(before)
   const isLineOpen = before !== '' && !before.endsWith('\n')
   const end = before.endsWith('\n') && !text.endsWith('\n') ? lineBreak : ''
   const added = (isLineOpen ? lineBreak : '') + text + end

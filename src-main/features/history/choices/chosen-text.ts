@@ -3,6 +3,7 @@
  * text as it was merged. The user may have edited it since, so this file finds those passages again and keeps the later edits.
  */
 
+import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { indentOf } from '../../../../src-shared/merging/segments.ts'
@@ -121,7 +122,7 @@ function reapplyEdits(before: string, after: string, target: string): string {
   }
   const known = splitText(`${old}\n${target}`).counts
   const written = splitText(now).passages.filter(({ key }) => !known.has(key))
-  const lineBreak = /\r?\n/.exec(old + target)?.[0] ?? '\n'
+  const lineBreak = lineBreakOf(old + target)
   return written.reduce(
     (all, { form, text }) => all + (all === '' ? '' : form === 'sentence' ? ' ' : lineBreak) + text,
     target,

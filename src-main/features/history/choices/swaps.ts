@@ -5,6 +5,7 @@
  */
 
 import { countsOf } from '../../../../src-shared/base/collections.ts'
+import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
 import {
@@ -201,7 +202,7 @@ function completeSide({ base, own, other, chosen, rejected, merged }: Dispute): 
 
 function gapBetween(text: string, last: Passage | undefined, next: Passage): string {
   if (last !== undefined) return text.slice(last.to, next.from)
-  return next.form === 'sentence' ? ' ' : (/\r?\n/.exec(text)?.[0] ?? '\n')
+  return next.form === 'sentence' ? ' ' : lineBreakOf(text)
 }
 
 function widthOf({ text }: Passage): number {

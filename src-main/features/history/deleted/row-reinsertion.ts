@@ -1,5 +1,6 @@
 /** Fits deleted rows of a Markdown table to the columns that the table has now, before they are put back [H9]. */
 
+import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { isHeadOfTable, type Segment, segmentsOf } from '../../../../src-shared/merging/segments.ts'
 import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
@@ -61,7 +62,7 @@ export function reinsertRows(
   if (now.names.length === columns.length && columns.every((each, index) => each === index)) {
     return null
   }
-  const lineBreak = /\r?\n/.exec(today)?.[0] ?? '\n'
+  const lineBreak = lineBreakOf(today)
   const indent = /^\s*/.exec(now.delimiter.text)?.[0] ?? ''
   const lines = before.rows
     .filter(({ from, to }) => from < deleted.to && deleted.from < to)

@@ -1,5 +1,6 @@
 import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { folderOf } from '../../../../src-shared/base/paths.ts'
 import {
   addressOf,
   type FileRecord,
@@ -12,7 +13,6 @@ import { isEditedInQuire } from '../../../../src-shared/files/media.ts'
 import { isFormerContent } from '../../../../src-shared/files/replacing.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import { type DataFile, isDataFile } from '../../../core/attachments/data-notes/data-files.ts'
 import { isReadableFile } from '../../../core/attachments/data-notes/file-identity.ts'

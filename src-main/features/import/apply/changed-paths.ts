@@ -1,14 +1,14 @@
 /** [I21] The paths of an export that are others in Quire, and the rewriting of its links to them. */
+import { folderOf } from '../../../../src-shared/base/paths.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import {
-  joinPath,
   nameKey,
   pathFrom,
+  resolveInFolder,
   type VaultPath,
 } from '../../../../src-shared/markdown/paths.ts'
-import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
 import { relativeLink } from '../text/note-paths.ts'
@@ -41,7 +41,7 @@ export class ChangedPaths {
     // Reference links share their destination.
     const distinct = new Map(links.map((link) => [link.pathSpan.from, link]))
     return [...distinct.values()].flatMap((link) => {
-      const written = joinPath(folderOf(note.path), link.path)
+      const written = resolveInFolder(folderOf(note.path), link.path)
       // Another app's wiki link names a title, which has no counter.
       const isByTitle = link.kind === 'wiki' && note.converted !== undefined
       if (link.isExternal || link.path === '' || written === null || isByTitle) return []

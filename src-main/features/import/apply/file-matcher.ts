@@ -1,7 +1,7 @@
 /** Finds the notes of an import's files: by manifest or key, and otherwise by asking the matcher. */
 
 import { countsOf, pushTo } from '../../../../src-shared/base/collections.ts'
-import { nameOf } from '../../../../src-shared/notes/file-path.ts'
+import { fileNameOf } from '../../../../src-shared/base/paths.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import { type NoteTexts, versionsOf } from '../../../core/note-files/reading/known-note.ts'
@@ -244,5 +244,5 @@ const emptyHash = textHash('')
 
 /** An empty file says nothing but its name. */
 function contentKey(hash: string, path: string): string {
-  return hash === emptyHash ? `${hash} ${nameOf(path).normalize()}` : hash
+  return hash === emptyHash ? `${hash} ${fileNameOf(path).normalize()}` : hash
 }

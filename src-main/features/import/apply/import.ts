@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { folderOf } from '../../../../src-shared/base/paths.ts'
 import { runSteps, runStepsInSlices } from '../../../../src-shared/base/time-slices.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -11,7 +12,6 @@ import type {
   ImportRun,
   ImportUndone,
 } from '../../../../src-shared/ipc/imports.ts'
-import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'

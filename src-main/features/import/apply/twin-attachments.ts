@@ -1,10 +1,12 @@
 /** [I21] An attachment that is named after a twin is numbered anew with it. So it is known by its content, and replaces none. */
+
 import { pushTo } from '../../../../src-shared/base/collections.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../../src-shared/files/media.ts'
 import { originalPathOf } from '../../../../src-shared/files/replacing.ts'
 import { nameKey } from '../../../../src-shared/markdown/paths.ts'
-import { folderOf, joinPath, nameOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { joinPath, stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { attachmentPath, isAttachmentPath } from '../text/note-paths.ts'
 import { type ChangedPaths, placeKey } from './changed-paths.ts'
 import type { HeldAttachment, HeldNote } from './held-items.ts'
@@ -52,13 +54,13 @@ export class TwinAttachments {
     const stored = equal.find((each) => lettersOf(each) === lettersOf(path))
     if (stored !== undefined) return stored
     if (!this.#taken.has(nameKey(path))) return path
-    return joinPath(folderOf(owner.path), attachmentPath(hash, nameOf(path)))
+    return joinPath(folderOf(owner.path), attachmentPath(hash, fileNameOf(path)))
   }
 }
 
 /** The file's name without any counter. */
 function lettersOf(path: string): string {
-  return nameKey(nameOf(path)).replace(/\P{L}/gu, '')
+  return nameKey(fileNameOf(path)).replace(/\P{L}/gu, '')
 }
 
 /** `Bill (2)_files/scan.png`, `Bill 2.png`, or a path that an importer has made of the note's. */

@@ -1,6 +1,7 @@
 /** [I21] A twin keeps the path that it has in Quire, whatever its number in the export, and a new twin takes no other's path. */
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import type { VaultPath } from '../../../../src-shared/markdown/paths.ts'
-import { folderOf, joinPath, nameOf } from '../../../../src-shared/notes/file-path.ts'
+import { joinPath } from '../../../../src-shared/notes/file-path.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import { inNotebook } from '../../../core/note-files/reading/moved-note.ts'
 import { type ChangedPaths, placeKey } from './changed-paths.ts'
@@ -60,7 +61,7 @@ export class TwinPlaces {
       place = { source: place.source, path: name.replace(/(?=\.\w+$)|$/, ` (${counter})`) }
     }
     this.#taken.add(placeKey(place))
-    this.paths.set(file, joinPath(folderOf(file.path), nameOf(place.path)))
+    this.paths.set(file, joinPath(folderOf(file.path), fileNameOf(place.path)))
     return place
   }
 

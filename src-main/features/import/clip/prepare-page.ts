@@ -1,5 +1,6 @@
 /** Rewrites the parts of a page that Readability would drop or garble, because it judges by class names and runs after scripts. */
 
+import { fileNameOf } from '../../../../src-shared/base/paths.ts'
 import { cleanListings } from '../../../../src-shared/html/code-listings.ts'
 import {
   classOf,
@@ -17,7 +18,6 @@ import {
   referenceAttribute,
 } from '../../../../src-shared/html/footnotes.ts'
 import { convertFormulas } from '../../../../src-shared/html/formulas.ts'
-import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
 import { onOneLine } from '../../../../src-shared/notes/title.ts'
 import { markHidden, placeStreamedParts } from './visibility.ts'
 

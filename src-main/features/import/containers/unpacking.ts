@@ -1,3 +1,4 @@
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
@@ -7,13 +8,7 @@ import {
   isNoteFile,
   vaultSettingsFiles,
 } from '../../../../src-shared/notes/file-names.ts'
-import {
-  exportName,
-  folderOf,
-  joinPath,
-  nameOf,
-  normalizePath,
-} from '../../../../src-shared/notes/file-path.ts'
+import { exportName, joinPath, normalizePath } from '../../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { type RejectedFile, rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
 import { archiveName, exportArchive, exportPart } from '../archive-names.ts'
@@ -153,7 +148,7 @@ export class Unpacking {
     const range = isGzip ? await this.#spool(gunzip(packed)) : packed
     const kind = containerKind(await range.read(0, 512))
     if (isGzip && kind === null)
-      return [storedEntry(nameOf(name).replace(/\.gz$/i, '') || 'Notes.enex', range)]
+      return [storedEntry(fileNameOf(name).replace(/\.gz$/i, '') || 'Notes.enex', range)]
     const listed: ListedEntry[] = []
     try {
       for await (const entry of kind === 'tar' ? listTar(range) : listZip(range)) {

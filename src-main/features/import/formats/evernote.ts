@@ -1,3 +1,4 @@
+import { folderOf } from '../../../../src-shared/base/paths.ts'
 import {
   closest,
   type HtmlElement,
@@ -11,7 +12,7 @@ import { escapeMarkdown, fenceCode } from '../../../../src-shared/html/escape.ts
 import { checkedAttribute } from '../../../../src-shared/html/normalize.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { exportName, folderOf } from '../../../../src-shared/notes/file-path.ts'
+import { exportName } from '../../../../src-shared/notes/file-path.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'
 import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
 import { rejectedFile } from '../../../core/note-files/reading/report-lines.ts'

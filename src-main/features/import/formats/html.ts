@@ -1,8 +1,9 @@
+import { folderOf } from '../../../../src-shared/base/paths.ts'
 import { type HtmlElement, remove, selectAll } from '../../../../src-shared/html/dom.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { isNoteFile } from '../../../../src-shared/notes/file-names.ts'
-import { folderOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'
 import {
   datesOf,

@@ -1,6 +1,6 @@
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { folderOf, nameOf } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import { timeFrom, timeFromMs } from '../../../core/note-files/reading/dates.ts'
 import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
@@ -51,7 +51,7 @@ export const joplin: Importer = {
     for (const entry of source.entries) {
       if (!itemName.test(entry.path) || resourceName.test(entry.path)) continue
       const item = yield* readItem(entry, source)
-      const id = item?.properties.id ?? nameOf(entry.path).slice(0, 32)
+      const id = item?.properties.id ?? fileNameOf(entry.path).slice(0, 32)
       if (item?.properties.encryption_applied === '1') {
         encrypted.add(id)
         yield rejectedEntry(
@@ -79,7 +79,7 @@ export const joplin: Importer = {
       if (id !== undefined && encrypted.has(id)) yield knownParts([entry])
       if (id === undefined || encrypted.has(id)) continue
       const { title = '', properties = {} } = items.get(id) ?? {}
-      const name = properties.filename || title || nameOf(entry.path)
+      const name = properties.filename || title || fileNameOf(entry.path)
       const type = properties.file_extension || (properties.mime ?? '')
       const path = entryPath(entry, id, withExtension(name, type))
       targets.set(id, path)

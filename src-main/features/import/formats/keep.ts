@@ -1,7 +1,8 @@
 import { jsonIn } from '../../../../src-shared/base/json.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import { linkDestination, linkLabel } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { folderOf, joinPath, nameOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { joinPath, stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import { timeFromMs } from '../../../core/note-files/reading/dates.ts'
 import { formatNames, warning } from '../../../core/note-files/reading/report-lines.ts'
@@ -28,7 +29,7 @@ import {
 import { Missing, withLineFeeds } from '../text/rewriting.ts'
 
 const withoutExtension = (path: string): string => joinPath(folderOf(path), stemOf(path))
-const isLabels = ({ path }: SourceEntry): boolean => nameOf(path) === 'Labels.txt'
+const isLabels = ({ path }: SourceEntry): boolean => fileNameOf(path) === 'Labels.txt'
 /** Takeout numbers the files of notes with one title. */
 const counter = /\(\d+\)$/
 /** The keys may follow a long text. */
@@ -53,8 +54,8 @@ export const keep: Importer = {
     )
     // The name of Takeout's overview page is translated.
     const isOverview = (entry: SourceEntry) =>
-      nameOf(entry.path) === 'archive_browser.html' ||
-      (nameOf(folderOf(entry.path)) === 'Takeout' && pagesAbove.length === 1)
+      fileNameOf(entry.path) === 'archive_browser.html' ||
+      (fileNameOf(folderOf(entry.path)) === 'Takeout' && pagesAbove.length === 1)
     const attached = await findAttachmentPaths(notes)
     const claimed = new Set([...notes, ...pagesAbove.filter(isOverview)])
     return source.entries.filter((entry) => {
@@ -151,7 +152,7 @@ function* convert(
   const missing = new Missing()
   for (const { filePath } of asObjects(note.attachments)) {
     const entry = find(asText(filePath))
-    if (entry === undefined) missing.files.add(nameOf(asText(filePath)))
+    if (entry === undefined) missing.files.add(fileNameOf(asText(filePath)))
     else {
       yield attachment(entry)
       parts.push(attachmentLink(path, entryPath(entry, '')))

@@ -1,6 +1,7 @@
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import { parseHtml } from '../../../../src-shared/html/dom.ts'
 import { escapeMarkdown, linkLabel, markdownTable } from '../../../../src-shared/html/escape.ts'
-import { folderOf, nameOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'
 import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
 import { isDocumentName } from '../archive-names.ts'
@@ -81,8 +82,8 @@ export const notion: Importer = {
         }
       } else if (isIndex(entry)) yield knownParts([entry])
       else {
-        const owner = `${nameOf(folderOf(entry.path))}\n${entry.checksum}`
-        const path = entryPath(entry, owner, percentDecoded(nameOf(entry.path)))
+        const owner = `${fileNameOf(folderOf(entry.path))}\n${entry.checksum}`
+        const path = entryPath(entry, owner, percentDecoded(fileNameOf(entry.path)))
         files.set(entry.path, path)
         yield attachmentFrom(entry, path)
       }
@@ -129,7 +130,7 @@ async function withoutForeignFiles(
     pageName.test(entry.path) || isIndex(entry) || folders.has(withoutIds(folderOf(entry.path)))
   if (entries.every((entry) => isOwn(entry) || !isDocumentName(entry.path))) return entries
   const strays = new Set(
-    entries.filter((entry) => !isOwn(entry)).map(({ path }) => nameOf(path).normalize()),
+    entries.filter((entry) => !isOwn(entry)).map(({ path }) => fileNameOf(path).normalize()),
   )
   for (const page of pages) {
     for (const piece of (await headOf(page, documentBytesMax)).split(/[\s/"<>]|\]\(/)) {
@@ -138,7 +139,7 @@ async function withoutForeignFiles(
       strays.delete(percentDecoded(name).normalize())
     }
   }
-  return entries.filter((entry) => isOwn(entry) || !strays.has(nameOf(entry.path).normalize()))
+  return entries.filter((entry) => isOwn(entry) || !strays.has(fileNameOf(entry.path).normalize()))
 }
 
 const bareName = (path: string): string => path.replace(/(_all)?\.\w+$/, '')
@@ -152,7 +153,7 @@ async function titleOf(entry: SourceEntry): Promise<string> {
     ? /^# (.*)/.exec(head)?.[1]
     : inHead && parseHtml(inHead).textContent
   return Buffer.from(
-    title?.trim() || withoutIds(nameOf(bareName(entry.path))) || 'Untitled',
+    title?.trim() || withoutIds(fileNameOf(bareName(entry.path))) || 'Untitled',
   ).toString()
 }
 
@@ -183,7 +184,7 @@ function* convert(
     const target =
       (isWeb ? undefined : files.find(entry.path, address)) ?? pages.get(id ?? '')?.path
     if (target !== undefined) return relativeLink(path, target)
-    const name = percentDecoded(nameOf(address))
+    const name = percentDecoded(fileNameOf(address))
     if (!isWeb && id === undefined) missing.files.add(name)
     else if (!isWeb) missing.notes.add(withoutIds(stemOf(name)))
     return null

@@ -1,4 +1,5 @@
-import { folderOf, joinPath } from '../../../../src-shared/notes/file-path.ts'
+import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { joinPath } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'
 import { type Importer, type ImportSource, knownParts, type SourceEntry } from '../importer.ts'

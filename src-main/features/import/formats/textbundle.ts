@@ -1,7 +1,8 @@
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterLengthMax } from '../../../../src-shared/markdown/front-matter.ts'
 import { headingsOf } from '../../../../src-shared/markdown/structure.ts'
-import { folderOf, joinPath, nameOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { joinPath, stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'
 import {
   datesOf,
@@ -48,11 +49,11 @@ interface Bundle {
 function bundlesIn(entries: readonly SourceEntry[]): Bundle[] {
   const infos = new Map(
     entries
-      .filter(({ path }) => nameOf(path) === 'info.json')
+      .filter(({ path }) => fileNameOf(path) === 'info.json')
       .map((entry) => [folderOf(entry.path), entry]),
   )
   const bundles = new Map<string, Bundle>()
-  for (const text of entries.filter(({ path }) => textName.test(nameOf(path)))) {
+  for (const text of entries.filter(({ path }) => textName.test(fileNameOf(path)))) {
     const folder = folderOf(text.path)
     const info = infos.get(folder)
     if (info !== undefined || /\.textbundle$/i.test(folder))
@@ -115,7 +116,9 @@ async function* readBundles(
   const bundles = bundlesIn(source.entries)
   const bundled = new Set(bundles.flatMap(entriesOf))
   yield knownParts(
-    source.entries.filter((entry) => !bundled.has(entry) && bearLists.includes(nameOf(entry.path))),
+    source.entries.filter(
+      (entry) => !bundled.has(entry) && bearLists.includes(fileNameOf(entry.path)),
+    ),
   )
   for (const bundle of bundles) {
     if (bundle.info !== undefined) yield knownParts([bundle.info])

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto'
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import { withinBytes } from '../../../../src-shared/base/utf8.ts'
 import { linkTo } from '../../../../src-shared/files/links.ts'
 import { escapeMarkdown, linkLabel } from '../../../../src-shared/html/escape.ts'
 import { pathFrom } from '../../../../src-shared/markdown/paths.ts'
-import { folderOf, joinPath, nameOf } from '../../../../src-shared/notes/file-path.ts'
+import { joinPath } from '../../../../src-shared/notes/file-path.ts'
 import { oneLine, stemBytesMax } from '../../../core/note-files/reading/notebook-path.ts'
 import type { SourceEntry } from '../importer.ts'
 
@@ -41,7 +42,11 @@ export function isAttachmentPath(path: string): boolean {
 }
 
 /** `owner`: the id of the note or resource that the file belongs to. */
-export function entryPath(entry: SourceEntry, owner: string, name = nameOf(entry.path)): string {
+export function entryPath(
+  entry: SourceEntry,
+  owner: string,
+  name = fileNameOf(entry.path),
+): string {
   return attachmentPath(`${owner}\n${entry.size}`, name)
 }
 
@@ -62,7 +67,7 @@ export function attachmentLink(
   path: string,
   isPicture = embeddedImagePattern.test(path),
 ): string {
-  return `${isPicture ? '!' : ''}[${linkLabel(escapeMarkdown(nameOf(path)))}](${relativeLink(from, path)})`
+  return `${isPicture ? '!' : ''}[${linkLabel(escapeMarkdown(fileNameOf(path)))}](${relativeLink(from, path)})`
 }
 
 const extensions: Readonly<Record<string, string>> = {

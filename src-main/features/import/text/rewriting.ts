@@ -1,12 +1,13 @@
 /** Changes to the Markdown of other apps. */
+
 import { stringify } from 'yaml'
+import { folderOf } from '../../../../src-shared/base/paths.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
-import { joinPath } from '../../../../src-shared/markdown/paths.ts'
-import { folderOf } from '../../../../src-shared/notes/file-path.ts'
+import { resolveInFolder } from '../../../../src-shared/markdown/paths.ts'
 import type { ImportedNote } from '../../../core/note-files/reading/imported-note.ts'
 import {
   formatNames,
@@ -78,7 +79,7 @@ export class Addresses<T> {
   find(from: string, address: string): T | undefined {
     const bare = address.replace(/[?#].*/s, '')
     for (const spelling of [percentDecoded(bare), bare, percentDecoded(address), address]) {
-      const path = joinPath(folderOf(from), spelling.replaceAll('\\', '/'))
+      const path = resolveInFolder(folderOf(from), spelling.replaceAll('\\', '/'))
       if (spelling === '' || path === null) continue
       const found = this.#byPath.get(path) ?? this.#byPath.get(path.normalize().toLowerCase())
       if (found !== undefined) return found

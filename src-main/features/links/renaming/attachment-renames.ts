@@ -3,6 +3,7 @@
 import { dataKindOfPath, splitDataEnding } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import {
   addressOf,
   type FileRecord,
@@ -17,7 +18,6 @@ import {
   notebookOfPath,
   portablePath,
 } from '../../../../src-shared/notes/file-names.ts'
-import { folderOf, nameOf } from '../../../../src-shared/notes/file-path.ts'
 import { validateTitle } from '../../../../src-shared/notes/replicated/command-check.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import {
@@ -106,7 +106,7 @@ export class AttachmentRenames {
   }
 
   async #renameNote(id: NoteId, file: FileRecord, path: string): Result<Renamed> {
-    const title = splitDataEnding(nameOf(path)).stem
+    const title = splitDataEnding(fileNameOf(path)).stem
     const notebook = notebookOfPath(path)
     const error = validateTitle(title) ?? (notebook === null ? null : validateNotebook(notebook))
     if (error !== null) return fail(doesNotFit(error))
@@ -120,7 +120,7 @@ export class AttachmentRenames {
 
 /** An export and an import must bring the file back as what it is. */
 function pathError(file: FileRecord, path: string): ApiError | null {
-  const changed = folderOf(path) === folderOf(file.path) ? nameOf(path) : path
+  const changed = folderOf(path) === folderOf(file.path) ? fileNameOf(path) : path
   const isUsable = validatePath(path) === null && portablePath(changed) === changed
   if (!isUsable || isLeftOut(changed) || isRenameMarker({ path })) return unusablePath(path)
   const hasEnding = (each: string): boolean => /\.[^./ ]+$/.test(each)
@@ -128,5 +128,5 @@ function pathError(file: FileRecord, path: string): ApiError | null {
     dataKindOfPath(path) === dataKindOfPath(file.path) &&
     (isNoteFile(file.path) || !isNoteFile(path)) &&
     (hasEnding(path) || !hasEnding(file.path))
-  return isSameKind ? null : endingChanged(nameOf(file.path))
+  return isSameKind ? null : endingChanged(fileNameOf(file.path))
 }

@@ -1,4 +1,5 @@
 /** Works out how the links to files change when files get other paths. Pure. */
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import {
   FileNames,
@@ -18,13 +19,11 @@ import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-lin
 import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import {
   exactPath,
-  fileNameOf,
   isDotted,
-  joinPath,
   nameKey,
   pathFrom,
+  resolveInFolder,
 } from '../../../../src-shared/markdown/paths.ts'
-import { folderOf } from '../../../../src-shared/notes/file-path.ts'
 
 /** Where a text's links start. They differ for a canvas that moves. */
 export interface Homes {
@@ -111,10 +110,11 @@ export class FileMoves {
     const isWiki = link.kind === 'wiki'
     const isRelative =
       (isWiki ? isDotted(written) : !written.startsWith('/')) &&
-      nameKey(joinPath(homes.before.folder, written) ?? '') === nameKey(old.path)
+      nameKey(resolveInFolder(homes.before.folder, written) ?? '') === nameKey(old.path)
     const hasLeft = isRelative && homes.before.folder !== homes.after.folder
     if (file === old && !hasLeft && this.#reaches(fileLinkOf(link), homes, file)) return []
-    const isAlong = homes.notebook !== undefined && joinPath(homes.notebook, written) === file.path
+    const isAlong =
+      homes.notebook !== undefined && resolveInFolder(homes.notebook, written) === file.path
     if (isAlong && this.#reaches(fileLinkOf(link), homes, file)) return []
     const isInPlace = !hasLeft && !match.isFormer && folderOf(old.path) === folderOf(file.path)
     const name = fileNameOf(file.path)

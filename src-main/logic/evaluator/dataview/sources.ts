@@ -1,6 +1,7 @@
 /** Finds the notes that `FROM` names. */
+
 import { foldCase } from '../../../../src-shared/base/fold.ts'
-import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
+import { fileNameOf } from '../../../../src-shared/base/paths.ts'
 import { isWithin, withNotebookSpaces } from '../equality.ts'
 import type { Expression } from '../expression.ts'
 import type { Run, Work } from '../run.ts'

@@ -1,13 +1,14 @@
 /** A drawing as an SVG, and the pictures inside it. Each is a `data:` address: an SVG that is shown as a picture loads nothing. */
+
 import { exportToSvg } from '@excalidraw/excalidraw'
 import type { BinaryFileData } from '@excalidraw/excalidraw/types'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { isFields } from '../../../../src-shared/base/json.ts'
+import { fileNameOf } from '../../../../src-shared/base/paths.ts'
 import { numberIn, stringIn } from '../../../../src-shared/drawings/element.ts'
 import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { type Drawing, readDrawing } from '../../../../src-shared/drawings/read.ts'
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
-import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
 import type { WindowBridge } from '../../../bridge/bridge.ts'
 import { base64OfBytes } from '../../../bridge/upload.ts'
 import { invertSvgPhotos } from './dark-photos.ts'

@@ -2,10 +2,10 @@
 
 import { Globe, ImageOff } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { fileNameOf } from '../../../../src-shared/base/paths.ts'
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell } from '../../../../src-shared/ipc/views.ts'
-import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
 import { webUrl } from '../../../editor/media/file-store.ts'
 import { isOnWeb } from '../../../editor/media/web-picture-widget.ts'

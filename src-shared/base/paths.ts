@@ -1,0 +1,10 @@
+/** The parts of a path whose separator is `/`. */
+
+/** "" at the top level. */
+export function folderOf(path: string): string {
+  return path.slice(0, Math.max(0, path.lastIndexOf('/')))
+}
+
+export function fileNameOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1)
+}
