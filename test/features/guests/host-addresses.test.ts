@@ -28,7 +28,7 @@ async function phoneAt(storedOrigin = origin) {
     routes.get(`https://${new URL(url).host}`)?.openSocket(url) ??
     Object.assign(new EventTarget(), { close: nothing })
   const ports = { clock: rig.clock, openSocket, origin, disk, log: { warn: nothing } }
-  const guest = { connect: () => ({ received: nothing, close: nothing }), catchUp: nothing }
+  const guest = { connect: () => ({ receive: nothing, close: nothing }), catchUp: nothing }
   const stored = async () => value(await readPairing(disk))
   let kept: KeptPairing | undefined
   const restart = async (): Promise<void> => {

@@ -113,7 +113,7 @@ export class Rig {
   }
 
   async link(pairing: Pairing, catchUp = nothing): Promise<HostLink> {
-    const guest = { connect: () => ({ received: nothing, close: nothing }), catchUp }
+    const guest = { connect: () => ({ receive: nothing, close: nothing }), catchUp }
     const { clock, openSocket } = this
     const ports = { clock, openSocket, pairing, origin, guest }
     const link = new HostLink({ ...ports, lastContact: null, changed: nothing })
