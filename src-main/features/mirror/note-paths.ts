@@ -8,9 +8,9 @@ import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import {
   type ExportPath,
   exportPaths,
-  fileNameOf as noteFileNameOf,
   foldersOf,
   type NamedNote,
+  fileNameOf as noteFileNameOf,
   portableFile,
   preferredPath,
   splitEnding,
