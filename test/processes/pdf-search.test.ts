@@ -50,7 +50,7 @@ async function quire(device: HeadlessDevice, ...args: string[]) {
 beforeAll(async () => {
   group = await startGroup(['Laptop', 'Desktop', 'Server'])
   for (const name of [...readable, 'damaged', 'encrypted', 'scanned']) await attach(name)
-  await attach('bomb', pdfOf(['A marmot.', bomb(500 * 2 ** 20)]))
+  await attach('bomb', pdfOf(['A marmot.', bomb(200 * 2 ** 20)]))
 })
 
 test.each([0, 1])('device %i finds the right page of each PDF', async (at) => {

@@ -17,28 +17,34 @@ interface LibraryFiles {
 export type OpenPdf = (bytes: Uint8Array) => PDFDocumentLoadingTask
 
 /**
- * Replaces Node's `DecompressionStream`, which is slow because it visits the thread pool for every 16 KiB. For another format or a
- * damaged stream, pdf.js decompresses in JavaScript.
+ * Replaces Node's `DecompressionStream` with one that stops at `bytesMax`, long before the watchdog would. For another format or a
+ * damaged stream, pdf.js decompresses in JavaScript. It would do so after any error, so a stream that is too long never ends instead.
  */
-class Inflater extends TransformStream<Uint8Array, Uint8Array> {
-  constructor(format: string) {
-    if (format !== 'deflate') throw new TypeError(`cannot decompress ${format}`)
-    const chunks: Uint8Array[] = []
-    super({
-      transform: (chunk) => void chunks.push(chunk),
-      flush: (output) => output.enqueue(inflateSync(Buffer.concat(chunks))),
-    })
+export function limitStreams(bytesMax: number, onTooLong: () => void): void {
+  class Inflater extends TransformStream<Uint8Array, Uint8Array> {
+    constructor(format: string) {
+      if (format !== 'deflate') throw new TypeError(`cannot decompress ${format}`)
+      const chunks: Uint8Array[] = []
+      super({
+        transform: (chunk) => void chunks.push(chunk),
+        flush: async (output) => {
+          try {
+            output.enqueue(inflateSync(Buffer.concat(chunks), { maxOutputLength: bytesMax }))
+          } catch (error) {
+            if (!(error instanceof RangeError)) throw error
+            await new Promise<never>(() => onTooLong())
+          }
+        },
+      })
+    }
   }
+  Object.assign(globalThis, { DecompressionStream: Inflater })
 }
 
 export async function loadLibrary(): Promise<OpenPdf> {
   const files = await (import.meta.url.endsWith('.ts') ? findInPackage() : findInBuild())
   // pdf.js makes one matrix as it loads, and looks for a native canvas. Only drawing would use them.
-  Object.assign(globalThis, {
-    DOMMatrix: class {},
-    fetch: undefined,
-    DecompressionStream: Inflater,
-  })
+  Object.assign(globalThis, { DOMMatrix: class {}, fetch: undefined })
   Object.assign(process, { getBuiltinModule: undefined })
   // The parser announces itself in a global, and then runs in this thread.
   await import(/* @vite-ignore */ files.parser)

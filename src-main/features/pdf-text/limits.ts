@@ -11,6 +11,8 @@ export interface PdfLimits {
   readonly totalMsMax: number
   /** All that the reader's process takes after it has loaded pdf.js: the file, the heap, and decompressed streams and fonts. */
   readonly memoryBytesMax: number
+  /** One stream of the file, such as a page's content, after inflating. */
+  readonly streamBytesMax: number
   /** Texts that the disk does not take stay in memory, up to this many bytes for all PDFs. */
   readonly heldBytesMax: number
 }
@@ -25,6 +27,7 @@ export const pdfLimits: PdfLimits = {
   stepMsMax: 30_000,
   totalMsMax: 180_000,
   memoryBytesMax: 768 * mebibyte,
+  streamBytesMax: 128 * mebibyte,
   heldBytesMax: 64 * mebibyte,
 }
 
@@ -34,5 +37,6 @@ export function overtakingLimits(limits: PdfLimits): PdfLimits {
     ...limits,
     fileBytesMax: limits.fileBytesMax / 4,
     memoryBytesMax: limits.memoryBytesMax / 3,
+    streamBytesMax: limits.streamBytesMax / 4,
   }
 }

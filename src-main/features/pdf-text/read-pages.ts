@@ -8,7 +8,7 @@ import {
   startWatchdog,
 } from '../../core/subprocess/child.ts'
 import { signatureOf } from '../../logic/text/signature.ts'
-import { loadLibrary, type OpenPdf } from './library.ts'
+import { limitStreams, loadLibrary, type OpenPdf } from './library.ts'
 import type { PdfLimits } from './limits.ts'
 import { linesOf, type TextPiece } from './page-lines.ts'
 import { pageTextOf, readingsOf } from './page-text.ts'
@@ -46,6 +46,9 @@ export function serve(limits: PdfLimits): void {
 function serveFiles(open: OpenPdf, limits: PdfLimits): void {
   const reusableBytesMax = process.memoryUsage.rss() + limits.memoryBytesMax * retainedShareMax
   startWatchdog(limits.memoryBytesMax)
+  limitStreams(limits.streamBytesMax, () => {
+    void report({ kind: 'end', reason: 'too-large', isReusable: false })
+  })
   onDeviceMessage(async (request: Request) => {
     if (request.kind === 'chunk') return onChunk(request.bytes)
     const reason = await readFile(open, await receiveFile(request.size), limits)

@@ -121,7 +121,7 @@ test('pages and text are read up to their limits, and what is beyond makes the f
 })
 
 test('[P11] a page that exhausts the buffers or the heap ends its process; earlier pages and other files are read', async () => {
-  const limited = readerWith({ memoryBytesMax: 96 * mebibyte })
+  const limited = readerWith({ memoryBytesMax: 96 * mebibyte, streamBytesMax: 256 * mebibyte })
   const manyArrays = bomb(12 * mebibyte, '[]', '[', '] TJ')
   expect(await limited(pdfOf(['First', bomb(mebibyte)]))).toMatchObject({ reason: null })
   for (const page of [bomb(192 * mebibyte), manyArrays])
@@ -143,6 +143,16 @@ test.each([
   const reading = await limited(pdf, () => queueMicrotask(() => clock.advance(ms)))
   expect(reading).toEqual({ pages: 2, reason: 'too-slow', texts: ['First'] })
   expect(await limited(pdfOf(['Plums']))).toMatchObject({ reason: null, texts: ['Plums'] })
+})
+
+test('[P11] a stream is inflated up to its limit', async () => {
+  const limited = readerWith({ streamBytesMax: mebibyte })
+  expect(await limited(pdfOf(['First', bomb(mebibyte)]))).toMatchObject({ reason: null })
+  expect(await limited(pdfOf(['First', bomb(mebibyte + 1)]))).toEqual({
+    pages: 2,
+    reason: 'too-large',
+    texts: ['First'],
+  })
 })
 
 test('a file arrives whole at the edge of a chunk', async () => {
