@@ -61,6 +61,19 @@ test('the window says that a note was edited while it was moved to Trash, and re
   expect(await device.text(id)).toBe('My letter\n')
 })
 
+test('a narrow window also warns of the open note while the list hides it', async ({
+  page,
+  device,
+}) => {
+  await editedInTrash(device, ['letter'])
+  await page.goto(device.open)
+  await page.getByRole('button', { name: /^Trash/ }).click()
+  await page.setViewportSize({ width: 360, height: 720 })
+  await page.getByRole('option', { name: 'My letter' }).click()
+  await page.getByRole('button', { name: 'Back to notes' }).click()
+  await expect(banner(page)).toContainText('“My letter” was edited')
+})
+
 test('every permanent deletion names such notes first, also after they were kept in Trash and a restart', async ({
   page,
   device,

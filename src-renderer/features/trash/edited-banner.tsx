@@ -6,6 +6,7 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
+import { useLayout, visiblePanes } from '../../workspace/layout-store.ts'
 import { useTrash } from '../../workspace/trash.ts'
 import { editedInTrash, editedSentence } from './edited-notes.ts'
 
@@ -21,10 +22,12 @@ export function EditedInTrashBanner() {
   const blocked = useReadOnlyReason()
   const edited = useSelected(useNoteStore(), ({ byId }) => editedInTrash(byId))
   const current = useSelected(useBrowse(), (browse) => browse.current)
+  const isMainVisible = useSelected(useLayout(), (state) => visiblePanes(state).includes('main'))
   const keptKeys = useStore(kept)
   const isKept = (note: NoteSummary): boolean => keptKeys.includes(keyOf(note))
-  // The open note says so above its text.
-  const notes = edited.filter((note) => !isKept(note) && note.id !== current)
+  // The open note says so above its text, but a narrow window hides it behind the list.
+  const inView = isMainVisible ? current : null
+  const notes = edited.filter((note) => !isKept(note) && note.id !== inView)
   if (notes.length === 0) return null
   const keep = (): void => kept.set([...edited.filter(isKept), ...notes].map(keyOf))
   return (
