@@ -49,6 +49,28 @@ test('Enter, Backspace, arrows, shortcuts and a paste arrive in order', async ({
   await expect.poll(texts(device)).toEqual([source, '- one\n- So **abc**'])
 })
 
+test('a new note that is left before the device has created it is named by its first line', async ({
+  page,
+  device,
+  note,
+}) => {
+  await note.open(source)
+  const release = holdBack(device, 'notes/create')
+  await press(page, 'Alt+n')
+  await page.keyboard.type('Fresh\nbread')
+  await expect(page.locator('.cm-content')).toContainText('bread')
+  await page.getByRole('option', { name: /^See/ }).click()
+  await expect(page.locator('.cm-content')).toContainText('See')
+  release()
+  await expect.poll(texts(device)).toEqual([source, 'Fresh\nbread'])
+  await page.getByRole('option', { name: /^Fresh/ }).click()
+  await expect(page.locator('.cm-content')).toContainText('bread')
+  await press(page, 'F2')
+  await page.keyboard.type('Stale')
+  await press(page, 'ArrowDown')
+  await expect.poll(texts(device)).toEqual(['See [[Stale]]', 'Stale\nbread'])
+})
+
 test('keys after a second command wait for that one', async ({ page, device, note }) => {
   await device.add({ title: 'Bread', body: 'rye', age: 5 })
   await note.open(source)

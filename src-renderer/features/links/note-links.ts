@@ -1,6 +1,6 @@
 /** Makes the editor's links work: following, dimming, completion, previews and embeds. */
 
-import type { Extension } from '@codemirror/state'
+import type { EditorState, Extension } from '@codemirror/state'
 import { EditorView, ViewPlugin } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
@@ -44,7 +44,8 @@ export function noteLinks(
   const following = createFollowing(bridge, store, ports)
   const content = { store, following, summary, showTag: ports.showTag }
 
-  const titleLeft = async (id: NoteId, isPartOfStep: boolean): Promise<void> => {
+  const titleLeft = async (state: EditorState, isPartOfStep: boolean): Promise<void> => {
+    const id = await waitUntilCreated(ports.sessions, state)
     await waitUntilSent(ports.sessions, id)
     const renamed = await bridge.call('links/title-left', { id })
     if (!renamed.ok) return notices.notify(errorText(renamed.error), null, [id])
@@ -105,7 +106,7 @@ export function noteLinks(
       }),
     ),
     // If the connection is lost, the device ends the rename itself.
-    titleLine((id, isPartOfStep) => void titleLeft(id, isPartOfStep).catch(unlessLost)),
+    titleLine((state, isPartOfStep) => void titleLeft(state, isPartOfStep).catch(unlessLost)),
     EditorView.clipboardInputFilter.of((text, state) => {
       const id = noteInLink(text)
       const { from, to } = state.selection.main
@@ -117,6 +118,15 @@ export function noteLinks(
     }),
   ]
   return { editor, content, actions: { ...following, showTag: ports.showTag } }
+}
+
+/** Resolves to the id of the editor's note. On a busy device, a new note may get its id only after its editor has closed. */
+async function waitUntilCreated(
+  sessions: NoteLinksPorts['sessions'],
+  state: EditorState,
+): Promise<NoteId> {
+  await new Promise<void>((resolve) => when(sessions.unsent, () => noteOf(state) !== null, resolve))
+  return noteOf(state) as NoteId
 }
 
 /** Resolves when the device has all that was typed into the note. */

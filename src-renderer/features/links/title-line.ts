@@ -1,9 +1,7 @@
 import type { EditorState, Extension } from '@codemirror/state'
 import { ViewPlugin, type ViewUpdate } from '@codemirror/view'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { derivedTitle, startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { attempt } from '../../bridge/bridge.ts'
-import { noteOf } from '../../session/note-of.ts'
 import { isUndoGroup } from '../../session/undo-groups.ts'
 import type { Services } from '../../workspace/services.ts'
 
@@ -14,18 +12,16 @@ const headLengthMax = 48_000
  * Calls `left` when the cursor or the focus leaves a changed line that the note may take its title from. `isPartOfStep`: the title
  * changed with other text, as in restoring a version.
  */
-export function titleLine(left: (id: NoteId, isPartOfStep: boolean) => void): Extension {
+export function titleLine(left: (state: EditorState, isPartOfStep: boolean) => void): Extension {
   return ViewPlugin.define((view) => {
     let state = view.state
     let line: TitleLine | null = null
     let isChanged = false
     let isPartOfStep = false
     const leave = (): void => {
-      const id = noteOf(state)
-      // A draft has no id for a moment; the next move of the cursor tries again.
-      if (!isChanged || id === null) return
+      if (!isChanged) return
       isChanged = false
-      left(id, isPartOfStep)
+      left(state, isPartOfStep)
       isPartOfStep = false
     }
     return {
