@@ -71,6 +71,19 @@ test('the cursor stays in sight when the text above it changes twice between two
   await expect(last).toBeInViewport()
 })
 
+test('Enter ends Rename in the first line, and changes no text', async ({ page, note }) => {
+  await note.open('Pasta\n- lemons')
+  await press(page, 'F2', 'Enter', '2', 'Space')
+  await note.becomes('Pasta\n- 2 lemons')
+  await press(page, 'F2')
+  await page.keyboard.type('Rice\n1')
+  await note.becomes('Rice\n- 12 lemons')
+  await press(page, 'ControlOrMeta+Home', 'End', 'Enter')
+  await note.becomes('Rice\n\n- 12 lemons')
+  await press(page, 'ControlOrMeta+a', 'A', 'F2', 'Enter', 'b')
+  await note.becomes('A\nb')
+})
+
 test('Rename edits the first line of a note that takes its title from it', async ({
   page,
   note,
