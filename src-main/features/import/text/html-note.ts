@@ -76,7 +76,7 @@ const swallowingName =
 const selfClosed = /<([a-z][\w:-]*)((?:\s+[\w:.-]+(?:\s*=\s*(?:"[^"]*"|'[^']*'))?)*)\s*\/>/gi
 
 /** Rewrites what only XML has, so that an HTML parser reads it as it was meant: `<script/>` and CDATA sections. */
-export function asHtml(markup: string): string {
+function asHtml(markup: string): string {
   const isXhtml = /<\?xml\s|\/1999\/xhtml|DTD XHTML/.test(markup.slice(0, 2048))
   const [first = '', ...sections] = isXhtml ? markup.split('<![CDATA[') : [markup]
   const escaped = sections.map((section) => {
