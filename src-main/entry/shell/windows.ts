@@ -33,6 +33,8 @@ const deathsMax = 3
 const deathsWithinMs = 60_000
 /** A loaded page that has not said by then that it takes keys is shown as it is. */
 const readyMsMax = 10_000
+/** The windows are saved this long after one has opened another note, so that stepping through the list writes once. */
+const rememberDelayMs = 500
 
 interface Opening {
   readonly note?: NoteId | null
@@ -57,6 +59,7 @@ export class Windows {
   /** Quire had no window before the quick note opened, so closing the quick note must not quit. */
   #isQuickGuest = false
   #isOver = false
+  #rememberTimer: NodeJS.Timeout | undefined
 
   constructor(ports: WindowsPorts) {
     this.#ports = ports
@@ -87,6 +90,12 @@ export class Windows {
     if (this.#isOver) return
     const placements = this.lasting.filter((window) => !window.isDestroyed()).map(placementOf)
     if (placements.length > 0) this.#ports.changed(placements)
+  }
+
+  /** A kill gives no chance to save, and the next start opens the saved notes. */
+  #rememberSoon(): void {
+    clearTimeout(this.#rememberTimer)
+    this.#rememberTimer = setTimeout(() => this.#remember(), rememberDelayMs).unref()
   }
 
   /** Restores the saved windows. The front window opens `note`, if given. */
@@ -234,6 +243,7 @@ export class Windows {
       void this.#close(window)
     })
     window.on('blur', () => this.#remember())
+    window.webContents.on('did-navigate-in-page', () => this.#rememberSoon())
     window.on('closed', () => {
       this.#all.delete(window)
       this.#closing.delete(window)

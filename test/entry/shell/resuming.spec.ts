@@ -1,4 +1,6 @@
 /** Typing goes on where it stopped, without a click. Real keys, and no debugger. */
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect } from '@playwright/test'
 import { test } from './support/fixture.ts'
 
@@ -15,6 +17,28 @@ test('after a quit and a start, keys go to the cursor’s old place', async ({ m
   await display.focus(await display.window(/Quire$/))
   await display.type('oat ')
   await expect.poll(() => second.texts()).toEqual(['Buy oat milk'])
+})
+
+test('after a kill, the note that was open last opens', async ({ machine }) => {
+  const { display } = machine
+  const settings = join(machine.profile, 'desktop.json')
+  const savedNote = () =>
+    existsSync(settings) ? JSON.parse(readFileSync(settings, 'utf8')).windows[0]?.note : null
+  const app = machine.start()
+  await display.focus(await display.window('Quire'))
+  await display.type('Earlier')
+  await expect.poll(savedNote).toBeTruthy()
+  const earlier = savedNote()
+  await display.keys('ctrl+n')
+  await display.type('Last')
+  await expect.poll(() => app.texts()).toContain('Last')
+  await expect.poll(() => savedNote() ?? earlier).not.toBe(earlier)
+  await machine.killAll()
+  // Chromium writes this at moments of its own, so it may hold a hang mark from the typing.
+  rmSync(join(machine.profile, 'Local Storage'), { recursive: true, force: true })
+
+  machine.start()
+  await display.window('Last · Quire')
 })
 
 test('keys that follow “Open in a new window” go to that window', async ({ machine }) => {
