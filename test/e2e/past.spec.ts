@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { applied, wait } from '../app/support/devices.ts'
+import { addDataNote, lettered } from '../support/data-notes.ts'
 import { command } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
@@ -144,4 +145,19 @@ test('the first rows show before the others, and nothing looks complete until th
   await expect(all).toHaveText('All notes1')
   await expect(rows).toHaveAttribute('aria-setsize', '1')
   await expect(status).toHaveCount(0)
+})
+
+test('canvases and bases have their icons', async ({ page, device }) => {
+  device.wallTime = '2024-03-01T09:00:00.000Z'
+  await addDataNote(device.api, 'Plan.canvas', lettered('a'))
+  await addDataNote(device.api, 'Shelf.base', 'views: []')
+  await device.add({ body: 'Soup' })
+  device.wallTime = null
+  await page.goto(device.open)
+  await expect(page.locator('.cm-content')).toBeVisible()
+  await command(page, 'Go back in time')
+  await page.getByRole('button', { name: 'Show notes' }).click()
+  const rows = page.getByRole('dialog', { name: /^Your notes/ }).getByRole('option')
+  await expect(rows.filter({ hasText: 'Plan' }).getByLabel('Canvas')).toBeVisible()
+  await expect(rows.filter({ hasText: 'Shelf' }).getByLabel('Base')).toBeVisible()
 })

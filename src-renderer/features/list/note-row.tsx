@@ -1,4 +1,4 @@
-import { Archive, GitMerge, LayoutDashboard, PencilLine, Pin, Table2 } from 'lucide-react'
+import { Archive, GitMerge, PencilLine, Pin } from 'lucide-react'
 import { type DragEvent, type MouseEvent, memo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -7,6 +7,7 @@ import type { Highlight } from '../../../src-shared/notes/search-matches.ts'
 import { Badge } from '../../notes/badge.tsx'
 import type { Row } from '../../notes/browse.ts'
 import { dragNotes, dragOut } from '../../notes/drag-out.ts'
+import { KindIcon } from '../../notes/kind-icon.tsx'
 import { useSelection } from '../../notes/selection.ts'
 import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -86,12 +87,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       }}
     >
       <span className="note-row-head">
-        {note.dataKind === 'canvas' ? (
-          <LayoutDashboard size={14} aria-label={t('Canvas')} className="note-row-kind" />
-        ) : null}
-        {note.dataKind === 'base' ? (
-          <Table2 size={14} aria-label={t('Base')} className="note-row-kind" />
-        ) : null}
+        <KindIcon kind={note.dataKind} />
         <span className="note-row-title" dir="auto">
           {note.icon === null ? null : <bdi>{note.icon}</bdi>}
           {note.icon === null ? null : ' '}

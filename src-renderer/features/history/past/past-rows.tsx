@@ -6,6 +6,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PastSummary } from '../../../../src-shared/ipc/past.ts'
 import { matchesOf } from '../../../../src-shared/notes/search-matches.ts'
 import { dateGroups } from '../../../notes/date-groups.ts'
+import { KindIcon } from '../../../notes/kind-icon.tsx'
 import { classes } from '../../../ui/button.tsx'
 import { exactTime, relativeTime, useNow } from '../../../ui/time.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
@@ -117,6 +118,7 @@ export function PastRows(props: PastRowsProps) {
               onClick={() => onChoose(row.id)}
             >
               <span className="note-row-head">
+                <KindIcon kind={note?.dataKind} />
                 <span className="note-row-title" dir="auto">
                   {note?.icon ? <bdi>{note.icon} </bdi> : null}
                   {withMarks(displayTitle(row.title))}
