@@ -82,6 +82,8 @@ export const importReport = object(() => ({
   codePage: codePageGuess.nullish(),
   id: string.optional(),
   isCancelled: boolean.optional(),
+  /** How many of `files.attached` are new canvases and bases that become notes. Absent: none. */
+  newDataNotes: int.optional(),
 }))
 
 /** Identifies an import, which may span several calls. */

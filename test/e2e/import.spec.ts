@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import iconv from 'iconv-lite'
 import { rawZip } from '../features/export/raw-zip.ts'
-import { enexNote, enexOf, enexResource, md5 } from '../features/import/exports.ts'
+import { enexNote, enexOf, enexResource, md5, zipOf } from '../features/import/exports.ts'
 import { clickCommand } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/page-errors.ts'
@@ -67,6 +67,19 @@ test('shows what was found, imports it, reports, and undoes it', async ({ page }
   await expect(dialog).toContainText('2 notes were moved to Trash')
   await press(page, 'Done')
   await expect(page.getByRole('option', { name: /Rome/ })).toHaveCount(0)
+})
+
+test('undoes an import of nothing but a base', async ({ page }) => {
+  const row = page.getByRole('option', { name: /Shelf/ })
+  await choose(page, 'Bases.zip', zipOf({ 'Shelf.base': 'views: []' }))
+  await press(page, 'Import')
+  await press(page, 'Done')
+  await expect(row).toBeVisible()
+  await clickCommand(page, 'Undo last import…')
+  await expect(page.getByRole('dialog')).toContainText('1 new note will be moved to Trash')
+  await press(page, 'Undo import')
+  await press(page, 'Done')
+  await expect(row).toHaveCount(0)
 })
 
 test('lets the user choose the code page of a zip’s names', async ({ page }) => {

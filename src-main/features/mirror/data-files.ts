@@ -1,6 +1,7 @@
 /** The files of canvases and bases: which of them a note can take, and the records of those that were attachments. */
 
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
@@ -22,6 +23,7 @@ interface Ports {
   readonly folder: MirrorFolder
   readonly records: Records
   readonly notes: MirroredNotes
+  readonly found: Set<NoteId>
 }
 
 export const unreadableData = message(
@@ -129,7 +131,7 @@ async function findFormerOwner(
 }
 
 async function convertRecord(
-  { folder, records, notes }: Ports,
+  { folder, records, notes, found }: Ports,
   path: string,
   file: DataFile,
 ): Promise<void> {
@@ -152,6 +154,7 @@ async function convertRecord(
     }
   }
   // What another program saved as an attachment was recorded without a time.
+  if (now.at === 0) found.add(file.note)
   const dated = past.map((entry) => ({ ...entry, at: entry.at || entry.until - 1 }))
   const at = now.at || (past.at(-1)?.until ?? 0)
   await records.write({

@@ -9,7 +9,7 @@ import { useStore } from '../../ui/store.ts'
 import { Slot } from '../../workspace/feature.tsx'
 import { Counted, FileList } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
-import { type ImportState, type Imports, useImports } from './imports.ts'
+import { type ImportState, type Imports, isUndoable, useImports } from './imports.ts'
 import './import.css'
 
 export function ImportDialog() {
@@ -47,7 +47,7 @@ export function ImportDialog() {
           onClose={imports.cancel}
         >
           <Counted
-            count={created.length}
+            count={created.length + (state.report.newDataNotes ?? 0)}
             text={msg(
               '{count, plural, one {# new note} other {# new notes}} will be moved to Trash.',
             )}
@@ -157,10 +157,9 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
   const lists = { ...report.files, refused: report.refused, warnings: report.warnings }
   const formats: readonly ImportFormat[] = report.isCancelled ? [] : (report.formats ?? [])
   const settings = formats.find((format) => format.settings)?.settings ?? []
-  const undo =
-    report.imported > 0 ? (
-      <Button onClick={() => void imports.undo()}>{t('Undo import')}</Button>
-    ) : null
+  const undo = isUndoable(report) ? (
+    <Button onClick={() => void imports.undo()}>{t('Undo import')}</Button>
+  ) : null
   return (
     <Result title={report.isCancelled ? t('Import canceled') : t('Import complete')} action={undo}>
       {report.isCancelled ? (

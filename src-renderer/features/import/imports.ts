@@ -145,7 +145,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     )
     if (response === null) return
     const report = { ...response.value, refused: [...run.refused, ...response.value.refused] }
-    if (report.imported > 0) undoable = report
+    if (isUndoable(report)) undoable = report
     store.set({ kind: 'done', report })
   }
 
@@ -199,7 +199,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       store.set({ kind: 'running', step: 'undoing', done: 0, total: 0 })
       const response = await responseOf(
         run,
-        bridge.call('imports/undo', { id }),
+        bridge.call('imports/undo', { id, dataNotes: true }),
         t('Couldn’t undo the import'),
       )
       if (response === null) return
@@ -218,3 +218,7 @@ function validateFile({ path, file }: ChosenFile): string | null {
 }
 
 export const [useImports, provideImports] = createService<Imports>()
+
+export function isUndoable({ imported, newDataNotes = 0 }: ImportReport): boolean {
+  return imported + newDataNotes > 0
+}

@@ -157,6 +157,50 @@ test('a canvas that has moved in the vault is there once, and an undo brings its
     'Work/Board.canvas': board('a'),
   })
   expect(await filesOn(device)).toEqual(['Vault/Work/Board.canvas'])
-  value(await (await device.transfer.importing()).undo(id))
-  expect(await filesOn(device)).toContain('Vault/Board.canvas')
+  value(await (await device.transfer.importing()).undo(id, true))
+  expect(await filesOn(device)).toEqual(['Vault/Board.canvas'])
+})
+
+test('an undo trashes the new canvases and bases, except those that were changed since', async (context) => {
+  const { device, save, bring } = await opened(context, 'note')
+  await bring('Earlier.canvas', board('a'))
+  const { id, newDataNotes } = await importVault(device, {
+    'Earlier.canvas': board('a'),
+    'Work/New.canvas': `\uFEFF${board('b')}`,
+    'Books.base': 'filters: a\r\n',
+    'Edited.canvas': board('c'),
+    'Renamed.canvas': board('d'),
+    'Invalid.canvas': '{"nodes":[',
+  })
+  expect(newDataNotes).toBe(4)
+  value(await linksOn(device).rename(await noteAt(device, 'Vault/Renamed.canvas'), 'Plan'))
+  await save('Edited.canvas', board('ce'))
+  const { trashed, kept } = value(await (await device.transfer.importing()).undo(id, true))
+  expect(trashed).toBe(2)
+  expect(kept.map(({ path }) => path).sort()).toEqual(['Edited.canvas', 'Renamed.canvas'])
+  expect(await filesOn(device)).toEqual(
+    ['Earlier', 'Edited', 'Invalid', 'Plan'].map((name) => `Vault/${name}.canvas`),
+  )
+})
+
+test('after an undo, the same or a changed canvas is imported and undone again', async (context) => {
+  const { device, read } = await opened(context, 'note')
+  const importing = await device.transfer.importing()
+  for (const text of [board('a'), board('a'), board('ab')]) {
+    const { id } = await importVault(device, { 'Soup.md': 'Tomatoes', 'Board.canvas': text })
+    expect(await filesOn(device)).toEqual(['Vault/Board.canvas'])
+    expect((await read('Board.canvas')).text).toBe(text)
+    expect(value(await importing.undo(id, true))).toEqual({ trashed: 2, reverted: 0, kept: [] })
+    expect(await filesOn(device)).toEqual([])
+  }
+})
+
+test.for([
+  ['attachment', true],
+  ['note', false],
+] as const)('%s: an undo with dataNotes=%s leaves a canvas', async ([form, dataNotes], context) => {
+  const { device } = await opened(context, form)
+  const { id } = await importVault(device, { 'Soup.md': 'Tomatoes', 'Board.canvas': board('a') })
+  expect(value(await (await device.transfer.importing()).undo(id, dataNotes)).trashed).toBe(1)
+  expect(await filesOn(device)).toEqual(['Vault/Board.canvas'])
 })

@@ -9,6 +9,8 @@ import { Records } from '../../../src-main/features/mirror/records.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { membersOn, notesOn } from '../../app/support/operations.ts'
+import { allowDataNotes, holdDataNotes, noteAt } from '../../support/data-notes.ts'
+import { importVault } from '../import/vault.ts'
 
 let house: Household
 let device: Awaited<ReturnType<Household['start']>>
@@ -180,6 +182,24 @@ test('undoing an import leaves the files of a mirrored vault, and trashes its ot
   expect(value(await importing.undo(imports[1])).trashed).toBe(1)
   await soon(names).toEqual(['Why?.md'])
 })
+
+test.for(['note', 'attachment'])(
+  'undoing an import leaves a vault’s base that the mirror found as %s',
+  async (form) => {
+    const files = { 'Soup.md': 'Tomatoes', 'Books.base': 'views: []' }
+    for (const [name, text] of Object.entries(files)) write(name, text)
+    if (form === 'attachment') await holdDataNotes(device)
+    const { id } = await importVault(device, files)
+    if (form === 'note') await noteAt(device, 'Vault/Books.base')
+    await start()
+    if (form === 'attachment') await allowDataNotes(device)
+    await noteAt(device, 'Vault/Books.base')
+    await settled()
+    expect(value(await (await device.transfer.importing()).undo(id, true)).trashed).toBe(0)
+    await settled()
+    expect(names()).toEqual(['Books.base', 'Soup.md'])
+  },
+)
 
 test('the mirror pauses while git has a detached HEAD', async () => {
   const git = (...args) =>

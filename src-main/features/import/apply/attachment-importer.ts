@@ -15,7 +15,7 @@ import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import { type DataFile, isDataFile } from '../../../core/attachments/data-notes/data-files.ts'
-import { isReadableFile } from '../../../core/attachments/data-notes/file-identity.ts'
+import { creationOf, isReadableFile } from '../../../core/attachments/data-notes/file-identity.ts'
 import { externalSaveOf, isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
 import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
 import type { Reimported } from '../../../core/attachments/reimport.ts'
@@ -26,11 +26,14 @@ import type { Content } from '../../../storage/contents/contents.ts'
 import type { SourceAttachment } from '../importer.ts'
 import { putBeside, takeCopiedAttachment } from './copies/copied-attachment.ts'
 import type { CopiedFile } from './copies/copy-importer.ts'
+import type { NewDataFile } from './import-undo.ts'
 
 export type Address = Omit<ListedFile, 'entry'>
 
 /** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
 export class AttachmentImporter {
+  /** The canvases and bases that were added, or brought back from Trash. */
+  readonly newDataFiles: NewDataFile[] = []
   /** The contents that got a new name. */
   readonly #addedHashes = new Set<string>()
   readonly #attachments: Attachments
@@ -110,6 +113,7 @@ export class AttachmentImporter {
     if (status === 'free' && error === null && !this.#twins.has(file)) {
       this.#waiting.set(fileKey(file), file)
       this.#addedHashes.add(file.hash)
+      await this.#recordIfData(file)
       if (this.#waiting.size >= namesPerCommand) await this.settle()
       return ok(null)
     }
@@ -125,12 +129,18 @@ export class AttachmentImporter {
         const isSameName =
           [record, ...formerNames].some((each) => each?.path.normalize() === path.normalize()) &&
           !isRepeated
-        return (mayReplace || address.copy) && isSameName
-          ? await this.#replace(file)
-          : fail(nameTakenReason)
+        const isInTrash = isDataFile(record) && record.state === 'trashed'
+        // After an undo, no note is left to show that a vault of this name is the same one.
+        const isSameVault = mayReplace || (isInTrash && file.source !== '')
+        if (!(isSameVault || address.copy) || !isSameName) return fail(nameTakenReason)
+        const done = await this.#replace(file)
+        if (isInTrash && this.#attachments.at(addressOf(file))?.state === 'active')
+          await this.#recordIfData(file)
+        return done
       }
       if (status !== 'trashed' || record === null) return ok(null)
       const restored = await this.#attachments.mark(record, 'active')
+      if (restored.ok) await this.#recordIfData(file)
       return restored.ok ? restored : fail(causeOf(restored.error))
     } finally {
       this.drop(content)
@@ -154,6 +164,14 @@ export class AttachmentImporter {
         !this.#keys.has(fileKey(record)) &&
         isOfVault(record),
     )
+  }
+
+  async #recordIfData(file: NamedFile): Promise<void> {
+    const kind = dataKindOfPath(file.path)
+    const text = await this.#attachments.dataWriter.readText(file)
+    if (kind === null || !isReadableFile(file.path, text)) return
+    const { title, tags, fields = {} } = creationOf(kind, file, text)
+    this.newDataFiles.push({ ...file, metadata: { title, tags, fields } })
   }
 
   #statusOf(content: Content, address: Address) {

@@ -1,6 +1,7 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Steps } from '../../../../src-shared/base/time-slices.ts'
+import { addressOf, type NamedFile } from '../../../../src-shared/files/file.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import { nameFieldsIn } from '../../../../src-shared/links/note-names.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
@@ -45,6 +46,21 @@ export async function textOf(
   id: NoteId,
 ): Promise<string | null> {
   return documents.get(id)?.text ?? (await texts.note(id))?.body ?? null
+}
+
+/** Those of the files that have become notes, once the conversions that are due have ended. */
+export async function findDataNotes<File extends NamedFile>(
+  { attachments }: ImportParts,
+  files: readonly File[],
+): Promise<(File & { readonly id: NoteId })[]> {
+  const found = await Promise.all(
+    files.map(async (file) => {
+      const record = attachments.at(addressOf(file))
+      const note = record && (await attachments.conversion.awaitNoteOf(record))
+      return note === null ? [] : [{ ...file, id: note.note }]
+    }),
+  )
+  return found.flat()
 }
 
 /** The notes outside the trash, each with its import origin and its export path. */

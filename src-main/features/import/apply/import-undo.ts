@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NamedFile } from '../../../../src-shared/files/file.ts'
 import { causeOf, type Text, textField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { ImportUndone, ReportLine } from '../../../../src-shared/ipc/imports.ts'
@@ -33,6 +34,13 @@ type Change =
       readonly settings: readonly FieldSetting[]
     }
 
+type Metadata = Pick<NoteMetadata, 'title' | 'tags' | 'fields'>
+
+/** A canvas or a base is imported as an attachment. The leader creates its note later, with this `metadata`. */
+export interface NewDataFile extends NamedFile {
+  readonly metadata: Metadata
+}
+
 export interface UndoPorts {
   readonly writes: Pick<Writes, 'importFile' | 'editMetadata'>
   metadata(id: NoteId): NoteMetadata | null
@@ -41,6 +49,8 @@ export interface UndoPorts {
   hasMirroredFile(id: NoteId): boolean
   /** Gives moved attachments their former names back. */
   restoreFileNames(): Promise<void>
+  /** The import's new canvases and bases that have become notes. */
+  findDataNotes(): Promise<readonly (NewDataFile & { readonly id: NoteId })[]>
 }
 
 const mirrored = message('import.mirrored', 'Its original file is in the mirror folder.')
@@ -70,9 +80,15 @@ export class ImportUndo {
     this.#ports = ports
   }
 
-  async run(): Promise<ImportUndone> {
+  async run(includesDataNotes: boolean): Promise<ImportUndone> {
+    const changes = [...this.#changes]
+    const dataNotes = includesDataNotes ? await this.#ports.findDataNotes() : []
+    for (const { id, path, hash, metadata } of dataNotes) {
+      changes.push({ kind: 'created', id, path, hash })
+      this.#metadata.set(id, serialize(metadata))
+    }
     await this.#ports.restoreFileNames()
-    const metadata = new Map(this.#changes.map(({ id }) => [id, this.#readMetadata(id)]))
+    const metadata = new Map(changes.map(({ id }) => [id, this.#readMetadata(id)]))
     const undone = { trashed: 0, reverted: 0, kept: [] as ReportLine[] }
     const undo = async (change: ImportedChange): Promise<void> => {
       const isTrashedByImport = change.undo?.length && this.#metadata.get(change.id) === null
@@ -86,16 +102,15 @@ export class ImportUndo {
       if (reason !== null) undone.kept.push({ path: change.path, ...textField('reason', reason) })
       else undone[change.kind === 'created' ? 'trashed' : 'reverted']++
     }
-    for (let at = 0; at < this.#changes.length; at += undoneAtOnceMax)
-      await Promise.all(this.#changes.slice(at, at + undoneAtOnceMax).map(undo))
+    for (let at = 0; at < changes.length; at += undoneAtOnceMax)
+      await Promise.all(changes.slice(at, at + undoneAtOnceMax).map(undo))
     return undone
   }
 
   /** Null: the note is in the trash, or gone. */
   #readMetadata(id: NoteId): string | null {
     const note = this.#ports.metadata(id)
-    if (note === null || note.trashed) return null
-    return JSON.stringify([note.title, note.tags.toSorted(), fieldsWithDefaults(note.fields)])
+    return note === null || note.trashed ? null : serialize(note)
   }
 
   /** Returns why the note was kept, or null. */
@@ -126,4 +141,8 @@ export class ImportUndo {
     if (written.ok && base !== null && base !== before) written = await merge(base, base)
     return written.ok ? null : causeOf(written.error)
   }
+}
+
+function serialize({ title, tags, fields }: Metadata): string {
+  return JSON.stringify([title, tags.toSorted(), fieldsWithDefaults(fields)])
 }

@@ -26,9 +26,9 @@ import { turns } from '../turns.ts'
 import { spool } from '../uploads.ts'
 import { AttachmentImporter } from './attachment-importer.ts'
 import { Batches } from './batches.ts'
-import { type ImportParts, knownNotes, textOf } from './existing-notes.ts'
+import { findDataNotes, type ImportParts, knownNotes, textOf } from './existing-notes.ts'
 import { Report } from './import-report.ts'
-import { type ImportedChange, ImportUndo } from './import-undo.ts'
+import { type ImportedChange, ImportUndo, type NewDataFile } from './import-undo.ts'
 import { removeFormerNames, restoreFormerNames } from './moved-files.ts'
 import { type ImporterPorts, NoteImporter } from './note-importer.ts'
 import { type ImportControl, type OpenedImports, StagedImports } from './staged-imports.ts'
@@ -114,7 +114,7 @@ export class Importing {
     }
   }
 
-  async undo(id: string): Result<ImportUndone> {
+  async undo(id: string, includesDataNotes = false): Result<ImportUndone> {
     const member = await this.#member()
     if (!member.ok) return member
     const undoable = this.#undoable.take(id)
@@ -127,7 +127,7 @@ export class Importing {
         ),
       )
     }
-    return ok(await undoable.undo.run())
+    return ok(await undoable.undo.run(includesDataNotes))
   }
 
   /** Imports Markdown files and attachments at once, without a preview. */
@@ -156,7 +156,7 @@ export class Importing {
     const writes = member.writes(by)
     const batches = new Batches(member, this.#options.batchBytes)
     const ports = () => ({ ...this.#ports(member, language, writes), notebook, batches })
-    const { report, changes, moved } = await writes.inBatch(() =>
+    const { report, changes, moved, dataFiles } = await writes.inBatch(() =>
       batches.during(() => importAll(member, opened, ports, control, true)),
     )
     const removed = await removeFormerNames(member, moved)
@@ -164,12 +164,20 @@ export class Importing {
     const undo = await ImportUndo.of(changes, {
       hasMirroredFile: this.#hasMirroredFile,
       restoreFileNames: () => restoreFormerNames(member, removed),
+      findDataNotes: () => findDataNotes(member, dataFiles),
       writes: member.writes(),
       metadata: (id) => member.view.metadata(id),
       text: (id) => textOf(member, id),
     })
     this.#undoable.add(id, { member, undo })
-    return ok({ ...report, ...describe(opened), id, isCancelled: control.isCancelled })
+    const newDataNotes = usesDataNotes(member.machine.state) ? dataFiles.length : 0
+    return ok({
+      ...report,
+      ...describe(opened),
+      ...(newDataNotes > 0 && { newDataNotes }),
+      id,
+      isCancelled: control.isCancelled,
+    })
   }
 
   /** The import itself, with ports that write nothing. */
@@ -254,6 +262,7 @@ export class Importing {
 }
 
 const unwrittenFiles: ImporterPorts['files'] = {
+  newDataFiles: [],
   store: async () => ok({ hash: '', size: 0, type: '' }),
   name: async () => ok(null),
   asDataNote: async () => null,
@@ -271,19 +280,32 @@ async function importAll(
   ports: () => Ports,
   control: ImportControl,
   isWriting: boolean,
-): Promise<{ report: ImportReport; changes: ImportedChange[]; moved: FileRecord[] }> {
+): Promise<{
+  report: ImportReport
+  changes: ImportedChange[]
+  moved: FileRecord[]
+  dataFiles: NewDataFile[]
+}> {
   const report = new Report()
   const changes: (readonly ImportedChange[])[] = []
   const moved: (readonly FileRecord[])[] = []
+  const dataFiles: NewDataFile[][] = []
   for (const { source, listing, items } of opened) {
     if (control.isCancelled) break
     const known = await runStepsInSlices(knownNotes(member), turns())
-    const importer = new NoteImporter({ ...ports(), known, control }, source, listing)
+    const own = ports()
+    const importer = new NoteImporter({ ...own, known, control }, source, listing)
     report.add(await importer.import(items(isWriting)))
     changes.push(importer.changes)
     moved.push(importer.movedFiles)
+    dataFiles.push(own.files.newDataFiles)
   }
-  return { report: report.summary, changes: changes.flat(), moved: moved.flat() }
+  return {
+    report: report.summary,
+    changes: changes.flat(),
+    moved: moved.flat(),
+    dataFiles: dataFiles.flat(),
+  }
 }
 
 function describe(opened: readonly ReadExport[]): Pick<ImportPreview, 'formats' | 'codePage'> {
