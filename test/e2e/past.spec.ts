@@ -151,8 +151,8 @@ test('canvases and bases have their icons', async ({ page, device }) => {
   device.wallTime = '2024-03-01T09:00:00.000Z'
   await addDataNote(device.api, 'Plan.canvas', lettered('a'))
   await addDataNote(device.api, 'Shelf.base', 'views: []')
-  await device.add({ body: 'Soup' })
   device.wallTime = null
+  await device.add({ body: 'Soup' })
   await page.goto(device.open)
   await expect(page.locator('.cm-content')).toBeVisible()
   await command(page, 'Go back in time')

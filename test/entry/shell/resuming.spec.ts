@@ -31,8 +31,10 @@ test('after a kill, the note that was open last opens', async ({ machine }) => {
   const earlier = savedNote()
   await display.keys('ctrl+n')
   await display.type('Last')
-  await expect.poll(() => app.texts()).toContain('Last')
   await expect.poll(() => savedNote() ?? earlier).not.toBe(earlier)
+  const api = await app.api()
+  const committed = () => api.call('GET /v1/notes/{id}', { id: savedNote() }).catch(() => null)
+  await expect.poll(committed).toMatchObject({ body: 'Last' })
   await machine.killAll()
   // Chromium writes this at moments of its own, so it may hold a hang mark from the typing.
   rmSync(join(machine.profile, 'Local Storage'), { recursive: true, force: true })

@@ -174,6 +174,7 @@ test('an undo trashes the new canvases and bases, except those that were changed
   })
   expect(newDataNotes).toBe(4)
   value(await linksOn(device).rename(await noteAt(device, 'Vault/Renamed.canvas'), 'Plan'))
+  await noteAt(device, 'Vault/Edited.canvas')
   await save('Edited.canvas', board('ce'))
   const { trashed, kept } = value(await (await device.transfer.importing()).undo(id, true))
   expect(trashed).toBe(2)
@@ -192,6 +193,7 @@ test('after an undo, the same or a changed canvas is imported and undone again',
     expect((await read('Board.canvas')).text).toBe(text)
     expect(value(await importing.undo(id, true))).toEqual({ trashed: 2, reverted: 0, kept: [] })
     expect(await filesOn(device)).toEqual([])
+    await noteAt(device, 'Vault/Board.canvas')
   }
 })
 
