@@ -538,7 +538,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/time/local-time.ts',
       'src-main/features/import/folder-listing.ts',
       'src-main/storage/disk/json-file.ts',
-      'src-main/core/subprocess/start-process.ts',
+      'src-main/core/subprocess/parent.ts',
       'src-main/storage/host/busy-retry.ts',
       'src-main/storage/host/system-clock.ts',
       'src-main/storage/host/system-random.ts',

@@ -1,10 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import {
-  type StartProcess,
-  startNodeProcess,
-} from '../../src-main/core/subprocess/start-process.ts'
+import { type StartProcess, startNodeProcess } from '../../src-main/core/subprocess/parent.ts'
 
 const folder = fileURLToPath(new URL('../../dist/headless', import.meta.url))
 

@@ -16,7 +16,7 @@ import {
 import { archiveMembership, settleLayout } from '../../core/data-dir/layout.ts'
 import { newerFile } from '../../core/data-dir/recover.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
-import { type StartProcess, startNodeProcess } from '../../core/subprocess/start-process.ts'
+import { type StartProcess, startNodeProcess } from '../../core/subprocess/parent.ts'
 import type { RestoreOptions } from '../../features/backup/restore.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { StartListener } from '../../features/guests/phones/listener-port.ts'

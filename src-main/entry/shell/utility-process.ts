@@ -1,5 +1,5 @@
 import { utilityProcess } from 'electron'
-import type { StartProcess } from '../../core/subprocess/start-process.ts'
+import type { StartProcess } from '../../core/subprocess/parent.ts'
 
 /** Starts a reader of imports or PDFs. The packaged app cannot run as Node, so `child_process.fork` would start a second Quire. */
 export const startUtilityProcess: StartProcess = (file, args, events) => {

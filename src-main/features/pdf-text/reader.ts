@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
-import type { ChildProgram, StartProcess } from '../../core/subprocess/start-process.ts'
+import type { ChildProgram, StartProcess } from '../../core/subprocess/parent.ts'
 import type { PdfLimits } from './limits.ts'
 import { program, purpose } from './program.ts'
 import type { Report, Request } from './read-pages.ts'

@@ -4,7 +4,7 @@ import {
   sendToDevice,
   startWatchdog,
 } from '../../../src-main/core/subprocess/child.ts'
-import { startNodeProcess } from '../../../src-main/core/subprocess/start-process.ts'
+import { startNodeProcess } from '../../../src-main/core/subprocess/parent.ts'
 
 if (process.argv.includes('child')) {
   startWatchdog(2 ** 30)

@@ -1,9 +1,6 @@
 /** The reader as a real process: its limits, and what an import gives when it is ended [I45]. */
 import { afterEach, expect, test, vi } from 'vitest'
-import {
-  type StartProcess,
-  startNodeProcess,
-} from '../../../src-main/core/subprocess/start-process.ts'
+import { type StartProcess, startNodeProcess } from '../../../src-main/core/subprocess/parent.ts'
 import { DiskScratch } from '../../../src-main/features/import/containers/scratch.ts'
 import { readerLimits, wordParagraphsMax } from '../../../src-main/features/import/limits.ts'
 import { ExportReader } from '../../../src-main/features/import/reader/export-reader.ts'

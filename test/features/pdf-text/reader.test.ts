@@ -1,7 +1,7 @@
 /** Reading PDFs in real processes, and each limit. */
 import { afterAll, expect, test, vi } from 'vitest'
 import { chunkBytesMax } from '../../../src-main/core/subprocess/child.ts'
-import { startNodeProcess } from '../../../src-main/core/subprocess/start-process.ts'
+import { startNodeProcess } from '../../../src-main/core/subprocess/parent.ts'
 import { type PdfLimits, pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
 import { readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
 import { PdfReader, type ReaderPorts } from '../../../src-main/features/pdf-text/reader.ts'

@@ -4,7 +4,7 @@ import {
   type ChildProgram,
   type StartProcess,
   startNodeProcess,
-} from '../../../core/subprocess/start-process.ts'
+} from '../../../core/subprocess/parent.ts'
 import type { ScratchFile } from '../containers/scratch.ts'
 import { type ReaderLimits, readerLimits } from '../limits.ts'
 import {
