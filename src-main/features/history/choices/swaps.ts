@@ -142,10 +142,8 @@ function completeRow(original: Passage, kept: Passage, dropped: Passage): Pick<S
 /** The text of `version` with the indentation and number of `place`. */
 function inPlaceOf(place: Passage, version: Passage): string {
   const start = /^\s*(?:\d{1,9}[.)](?=\s))?/
-  const [own, other] = [place, version].map(({ text }) => start.exec(text)?.[0] ?? '') as [
-    string,
-    string,
-  ]
+  const own = start.exec(place.text)?.[0] ?? ''
+  const other = start.exec(version.text)?.[0] ?? ''
   return /\d/.test(own) === /\d/.test(other) ? own + version.text.slice(other.length) : version.text
 }
 
@@ -153,11 +151,10 @@ function inPlaceOf(place: Passage, version: Passage): string {
 function completeSide({ base, own, other, chosen, rejected, merged }: Dispute): string {
   const passages = passagesOf(chosen)
   const mergedPassages = passagesOf(merged)
-  const [inChosen, inRange] = [passages, mergedPassages].map((all) =>
-    countsOf(all.map(({ key }) => key)),
-  )
+  const inChosen = countsOf(passages.map(({ key }) => key))
+  const inRange = countsOf(mergedPassages.map(({ key }) => key))
   const isElsewhere = ({ key }: Passage): boolean =>
-    !inRange?.has(key) && (merged.whole.counts.get(key) ?? 0) >= (chosen.whole.counts.get(key) ?? 0)
+    !inRange.has(key) && (merged.whole.counts.get(key) ?? 0) >= (chosen.whole.counts.get(key) ?? 0)
   const widths = new Set(passages.filter(({ form }) => form === 'row').map(widthOf))
   const fits = (each: Passage): boolean =>
     !delimiterLine.test(each.text) && (each.form !== 'row' || widths.has(widthOf(each)))
@@ -174,10 +171,10 @@ function completeSide({ base, own, other, chosen, rejected, merged }: Dispute): 
       merged.whole.counts.get(key) === chosen.whole.counts.get(key))
   // The other side's passages, by the key of the chosen passage that they follow. The key is '' if they follow none.
   const additions = new Map<string, string>()
-  const firstOwn = mergedPassages.findIndex(({ key }) => inChosen?.has(key))
+  const firstOwn = mergedPassages.findIndex(({ key }) => inChosen.has(key))
   let anchor = ''
   for (const [at, each] of mergedPassages.entries()) {
-    if (inChosen?.has(each.key)) anchor = each.key
+    if (inChosen.has(each.key)) anchor = each.key
     else if (isFromOtherSide(each) && fits(each)) {
       // A sentence at the start of the range moves to the end, with the white space that separated it from the chosen text.
       const after = at === 0 && each.form === 'sentence' ? Math.max(0, firstOwn) : at
