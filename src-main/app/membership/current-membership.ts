@@ -256,7 +256,7 @@ export class CurrentMembership {
       identity,
       addresses: () => listener.addresses,
       beginning,
-      isBeside: disk !== this.ports.disk,
+      isProvisional: disk !== this.ports.disk,
       guests,
       outdatedGuests: () => this.ports.guests?.listOutdated() ?? [],
       network: (wiring) =>

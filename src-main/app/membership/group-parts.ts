@@ -97,7 +97,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     clock,
     unfinished: () => roster.listStillJoining(),
     isOnline: (id) => roster.isOnline(id) === true,
-    isLed: () => self.leaderId !== null,
+    hasLeader: () => self.leaderId !== null,
     changed: () => events.status(),
   })
   const memberExchange = new MemberExchange({

@@ -42,7 +42,7 @@ export interface MemberOptions {
     | { readonly kind: 'join'; readonly members: readonly MemberRecord[] }
   readonly hasNoteFiles?: RecoverOptions['hasNoteFiles']
   /** It is made ready beside the current membership, with which it shares `contents`. */
-  readonly isBeside?: boolean
+  readonly isProvisional?: boolean
   /** The guests that this device is the host of. Absent: it has none. */
   readonly guests?: GuestPeers | undefined
   /** Those that hold back the newest format, also for a membership that does not serve them yet. */

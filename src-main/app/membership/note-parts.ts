@@ -90,7 +90,7 @@ export function createNoteParts(
     Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),
   )
   // While notes are migrated to it, a pending note counts as migrated already.
-  const mayCarry = () => !machine.isWaiting && !options.isBeside
+  const mayCarry = () => !machine.isWaiting && !options.isProvisional
   const carrier = new Carrier({
     clock,
     peers: parts.carriers,
@@ -168,7 +168,7 @@ export function createNoteParts(
     writes: writes(),
     progress: memberProgress(parts),
     applied: () => machine.index,
-    isLed: () => self.mayPropose && !self.isRemoved,
+    mayPropose: () => self.mayPropose && !self.isRemoved,
     // A refused or lost proposal is retried.
     propose: (entry) => void replica.propose(entry),
     released: () => proposer.proposeHeld(),

@@ -20,7 +20,7 @@ export function createTicks(member: Parts): Ticks {
     clock,
     selfEntry: () => member.machine.state.members.get(member.selfId),
     reads: () => announcedFormat(member.outdatedGuests()),
-    isLed: () => member.self.leaderId !== null && !member.self.isRemoved,
+    hasLeader: () => member.self.leaderId !== null && !member.self.isRemoved,
     // A refused or lost proposal is retried.
     propose: (entry) => void member.replica.propose(entry),
   })

@@ -23,7 +23,7 @@ export interface AttachmentsPorts
   state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged' | 'format'>
   readonly documents: Pick<
     Documents,
-    'pending' | 'pendingCreations' | 'isGiven' | 'migrate' | 'whenDurable'
+    'pending' | 'pendingCreations' | 'isIdTaken' | 'migrate' | 'whenDurable'
   >
   writes(): Writes
   /** The committed texts of a note that this device holds, the newest first. */
@@ -46,7 +46,7 @@ export interface AttachmentsPorts
   readonly pipes: FetcherPorts['pipes']
   memberIds(): readonly DeviceId[]
   /** Loads the texts of notes that were evicted from memory, one note at a time. */
-  wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
+  readEvicted(notes: readonly EvictedNote[]): AsyncIterable<Note>
   /** Called when file names or their holders change. */
   changed(): void
 }

@@ -23,7 +23,7 @@ export function pendingRecordOf(
 
 /** Trashes, restores or purges a file. False if the change did not commit, or the name now belongs to different content. */
 export async function markFile(
-  { conditions, clock, selfId, state, isLed, propose }: NamingPorts,
+  { conditions, clock, selfId, state, mayPropose, propose }: NamingPorts,
   file: Pick<NamedFile, 'source' | 'path' | 'hash'>,
   as: FileRecord['state'],
 ): Promise<boolean> {
@@ -34,7 +34,7 @@ export async function markFile(
   for (let tries = 0; tries < markAttemptsMax; tries++) {
     const before = record()
     if (before === undefined || before.state === as || before.state === 'purged') break
-    if (!(await conditions.until(isLed, markTimeoutMs))) break
+    if (!(await conditions.until(mayPropose, markTimeoutMs))) break
     const { source, path, changedAt: base } = before
     const header = { client: selfId, at: clock.wall(), source, path, base, as }
     proposeCommand({ propose }, { kind: 'files.mark', ...header })

@@ -77,8 +77,8 @@ export class FileRenames {
 
   /** Waits for a leader and catches up with the group. Returns false if there is no majority. */
   async reachGroup(): Promise<boolean> {
-    const { conditions, isLed, catchUp } = this.#ports
-    return (await conditions.until(isLed, leaderWaitMs)) && catchUp()
+    const { conditions, mayPropose, catchUp } = this.#ports
+    return (await conditions.until(mayPropose, leaderWaitMs)) && catchUp()
   }
 
   /** Returns an error if another file has this path. A former path of another file counts as free. */
@@ -110,9 +110,9 @@ export class FileRenames {
   }
 
   tick(): void {
-    const { clock, isLed, isBeside, writeBlocker, log } = this.#ports
+    const { clock, mayPropose, isProvisional, writeBlocker, log } = this.#ports
     if (this.#isCleaningUp || clock.now() < this.#nextCleanUpAt) return
-    if (isBeside || !isLed() || writeBlocker() !== null) return
+    if (isProvisional || !mayPropose() || writeBlocker() !== null) return
     this.#nextCleanUpAt = clock.now() + proposeAgainMs
     this.#isCleaningUp = true
     void this.#cleanUp()

@@ -1,13 +1,13 @@
 /**
  * Keeps `NoteLinks`, the index of the files that each note links to, up to date in the background. It scans changed texts in slices,
- * and reads those that were evicted from memory from disk (`wholeEach`) where that is necessary.
+ * and reads those that were evicted from memory from disk (`readEvicted`) where that is necessary.
  */
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import type { NoteLinks } from './note-links.ts'
 
 type Ports = Pick<
   AttachmentsPorts,
-  'changed' | 'clock' | 'isClosed' | 'log' | 'state' | 'wholeEach'
+  'changed' | 'clock' | 'isClosed' | 'log' | 'state' | 'readEvicted'
 >
 
 const scanPauseMs = 30
@@ -39,7 +39,7 @@ export class LinkScanner {
     const notes = this.#links.takeEvictedToScan()
     if (notes.length === 0) return
     try {
-      for await (const note of this.#ports.wholeEach(notes)) {
+      for await (const note of this.#ports.readEvicted(notes)) {
         if (this.#ports.isClosed()) return
         // A different chain hash means that the note has changed while it was loading.
         if (this.#ports.state().notes.get(note.id)?.chain === note.chain) this.#links.scan(note)

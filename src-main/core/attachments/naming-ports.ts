@@ -28,7 +28,7 @@ export interface NamingPorts {
   /** The log index up to which a restart applies entries without contact to another device. */
   savedCommit(): number
   /** Whether a proposal from this device could be committed now. */
-  isLed(): boolean
+  mayPropose(): boolean
   /** Resolves to true once this device has applied all that the group had committed; false if it could not find out. */
   catchUp(): Promise<boolean>
   /** Fetches a content from a peer. Resolves when it has arrived, or the attempt has failed. */

@@ -142,8 +142,8 @@ export class Naming {
     if (this.replacements.latestAt(fileKey(requested))?.hash === requested.hash) return requested
     let timedOut: NamedFile | null = null
     const isKnown = this.#visibleRecordOf(requested)?.hash === requested.hash
-    const canCommit = this.#ports.isLed() && (isKnown || (await this.#hasMajority()))
-    for (let tries = 0; canCommit && this.#ports.isLed() && tries < nameAttemptsMax; tries++) {
+    const canCommit = this.#ports.mayPropose() && (isKnown || (await this.#hasMajority()))
+    for (let tries = 0; canCommit && this.#ports.mayPropose() && tries < nameAttemptsMax; tries++) {
       const file = this.#findFreeName(requested, (name) => name, isAvoided)
       if (this.#visibleRecordOf(file)?.hash === file.hash) return file
       const pending = await this.#assign([file])
@@ -216,7 +216,7 @@ export class Naming {
     for (const pending of this.#pending.values()) {
       if (pending.isBeingShared) continue
       if (this.#isDecided(pending.command)) void this.#resolveCollisions(pending)
-      else if (now - pending.proposedAt >= proposeAgainMs && this.#ports.isLed()) {
+      else if (now - pending.proposedAt >= proposeAgainMs && this.#ports.mayPropose()) {
         pending.proposedAt = now
         proposeCommand(this.#ports, pending.command)
       }
@@ -267,7 +267,7 @@ export class Naming {
     const { clock, selfId } = this.#ports
     const command: AddFiles = { kind: 'files.add', client: selfId, at: clock.wall(), files }
     const pending = this.#track(await this.#queue.save(command), command)
-    if (this.#ports.isLed()) {
+    if (this.#ports.mayPropose()) {
       pending.proposedAt = clock.now()
       proposeCommand(this.#ports, command)
     }

@@ -49,8 +49,8 @@ export class PendingTrash {
 
   /** Call once per tick. */
   tick(): void {
-    const { clock, selfId, state, applied, savedCommit, isLed, isNamePending } = this.#ports
-    if (this.#list.items.length === 0 || !isLed() || applied() < savedCommit()) return
+    const { clock, selfId, state, applied, savedCommit, mayPropose, isNamePending } = this.#ports
+    if (this.#list.items.length === 0 || !mayPropose() || applied() < savedCommit()) return
     if (clock.now() - this.#lastRoundAt < proposeAgainMs) return
     this.#lastRoundAt = clock.now()
     const done = new Set<Item>()

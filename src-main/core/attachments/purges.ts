@@ -20,7 +20,7 @@ import { proposeAgainMs } from './naming-ports.ts'
 
 export interface PurgesPorts {
   /** True for a second membership that is open during a join. It shares the content store with the current one. */
-  readonly isBeside: boolean
+  readonly isProvisional: boolean
   readonly contents: Contents
   readonly clock: Clock
   readonly log: Log
@@ -146,13 +146,13 @@ export class Purges {
 
   /**
    * Removes the purged contents that no committed or pending name refers to. Waits until the whole log is applied: a start replays old
-   * purges, and a later entry may name the content again. A second membership (`isBeside`) removes nothing, because the current one may
-   * still use the content.
+   * purges, and a later entry may name the content again. A second membership (`isProvisional`) removes nothing, because the current
+   * one may still use the content.
    */
   #removeUnnamed(): void {
-    const { contents, log, applied, logged, isBeside } = this.#ports
+    const { contents, log, applied, logged, isProvisional } = this.#ports
     const { naming, here, records, onRemoved } = this.#files
-    if (this.#purged.size === 0 || isBeside || here() === null || applied() < logged()) return
+    if (this.#purged.size === 0 || isProvisional || here() === null || applied() < logged()) return
     if (this.#rescued.size > 0) return
     for (const { hash } of records()) this.#purged.delete(hash)
     for (const hash of this.#purged) {

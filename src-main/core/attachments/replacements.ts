@@ -168,7 +168,7 @@ export class Replacements {
 
   /** Retires the applied replacements of one name, and then proposes or merges the next. */
   #advance(key: string, queue: Pending[]): void {
-    const { state, clock, applied, isLed, isNamePending, propose, changed } = this.#ports
+    const { state, clock, applied, mayPropose, isNamePending, propose, changed } = this.#ports
     if (queue[0]?.isMerging) return
     const { files } = state()
     const index = files.get(key)?.changedAt ?? 0
@@ -183,7 +183,7 @@ export class Replacements {
     }
     const [head] = queue
     if (head === undefined || clock.now() - head.proposedAt < proposeAgainMs) return
-    if (!isLed() || membersBehind(state(), 3).length > 0 || isNamePending(key)) return
+    if (!mayPropose() || membersBehind(state(), 3).length > 0 || isNamePending(key)) return
     if (this.#ports.dataFileAt?.(key)) return // `Conversion` merges it into that note.
     if (this.#ports.formerlyAt?.(key)) return // `FileRenames` gives it the new path.
     head.proposedAt = clock.now()

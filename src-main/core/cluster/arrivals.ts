@@ -11,7 +11,7 @@ export interface ArrivalsPorts {
   unfinished(): readonly DeviceId[]
   isOnline(id: DeviceId): boolean
   /** A leader is known. */
-  isLed(): boolean
+  hasLeader(): boolean
   changed(): void
 }
 
@@ -33,16 +33,16 @@ export class Arrivals {
   }
 
   get joining(): readonly DeviceId[] {
-    const { selfId, clock, unfinished, isOnline, isLed } = this.#ports
+    const { selfId, clock, unfinished, isOnline, hasLeader } = this.#ports
     const isRecent = (at = clock.now()): boolean => clock.now() - at < joinGapMs
     const others = unfinished().filter((id) => isOnline(id) || isRecent(this.#contact.get(id)))
-    return isRecent(this.#switchedAt) && !isLed() ? [selfId, ...others] : others
+    return isRecent(this.#switchedAt) && !hasLeader() ? [selfId, ...others] : others
   }
 
   /** Call once per tick. */
   tick(): void {
-    const { clock, unfinished, isOnline, isLed, changed } = this.#ports
-    if (isLed()) this.#switchedAt = Number.NEGATIVE_INFINITY
+    const { clock, unfinished, isOnline, hasLeader, changed } = this.#ports
+    if (hasLeader()) this.#switchedAt = Number.NEGATIVE_INFINITY
     const contactOf = (id: DeviceId): number =>
       isOnline(id) ? clock.now() : (this.#contact.get(id) ?? clock.now())
     this.#contact = new Map(unfinished().map((id) => [id, contactOf(id)]))

@@ -54,12 +54,12 @@ export class CommitExchange {
   }
 
   /** Call once per tick. */
-  tick(isLed: boolean, others: () => readonly DeviceId[]): void {
-    this.#ticksAlone = isLed ? 0 : this.#ticksAlone + 1
+  tick(hasLeader: boolean, others: () => readonly DeviceId[]): void {
+    this.#ticksAlone = hasLeader ? 0 : this.#ticksAlone + 1
     const before = this.#indexAtTick
     this.#indexAtTick = this.#ports.replica.lastCommitted()?.index
     const isNews = before !== undefined && before !== this.#indexAtTick
-    if (isLed || (!isNews && this.#ticksAlone % commitRepeatTicks !== 0)) return
+    if (hasLeader || (!isNews && this.#ticksAlone % commitRepeatTicks !== 0)) return
     for (const id of others()) this.onConnected(id)
   }
 }

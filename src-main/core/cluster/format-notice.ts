@@ -22,7 +22,7 @@ export interface FormatNoticePorts {
   selfEntry(): MemberEntry | undefined
   /** The format to announce. */
   reads(): number
-  isLed(): boolean
+  hasLeader(): boolean
   propose(entry: Uint8Array): void
 }
 
@@ -40,9 +40,9 @@ export class FormatNotice {
   }
 
   tick(): void {
-    const { selfId, clock, selfEntry, isLed, propose } = this.#ports
+    const { selfId, clock, selfEntry, hasLeader, propose } = this.#ports
     const record = selfEntry()
-    if (record === undefined || record.removedAt !== null || !isLed()) return
+    if (record === undefined || record.removedAt !== null || !hasLeader()) return
     const reads = this.#ports.reads()
     const isInFlight = reads === this.#announced && clock.now() - this.#announcedAt < formatRetryMs
     if (record.reads === reads || isInFlight) return

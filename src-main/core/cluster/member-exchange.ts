@@ -31,9 +31,9 @@ export class MemberExchange {
   }
 
   /** Call once per tick. */
-  tick(isLed: boolean): void {
-    this.#ticksAlone = isLed ? 0 : this.#ticksAlone + 1
-    if (isLed || this.#ticksAlone % commitRepeatTicks !== 0) return
+  tick(hasLeader: boolean): void {
+    this.#ticksAlone = hasLeader ? 0 : this.#ticksAlone + 1
+    if (hasLeader || this.#ticksAlone % commitRepeatTicks !== 0) return
     const { peers, learn } = this.#ports
     for (const id of peers.online()) {
       void peers.request(id, membersRequest, null, commitRequestTimeoutMs).then((response) => {

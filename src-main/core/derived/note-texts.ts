@@ -9,7 +9,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 
 /** Texts that are read from their files at a time. */
 export const readAheadMax = 16
-/** From this many evicted texts on, `wholeEach` decides how to read them. */
+/** From this many evicted texts on, `readEvicted` decides how to read them. */
 export const manyTextsMin = 512
 
 export interface NoteTextsPorts {
@@ -22,7 +22,7 @@ export interface NoteTextsPorts {
   readonly texts: {
     whole(note: EvictedNote): Promise<Note>
     wholeIfReadable(note: EvictedNote): Promise<Note | null>
-    wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
+    readEvicted(notes: readonly EvictedNote[]): AsyncIterable<Note>
   }
 }
 
@@ -82,7 +82,7 @@ export class NoteTexts {
     const evicted =
       ids.length < manyTextsMin ? [] : ids.flatMap((id) => this.#findEvicted(id) ?? [])
     if (evicted.length >= manyTextsMin) {
-      for await (const note of this.#ports.texts.wholeEach(evicted)) {
+      for await (const note of this.#ports.texts.readEvicted(evicted)) {
         if (this.keyOf(note.id) === note.chain && left.delete(note.id)) yield toKeyedText(note)
       }
     }

@@ -128,7 +128,7 @@ export class TextEviction implements TextLoader {
    * Like `whole` for many notes, in any order. A note that has left the state meanwhile, by an edit or a purge, may be
    * missing.
    */
-  async *wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note> {
+  async *readEvicted(notes: readonly EvictedNote[]): AsyncIterable<Note> {
     const left = new Map(notes.map((note) => [note.id, note]))
     if (notes.length > readersMax && notes.length * notesPerFileRead > this.#notes.size) {
       for await (const found of this.#snapshot.each(notes)) if (left.delete(found.id)) yield found

@@ -41,7 +41,7 @@ import { isIntact, type OpenedBackup, refuseDamage } from './read.ts'
 export interface RestoreParts extends IntakeGroup {
   readonly identity: Pick<Identity, 'clusterId'>
   readonly machine: Pick<StateMachine, 'state' | 'index'>
-  readonly documents: Pick<Documents, 'withPending' | 'isGiven' | 'migrate'>
+  readonly documents: Pick<Documents, 'withPending' | 'isIdTaken' | 'migrate'>
   readonly view: Pick<NotesView, 'summary'>
   readonly attachments: IntakeGroup['attachments'] & Pick<Attachments, 'read' | 'stream'>
   readonly history: Pick<History, 'frames' | 'read'>
@@ -112,7 +112,7 @@ export async function restoreNotes(
   if (!isPartial) refuseDamage(backup, missing)
   const first = await parts()
   const { view, documents } = first
-  const isPurged = (id: NoteId) => view.summary(id) === null && documents.isGiven(id)
+  const isPurged = (id: NoteId) => view.summary(id) === null && documents.isIdTaken(id)
   const batch = first.writes()
   const now = new Map<NoteId, NoteId>()
   const restoring: Restoring = {

@@ -79,7 +79,7 @@ export async function openDailyNote(
   const titleOfDay = (ms: number): string => days.names.titleOf(dateAt(ms))
   const values = { date, time, title, notebook, weeks: names.weeks, titleOfDay }
   const { text: body, ...hints } = fillTemplate(text ?? '', values)
-  const state = existing !== null ? 'restored' : documents.isGiven(id) ? 'found' : 'created'
+  const state = existing !== null ? 'restored' : documents.isIdTaken(id) ? 'found' : 'created'
   const tags = template?.tags.slice(0, tagsMax) ?? []
   // Each new note holds the setting too, so that no single deletion loses it.
   const fields = periodic.records

@@ -19,7 +19,7 @@ import { recordsIn, type SettingRecord } from '../../logic/periodic/setting-reco
 export interface DailyPorts {
   readonly clock: Clock
   readonly view: Pick<NotesView, 'all' | 'summary' | 'metadata'>
-  readonly documents: Pick<Documents, 'isGiven'>
+  readonly documents: Pick<Documents, 'isIdTaken'>
   readonly links: Pick<IndexedNotes, 'notes' | 'slices'>
   writes(): Writes
 }
@@ -37,7 +37,7 @@ export function periodicNotesOf(ports: DailyPorts, period: Period): PeriodicNote
 export function ownId({ view, documents }: DailyPorts, period: Period, key: string): NoteId {
   for (let attempt = 0; ; attempt++) {
     const id = periodicNoteId(period, key, attempt)
-    if (!documents.isGiven(id) || view.summary(id) !== null) return id
+    if (!documents.isIdTaken(id) || view.summary(id) !== null) return id
   }
 }
 

@@ -102,8 +102,8 @@ export class Greeter {
 
 /** Only a host that has all that its group has committed can tell a fork. */
 async function catchesUp(member: GreetingMember): Promise<boolean> {
-  const isLed = member.self.mayPropose && obstacleOf(member) === null
-  return isLed && (await member.replica.read(catchUpTicks)).ok
+  const mayPropose = member.self.mayPropose && obstacleOf(member) === null
+  return mayPropose && (await member.replica.read(catchUpTicks)).ok
 }
 
 function obstacleOf({ self }: GreetingMember): Greeting['obstacle'] {

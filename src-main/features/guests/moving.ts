@@ -30,7 +30,7 @@ interface Holder {
 /** One of a guest's two memberships during a move. */
 export interface MovingGuest extends Holder, Pick<IntakeGroup, 'clock'> {
   readonly selfId: DeviceId
-  readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'migrate' | 'isGiven'>
+  readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'migrate' | 'isIdTaken'>
   readonly texts: Pick<TextEviction, 'load'>
   readonly attachments: IntakeGroup['attachments'] & Pick<Attachments, 'rescueAll'>
 }

@@ -78,7 +78,7 @@ export interface MirrorParts {
   readonly attachments: Attachments
   readonly machine: { readonly state: Pick<NotesState, 'members' | 'format'> }
   readonly view: Pick<NotesView, 'metadata'>
-  readonly documents: Pick<Documents, 'isGiven'>
+  readonly documents: Pick<Documents, 'isIdTaken'>
   readonly historyView: NoteVersions
   readonly links: {
     readonly renames: {
@@ -98,7 +98,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
   const exists = (id: NoteId): boolean => view.metadata(id) !== null
   /** A note that is purged before it was ever sent leaves no trace. */
   const known = new Set(member.source.ids())
-  const wasHere = (id: NoteId): boolean => known.has(id) || documents.isGiven(id)
+  const wasHere = (id: NoteId): boolean => known.has(id) || documents.isIdTaken(id)
   const restore = async (id: NoteId): Promise<void> => {
     if (view.metadata(id)?.trashed)
       unwrap(await writes.editMetadata(id, { kind: 'restore' }, saved))
@@ -126,7 +126,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     lacksFile: (id: NoteId) => boolean,
   ): Promise<NoteId> => {
     const address = { source: mirrorSource, path }
-    const { given, next } = noteIdsOf(address, (id) => documents.isGiven(id))
+    const { given, next } = noteIdsOf(address, (id) => documents.isIdTaken(id))
     const made = given.findLast(lacksFile)
     const twin = made === undefined ? null : await capture(member.source, made)()
     if (twin !== null && preferredPath(twin) === portablePath(path)) {
@@ -203,7 +203,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       const lacksFile = (id: NoteId) => view.metadata(id)?.trashed === false && !hadFile(id)
       const kind = dataKindOfPath(path)
       if (kind !== null) return createData(kind, path, text, modifiedAt, lacksFile)
-      const preferredId = deriveId(path, text, (id) => documents.isGiven(id) && !lacksFile(id))
+      const preferredId = deriveId(path, text, (id) => documents.isIdTaken(id) && !lacksFile(id))
       if (preferredId !== null && exists(preferredId)) return preferredId
       const metadata = frontMatterMetadataOf(text)
       const { tags = [] } = validMetadata({ path, title: null, text, tags: metadata.tags })

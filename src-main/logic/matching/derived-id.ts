@@ -5,17 +5,17 @@ import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
  * The preferred id of a note that is made from a file. Two devices that import the same file choose the same id, so the two notes
  * become one when the devices meet. The formula must never change. Null for a blank file: `Untitled.md` says nothing.
  *
- * @param isGiven Whether any note has or had the id.
+ * @param isIdTaken Whether any note has or had the id.
  */
 export function deriveId(
   path: string,
   text: string,
-  isGiven: (id: NoteId) => boolean,
+  isIdTaken: (id: NoteId) => boolean,
   hash = textHash(text),
 ): NoteId | null {
   if (text.trim() === '') return null
   for (let generation = 0; ; generation++) {
     const id = textHash(`file\n${path.normalize()}\n${hash}\n${generation}`).slice(0, 32)
-    if (!isGiven(id)) return id
+    if (!isIdTaken(id)) return id
   }
 }

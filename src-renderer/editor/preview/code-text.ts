@@ -55,7 +55,7 @@ function contentColumn(read: Read, container: SyntaxNode | null): number {
   const columnOf = (at: number) => widthOf(lineBefore(read, at))
   if (container.name === 'FootnoteDefinition') return columnOf(mark.from) + tabWidth
   const first = container.name === 'ListItem' ? mark.nextSibling : null
-  const isBeside =
+  const startsOnMarkLine =
     first !== null && first.name !== 'CodeBlock' && !read(mark.to, first.from).includes('\n')
-  return isBeside ? columnOf(first.from) : columnOf(mark.to) + 1
+  return startsOnMarkLine ? columnOf(first.from) : columnOf(mark.to) + 1
 }

@@ -121,11 +121,11 @@ class Finder extends PDFFindController {
       if (!scroller || !page) return
       const frame = scroller.getBoundingClientRect()
       const box = element.getBoundingClientRect()
-      const isBeside = box.left < frame.left || box.right > frame.right
+      const overflowsSideways = box.left < frame.left || box.right > frame.right
       const edges = [page.top - frame.top, page.bottom - frame.top - scroller.clientHeight]
       const wanted = box.top - frame.top - frame.height / 3
       scroller.scrollBy(
-        isBeside ? box.left - frame.left - frame.width / 3 : 0,
+        overflowsSideways ? box.left - frame.left - frame.width / 3 : 0,
         Math.max(Math.min(...edges), Math.min(Math.max(...edges), wanted)),
       )
     }

@@ -29,7 +29,7 @@ export function mergePlain(versions: Three<Outline>): string | null {
   const nested = old.lists.filter(({ items }) => items.some(({ depth }) => depth > 0))
   const isShared = (structure: Span) => {
     const lines = wholeLines(old.text, structure)
-    return haveBothSides(editsAt(lines, edits).filter((edit) => !isBeside(lines, edit)))
+    return haveBothSides(editsAt(lines, edits).filter((edit) => !onlyBorders(lines, edit)))
   }
   if ([...old.tables, ...old.bases, ...nested].some(isShared)) return null
   const byList = old.lists.map((list) => editsAt(wholeLines(old.text, list), edits))
@@ -81,7 +81,7 @@ function editsAt({ from, to }: Span, edits: readonly Edit[]): readonly Edit[] {
 }
 
 /** Whether an edit at the edge of the span leaves the line next to it unchanged. */
-function isBeside({ from, to }: Span, edit: Edit): boolean {
+function onlyBorders({ from, to }: Span, edit: Edit): boolean {
   return (edit.to === from && edit.keepsLast) || (edit.from === to && edit.keepsFirst)
 }
 

@@ -51,7 +51,7 @@ export class Desk {
   readonly gaveUp: string[] = []
   readonly notPurged: string[] = []
   /** False: nobody takes a proposal. */
-  isLed = true
+  hasLeader = true
   /** Null: long merges are made in one turn. */
   longMerges: LongMerges | null = null
   /** For the machine, the proposer and the writes. */
@@ -87,7 +87,7 @@ export class Desk {
       offload,
       clock: this.clock,
       propose: (entry) => {
-        if (!this.isLed) return fail('no leader')
+        if (!this.hasLeader) return fail('no leader')
         this.sent.push(entry)
         return ok(undefined)
       },

@@ -59,12 +59,12 @@ export class ImportBench {
       savedCommit: () => Number.POSITIVE_INFINITY,
       logged: () => machine.index,
       memberIds: () => ['7'],
-      isLed: () => true,
+      mayPropose: () => true,
       catchUp: async () => true,
       isCutOff: () => false,
       propose: (entry) => ok(void desk.sent.push(entry)),
       changed: () => undefined,
-      isBeside: false,
+      isProvisional: false,
       isClosed: () => false,
       writeBlocker: () => null,
     })
@@ -144,7 +144,7 @@ export class ImportBench {
         writes,
         known,
         language: 'en',
-        isGiven: (id) => this.desk.documents.isGiven(id),
+        isIdTaken: (id) => this.desk.documents.isIdTaken(id),
         files: new AttachmentImporter(this.attachments),
         text: async (id) => this.#text(id),
         version: async (id, rev) => {

@@ -31,7 +31,7 @@ function alone(
     state: () => ({ files, members: new Map() }),
     applied: () => saved.commit,
     savedCommit: () => saved.commit,
-    isLed: () => false,
+    mayPropose: () => false,
     isClosed: () => false,
     changed: () => undefined,
     propose: () => {
@@ -117,7 +117,7 @@ test.each(['before', 'after'])(
   async (when) => {
     const world = await World.of(3)
     const [device, other] = world.devices
-    device.isLed = true
+    device.hasLeader = true
     world.hasMajority = when === 'after'
     world.uncommitted = []
     const attaching = device.attach('soup.png', 'Soup')

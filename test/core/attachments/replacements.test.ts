@@ -47,7 +47,7 @@ function newWorld(first = fileWith(0), ports = {}) {
           state: () => state,
           applied: () => device.index,
           savedCommit: () => device.index + device.unapplied,
-          isLed: () => true,
+          mayPropose: () => true,
           isClosed: () => false,
           changed: () => undefined,
           propose: (entry) => world.sent.push(entry),

@@ -6,7 +6,7 @@ function member() {
     now: 0,
     unfinished: [] as string[],
     isOnline: false,
-    isLed: false,
+    hasLeader: false,
     changes: 0,
   }
   const arrivals = new Arrivals({
@@ -14,7 +14,7 @@ function member() {
     clock: { now: () => state.now },
     unfinished: () => state.unfinished,
     isOnline: () => state.isOnline,
-    isLed: () => state.isLed,
+    hasLeader: () => state.hasLeader,
     changed: () => void state.changes++,
   })
   const after = (ms: number, change: Partial<typeof state> = {}) => {
@@ -43,6 +43,6 @@ test(`after its switch a device is joining until it first has a leader, for at m
   expect(after(joinGapMs - 1)).toEqual(['1'])
   expect(after(1)).toEqual([])
   arrivals.onSwitched()
-  expect(after(0, { isLed: true })).toEqual([])
-  expect(after(1, { isLed: false })).toEqual([])
+  expect(after(0, { hasLeader: true })).toEqual([])
+  expect(after(1, { hasLeader: false })).toEqual([])
 })

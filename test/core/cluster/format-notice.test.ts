@@ -27,18 +27,18 @@ test('a device announces its format version until the log has it, and again afte
   const added = { added: ['7'], removed: [], kept: [] }
   state.members = applyMemberChange(new Map(), added, context, 1)
   const proposed: Uint8Array[] = []
-  let isLed = false
+  let hasLeader = false
   const notice = new FormatNotice({
     selfId: '7',
     clock,
     selfEntry: () => state.members.get('7'),
     reads: () => commandVersion,
-    isLed: () => isLed,
+    hasLeader: () => hasLeader,
     propose: (entry) => proposed.push(entry),
   })
   notice.tick()
   expect(proposed).toEqual([])
-  isLed = true
+  hasLeader = true
   notice.tick()
   clock.advance(formatRetryMs - 1)
   notice.tick()

@@ -102,7 +102,7 @@ export class Shelf {
       texts: {
         wholeIfReadable: read,
         whole: async (note) => (await read(note)) ?? Promise.reject(new Error('a text is lost')),
-        wholeEach: async function* (evicted) {
+        readEvicted: async function* (evicted) {
           passed()
           for (const note of evicted.toReversed())
             yield* [await read(note)].filter((each) => each !== null)

@@ -199,7 +199,7 @@ test.each([3, 40])('%i evicted texts are read in one go, and stay out of memory'
   await bench.settle()
   const bodies = []
   const evicted = [...bench.machine.state.notes.values()]
-  for await (const { body } of bench.texts.wholeEach(evicted)) bodies.push(body)
+  for await (const { body } of bench.texts.readEvicted(evicted)) bodies.push(body)
   expect(bodies.sort()).toEqual(numbers.map((number) => `text ${number}`).sort())
   expect(bench.evicted()).toHaveLength(count)
 })

@@ -30,7 +30,7 @@ class World extends Home {
 
   async settle(): Promise<void> {
     await this.waitFor(async () => {
-      if (!(await this.isLed())) return false
+      if (!(await this.mayPropose())) return false
       const { renames, proposer } = await this.computer()
       const isDone = renames.log.jobs.every(({ stage }) => stage === 'done')
       return isDone && !renames.isRenaming && proposer.sizes.commands === 0

@@ -52,7 +52,7 @@ export class Device {
   readonly screens = new Map<string, string>()
   state: NotesState
   applied: number
-  isLed = false
+  hasLeader = false
   isStopped = false
   /** The power has failed during a write; the device is about to start again. */
   isCut = false
@@ -84,7 +84,7 @@ export class Device {
       isRemoved,
       failed,
       offload: noOffload,
-      propose: (entry) => ok(void (this.isLed && !this.isCut && world.propose(entry))),
+      propose: (entry) => ok(void (this.hasLeader && !this.isCut && world.propose(entry))),
       gate: new ProposalGate({ state, catchUp: async () => true, isRenaming: () => false }),
       parcelDelayMs: (carried) => parcelDelayOf(id, online(), carried),
       blocked: () => undefined,
@@ -171,11 +171,11 @@ export class Device {
     this.carrier?.tick()
   }
 
-  setHasLeader(isLed: boolean): void {
-    if (isLed === this.isLed) return
-    this.isLed = isLed
-    this.contact.setHasLeader(isLed)
-    this.proposer.setMayPropose(isLed)
+  setHasLeader(hasLeader: boolean): void {
+    if (hasLeader === this.hasLeader) return
+    this.hasLeader = hasLeader
+    this.contact.setHasLeader(hasLeader)
+    this.proposer.setMayPropose(hasLeader)
   }
 
   /** Applies the group's entries up to `index` as one batch. */
@@ -223,7 +223,7 @@ export class Device {
 
   stop(): void {
     this.isStopped = true
-    this.isLed = false
+    this.hasLeader = false
     this.proposer.stop()
   }
 }

@@ -45,7 +45,7 @@ export class People {
   readonly #random = () => this.#dice.below(2 ** 32) / 2 ** 32
 
   act(device: Device): void {
-    if (device.isLed) return
+    if (device.hasLeader) return
     if (this.#dice.chance(50)) this.#editPlans(device)
     else this.#shop(device)
   }

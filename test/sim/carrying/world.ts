@@ -141,7 +141,7 @@ export class CarryingWorld {
 
   #teach(device: Device, bySnapshot: boolean): void {
     const others = this.#linkedTo(device.id).map(({ applied }) => applied)
-    const index = device.isLed ? this.log.length : Math.max(0, ...others)
+    const index = device.hasLeader ? this.log.length : Math.max(0, ...others)
     if (index <= device.applied || (!this.#isCalm && this.#dice.chance(25))) return
     if (bySnapshot && index > device.applied + 3) {
       this.#counts.snapshots++

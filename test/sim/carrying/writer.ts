@@ -77,7 +77,7 @@ export class Writer {
   }
 
   #openDaily(device: Device): void {
-    if (device.documents.isGiven(dailyId)) return
+    if (device.documents.isIdTaken(dailyId)) return
     const note = { ...blank, body: template, fields: templateMark(template) }
     void device.writes.create(note, now, dailyId)
   }

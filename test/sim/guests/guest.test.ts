@@ -11,7 +11,7 @@ test('the badge follows an edit from the phone to a host without a majority, and
   await home.sync()
   expect(home.guest.badge(id)).toBe('synced')
   home.wires.isolate(home.host.host)
-  await home.waitFor(async () => !(await home.isLed()))
+  await home.waitFor(async () => !(await home.mayPropose()))
   await home.leave()
   await home.replace(home.guest.current, 'tea', 'tea\n- milk')
   await home.restartPhone()

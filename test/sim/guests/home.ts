@@ -17,7 +17,7 @@ export class Home extends GuestsWorld {
   /** The phone is connected, and has the note. */
   static async withNote(body: string): Promise<Home> {
     const home = new Home(1)
-    await home.until(() => home.isLed(), 10_000)
+    await home.until(() => home.mayPropose(), 10_000)
     await home.done((await home.computer()).writes().create({ ...blank, body }, now, id))
     home.phone = await home.addPhone()
     await home.sync()

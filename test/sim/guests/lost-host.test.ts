@@ -35,14 +35,14 @@ async function onHost(home: Home, noteId = id) {
 
 async function goBack(home: Home, backup) {
   await putBack(home, backup)
-  await home.waitFor(() => home.isLed())
+  await home.waitFor(() => home.mayPropose())
   return home.computer()
 }
 
 async function restartHost(home: Home) {
   home.end(home.host, false)
   home.start(home.host)
-  await home.waitFor(() => home.isLed())
+  await home.waitFor(() => home.mayPropose())
 }
 
 /** The phone has synced "Take 5 mg" and a new note, in the term that the backup will use again. */
@@ -337,7 +337,7 @@ test('edits that the host took into another group are not repeated, although its
   await home.sync()
   await home.leave()
   home.wires.isolate(home.host.host)
-  await home.waitFor(async () => !(await home.isLed()))
+  await home.waitFor(async () => !(await home.mayPropose()))
   // The second of two equal changes is empty. A join replays neither that nor the commands of tags.
   for (const [tag, member] of Object.entries({
     host: await home.computer(),
@@ -423,7 +423,7 @@ async function inGroupOfThree() {
 test('a host in a group of three that is only behind is no fork, and gets the parcels that it had confirmed and lost', async () => {
   const home = await inGroupOfThree()
   home.wires.isolate(home.host.host)
-  await home.waitFor(async () => !(await home.isLed()))
+  await home.waitFor(async () => !(await home.mayPropose()))
   const backup = backUp(home)
   await home.replace(await home.memberOf(home.machines[1]), 'Ann', 'Bob')
   await home.replace(home.guest.current, '10 mg', '5 mg')
@@ -440,7 +440,7 @@ test('a host in a group of three that is only behind is no fork, and gets the pa
 test('a host without a majority gets back its own pending edit, which only the phone still has', async () => {
   const home = await inGroupOfThree()
   home.wires.isolate(home.host.host)
-  await home.waitFor(async () => !(await home.isLed()))
+  await home.waitFor(async () => !(await home.mayPropose()))
   const backup = backUp(home)
   await home.replace(await home.computer(), '10 mg', '5 mg')
   await home.waitFor(() => home.phone.badge(id) === 'on-host')

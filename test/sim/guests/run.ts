@@ -45,7 +45,7 @@ export async function runEpisodes(
 ): Promise<GuestsReport> {
   const world = new GuestsWorld(seed, log)
   const { dice, host } = world
-  await world.until(() => world.isLed(), 10_000)
+  await world.until(() => world.mayPropose(), 10_000)
   await world.ask(world.writing.begin(await world.memberOf(host)), 5_000)
   for (let more = dice.pick([0, 1, 1, 2]); more > 0; more--)
     await world.join(host, await world.addComputer())
@@ -207,7 +207,7 @@ async function calm(world: GuestsWorld): Promise<void> {
   world.wires.heal()
   for (const machine of world.remaining) world.start(machine)
   for (const machine of world.remaining) {
-    if (!(await world.until(() => world.isLed(machine), 60_000)))
+    if (!(await world.until(() => world.mayPropose(machine), 60_000)))
       world.accuse('a leader comes', machine.name)
   }
 }

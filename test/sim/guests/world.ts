@@ -61,7 +61,7 @@ export class GuestsWorld extends JoiningWorld {
     return member && incarnation?.isAlive ? { writer, member, incarnation } : null
   }
 
-  async isLed(machine: Machine = this.host): Promise<boolean> {
+  async mayPropose(machine: Machine = this.host): Promise<boolean> {
     const member = await this.memberOf(machine)
     return member?.self.mayPropose === true && member.self.writeBlocker() === null
   }
@@ -76,7 +76,7 @@ export class GuestsWorld extends JoiningWorld {
 
   async addComputer(): Promise<Machine> {
     const machine = this.add()
-    await this.until(() => this.isLed(machine), 10_000)
+    await this.until(() => this.mayPropose(machine), 10_000)
     return machine
   }
 
@@ -85,7 +85,7 @@ export class GuestsWorld extends JoiningWorld {
     const isTogether = async () => {
       const members = [await this.memberOf(inviter), await this.memberOf(joiner)]
       const [theirs, ours] = members.map((member) => member?.identity.clusterId)
-      return ours === theirs && (await this.isLed(joiner))
+      return ours === theirs && (await this.mayPropose(joiner))
     }
     await this.ask(this.pair(inviter, joiner), 30_000)
     if (!(await this.until(isTogether, 120_000))) this.accuse('a device joins', joiner.name)
@@ -102,11 +102,11 @@ export class GuestsWorld extends JoiningWorld {
     }
     await this.run(5_000)
     // The leader of an idle group takes longer to miss the others.
-    await this.until(async () => !(await this.isLed()), 30_000)
+    await this.until(async () => !(await this.mayPropose()), 30_000)
     if (this.dice.chance(30)) this.host.changesLeft = this.dice.below(120)
     // A late heartbeat of a lost leader lets the host seem led for a while.
     const isRecovered = async () =>
-      (await this.isLed()) && (await this.memberOf(this.host))?.isAlone() === true
+      (await this.mayPropose()) && (await this.memberOf(this.host))?.isAlone() === true
     for (let tries = 0; tries < 8 && !(await this.until(isRecovered, 2_000)); tries++) {
       this.start(this.host)
       await this.run(1_000)

@@ -271,7 +271,7 @@ function screenOf(member: Member): Parameters<People['act']>[0] {
   const { documents, machine, self } = member
   return {
     id: member.selfId,
-    isLed: self.leaderId !== null,
+    hasLeader: self.leaderId !== null,
     documents,
     state: machine.state,
     writes: member.writes(),

@@ -50,7 +50,7 @@ test('the next edit of the note keeps the recorded commit position', async () =>
   const { id } = value(await desk.writes.create(made, now))
   await turns()
   await desk.commit(log)
-  desk.isLed = false
+  desk.hasLeader = false
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
   const document = (await restarted(desk, log)).documents.get(id)
   expect(document?.pending.commands).toMatchObject([{ kind: 'note.change', seq: 2 }])

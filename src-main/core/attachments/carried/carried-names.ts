@@ -142,13 +142,13 @@ export class CarriedNames {
 
   /** Call once per tick. */
   tick(): void {
-    const { clock, applied, isLed } = this.#ports
+    const { clock, applied, mayPropose } = this.#ports
     const before = this.#appliedAtLastTick
     this.#appliedAtLastTick = applied()
     if (before !== this.#appliedAtLastTick)
       this.#reconcile(({ addition }) => addition.base > before)
     this.#queue.sweep((batch) => this.#trim(batch))
-    if (this.#held.size === 0 || !isLed() || clock.now() < this.#nextRoundAt) return
+    if (this.#held.size === 0 || !mayPropose() || clock.now() < this.#nextRoundAt) return
     void this.#proposeRound()
   }
 
@@ -182,11 +182,11 @@ export class CarriedNames {
 
   /** Catches up first: another holder may have committed the file long ago, and the user may have deleted it since. */
   async #proposeRound(): Promise<void> {
-    const { clock, catchUp, isLed, state } = this.#ports
+    const { clock, catchUp, mayPropose, state } = this.#ports
     this.#nextRoundAt = Number.POSITIVE_INFINITY
     const isCurrent = await catchUp()
     this.#nextRoundAt = clock.now() + proposeAgainMs
-    if (!isCurrent || !isLed()) return
+    if (!isCurrent || !mayPropose()) return
     this.#reconcile(() => true)
     for (const files of this.#groupIntoCommands().slice(0, commandsPerRound)) {
       const [{ client: author, at }] = files

@@ -84,20 +84,20 @@ export class Conversion {
    * null if the file stays an attachment for now.
    */
   async awaitNoteOf(record: FileRecord): Promise<DataFile | null> {
-    const { conditions, isLed } = this.#ports
+    const { conditions, mayPropose } = this.#ports
     const note = (): DataFile | null => this.#parts.dataFiles.at(fileKey(record))
     if (dataKindOfPath(record.path) === null) return null
-    if (isLed() && (await this.willConvert(record)))
+    if (mayPropose() && (await this.willConvert(record)))
       await conditions.until(() => note() !== null, noteWaitMs)
     return note()
   }
 
   /** Waits for the conversions that are due among these files. Until they end, a note may lack its file's last save. */
   async awaitDue(isOfType: (file: NamedFile) => boolean): Promise<void> {
-    const { state, conditions, isLed } = this.#ports
+    const { state, conditions, mayPropose } = this.#ports
     const { replacements } = this.#parts.naming
     const keys: string[] = []
-    for (const record of isLed() ? [...state().files.values()].filter(isOfType) : []) {
+    for (const record of mayPropose() ? [...state().files.values()].filter(isOfType) : []) {
       if (record.state === 'active' && (await this.willConvert(record))) keys.push(fileKey(record))
     }
     const isDone = (key: string): boolean =>
@@ -119,8 +119,8 @@ export class Conversion {
   }
 
   get #mayWrite(): boolean {
-    const { isBeside, isClosed, writeBlocker } = this.#ports
-    return !isBeside && !isClosed() && writeBlocker() === null
+    const { isProvisional, isClosed, writeBlocker } = this.#ports
+    return !isProvisional && !isClosed() && writeBlocker() === null
   }
 
   async #runRound(): Promise<void> {
@@ -313,7 +313,7 @@ export class Conversion {
   }
 
   #idsOf(file: Pick<NamedFile, 'source' | 'path'>): readonly NoteId[] {
-    return noteIdsOf(file, (id) => this.#ports.documents.isGiven(id)).given
+    return noteIdsOf(file, (id) => this.#ports.documents.isIdTaken(id)).given
   }
 
   /** The copies that replacements, imports and conflicts have left of this file, including purged ones. */

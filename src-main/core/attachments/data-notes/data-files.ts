@@ -23,7 +23,7 @@ import type { NoteObserver } from '../../notes/note-observer.ts'
 export interface DataFilesPorts {
   readonly documents: Pick<Documents, 'pending' | 'pendingCreations'>
   state(): Pick<NotesState, 'notes'>
-  wholeEach(notes: readonly EvictedNote[]): AsyncIterable<Note>
+  readEvicted(notes: readonly EvictedNote[]): AsyncIterable<Note>
   /** Whether an attachment has this `fileKey`. A trashed note with the same path then gets a numbered one. */
   isAttachment(key: string, note: Pick<Note, 'fields'>): boolean
   /** The former paths of the attachment that had this `fileKey`. */
@@ -61,7 +61,7 @@ export const recentTextsLengthMax = 8_000_000
 const detachedPorts: DataFilesPorts = {
   documents: { pending: () => null, pendingCreations: () => [] },
   state: () => ({ notes: new Map() }),
-  wholeEach: async function* () {},
+  readEvicted: async function* () {},
   isAttachment: () => false,
   pathsBefore: () => [],
   onPurging: () => undefined,
@@ -92,13 +92,13 @@ export class DataFiles implements NoteObserver {
 
   /** Call once the pending edits are resumed. */
   async open(): Promise<void> {
-    const { state, wholeEach } = this.#ports
+    const { state, readEvicted } = this.#ports
     this.reset()
     const evicted = [...state().notes.values()].flatMap((note) =>
       isLoaded(note) || dataKindOf(note.fields) === null ? [] : note,
     )
     if (evicted.length === 0) return
-    for await (const note of wholeEach(evicted)) {
+    for await (const note of readEvicted(evicted)) {
       if (state().notes.has(note.id) && !this.#entries.has(note.id))
         this.#set(note.id, note, note.body)
     }

@@ -50,7 +50,7 @@ export interface IntakeGroup {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly machine: { readonly state: NotesState }
-  readonly documents: Pick<Documents, 'isGiven' | 'migrate'>
+  readonly documents: Pick<Documents, 'isIdTaken' | 'migrate'>
   readonly attachments: Pick<
     Attachments,
     'naming' | 'records' | 'at' | 'store' | 'unpin' | 'dataFiles' | 'dataWriter'
@@ -155,7 +155,7 @@ export class DataIntake {
     const first = origin ? { source: sourceOf(origin.imported.source), path: origin.path } : file
     const sameId = dataFiles.of(file.note ?? '')
     const sameAddress = attachments.at(addressOf(file))
-    const converted = noteIdsOf(first, (id) => documents.isGiven(id) || this.#rules.isBrought(id))
+    const converted = noteIdsOf(first, (id) => documents.isIdTaken(id) || this.#rules.isBrought(id))
     const others = [
       sameAddress,
       attachments.at(addressOf(first)),
@@ -274,7 +274,7 @@ export class DataIntake {
     const note = creationOf(dataKindOfPath(file.path) as DataKind, file, text)
     const fields = withField(note.fields, addMarks({}, selfId, [externalSaveOf(file)]))
     const at = file.at || clock.wall()
-    const { next } = noteIdsOf(file, (id) => documents.isGiven(id) || this.#rules.isBrought(id))
+    const { next } = noteIdsOf(file, (id) => documents.isIdTaken(id) || this.#rules.isBrought(id))
     await documents.migrate(next, { ...note, fields, at }, file.state === 'trashed')
     return attachments.dataFiles.of(next) ?? file
   }

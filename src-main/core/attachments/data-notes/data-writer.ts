@@ -104,7 +104,7 @@ export class DataWriter {
   proposeNote(kind: DataKind, record: FileRecord, text: string): void {
     const { documents, clock, selfId, applied, propose } = this.#ports
     const note = creationOf(kind, record, text)
-    const noteId = noteIdsOf(record, (id) => documents.isGiven(id)).next
+    const noteId = noteIdsOf(record, (id) => documents.isIdTaken(id)).next
     const header = { noteId, client: selfId, at: clock.wall() }
     const fields = withField(note.fields, addMarks({}, selfId, [record]))
     const dates = { createdAt: record.at, updatedAt: record.at }
@@ -142,9 +142,9 @@ export class DataWriter {
 
   /** Trashes, restores or purges the note. As for an attachment, that fails without a majority. */
   async mark(file: DataFile, as: FileRecord['state']): Result<null> {
-    const { conditions, isLed, writes } = this.#ports
+    const { conditions, mayPropose, writes } = this.#ports
     if (file.state === as) return ok(null)
-    if (!(await conditions.until(isLed, markWait.ms / 3))) return fail(notCommitted)
+    if (!(await conditions.until(mayPropose, markWait.ms / 3))) return fail(notCommitted)
     const written = await writes().editMetadata(file.note, { kind: metadataEdits[as] }, markWait)
     if (!written.ok) return written
     return written.value.state === 'applied' ? ok(null) : fail(notCommitted)

@@ -52,12 +52,12 @@ export function isReadableFile(path: string, text: string | null): text is strin
  */
 export function noteIdsOf(
   file: Address,
-  isGiven: (id: NoteId) => boolean,
+  isIdTaken: (id: NoteId) => boolean,
 ): { readonly given: readonly NoteId[]; readonly next: NoteId } {
   const given: NoteId[] = []
   for (;;) {
     const id = textHash(`data note\n${fileKey(file)}\n${given.length}`).slice(0, 32)
-    if (!isGiven(id)) return { given, next: id }
+    if (!isIdTaken(id)) return { given, next: id }
     given.push(id)
   }
 }

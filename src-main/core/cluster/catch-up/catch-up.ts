@@ -46,7 +46,7 @@ export function createCatchUp(ports: CatchUpPorts): {
       .otherRecords()
       .map(({ id }) => id)
       .filter((id) => isInLog(id) || !machine.state.members.has(id))
-  const isLed = (): boolean =>
+  const hasOnlineLeader = (): boolean =>
     self.leaderId !== null && (self.leaderId === selfId || network.isOnline(self.leaderId))
   const logServer = new LogServer({
     ...ports,
@@ -61,7 +61,7 @@ export function createCatchUp(ports: CatchUpPorts): {
       online: () => partners().filter((id) => network.isOnline(id)),
       request: peers.request,
     },
-    isNeeded: () => !isLed() && takesPart() && !machine.isWaiting,
+    isNeeded: () => !hasOnlineLeader() && takesPart() && !machine.isWaiting,
   })
   return { logServer, logFetcher }
 }

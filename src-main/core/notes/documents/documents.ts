@@ -195,7 +195,7 @@ export class Documents {
 
   /** The document that `create` would make. */
   planCreation(note: Omit<Creation, 'at'>, requested: NoteId | null): Outcome<Document, string> {
-    const isFree = requested !== null && !this.isGiven(requested)
+    const isFree = requested !== null && !this.isIdTaken(requested)
     const noteId = isFree ? requested : newNoteId(this.#ports.random)
     const opening = { noteId, client: this.#ports.client, version: this.#notes.nextVersion() }
     const created = createDocument(opening, { ...note, at: this.#ports.clock.wall() })
@@ -292,7 +292,7 @@ export class Documents {
   }
 
   /** Whether the id is taken, by a note that is committed, purged or still pending. */
-  isGiven(id: NoteId): boolean {
+  isIdTaken(id: NoteId): boolean {
     const { notes, purged } = this.#ports.state()
     return notes.has(id) || purged.has(id) || this.#notes.byId.has(id)
   }

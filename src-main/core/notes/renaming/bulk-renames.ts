@@ -27,7 +27,7 @@ export interface RenamesPorts extends RenameLogPorts, LateArrivalsPorts {
   readonly documents: Pick<Documents, 'get' | 'pending' | 'withPending'>
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
-  isLed(): boolean
+  mayPropose(): boolean
   /** Resolves to true when this device has applied everything that was committed before the call. */
   catchUp(): Promise<boolean>
   propose(entry: Uint8Array): void
@@ -217,9 +217,9 @@ export class BulkRenames {
 
   /** Hands the oldest unsent rename to the group. */
   async #send(): Promise<void> {
-    const { clock, isLed, conditions, released } = this.#ports
+    const { clock, mayPropose, conditions, released } = this.#ports
     const [job] = this.#unsent
-    if (job === undefined || this.#isSending || !isLed() || clock.now() < this.#retryAt) return
+    if (job === undefined || this.#isSending || !mayPropose() || clock.now() < this.#retryAt) return
     this.#isSending = true
     await this.#lock.settled() // its moves are queued then
     const isSent = await this.#trySending(job)

@@ -39,12 +39,12 @@ export async function createRecorded(
   const change = { before: null, after: planned }
   await documents.writeOrder.enter(noteId)
   try {
-    if (documents.isGiven(noteId)) return repeat()
+    if (documents.isIdTaken(noteId)) return repeat()
     const confirm = await record(change)
     if (!confirm.ok) return confirm
-    const isTaken = documents.isGiven(noteId)
+    const isTaken = documents.isIdTaken(noteId)
     const written = isTaken ? repeat() : create()
-    await confirm.value(!isTaken && documents.isGiven(noteId) ? change : null)
+    await confirm.value(!isTaken && documents.isIdTaken(noteId) ? change : null)
     return written
   } finally {
     documents.writeOrder.leave(noteId)

@@ -116,7 +116,7 @@ export class Writes {
 
   /** Idempotent: the caller chooses the id, so a retry creates no second note. */
   async createOnce(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId): Promise<Result> {
-    return this.#ports.documents.isGiven(id)
+    return this.#ports.documents.isIdTaken(id)
       ? this.#answerRetry(id, wait)
       : this.create(note, wait, id)
   }

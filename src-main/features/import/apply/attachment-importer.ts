@@ -219,8 +219,8 @@ export class AttachmentImporter {
 
 function isFormer(record: FileRecord, file: NamedFile): boolean {
   const { source, path, hash } = record
-  const isBeside = source === file.source && folderOf(path) === folderOf(file.path)
-  return hash === file.hash && isBeside && isFormerContent(record)
+  const isInSameFolder = source === file.source && folderOf(path) === folderOf(file.path)
+  return hash === file.hash && isInSameFolder && isFormerContent(record)
 }
 
 function badName(cause: string): Reason {

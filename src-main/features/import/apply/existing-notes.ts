@@ -25,7 +25,7 @@ export interface ImportParts {
   readonly offload: Offload
   readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
-  readonly documents: Pick<Documents, 'get' | 'isGiven' | 'isUserTyping'>
+  readonly documents: Pick<Documents, 'get' | 'isIdTaken' | 'isUserTyping'>
   readonly texts: Pick<TextEviction, 'note' | 'evictIdle'>
   readonly history: Pick<History, 'flush' | 'frames' | 'postpone'>
   readonly files: { readonly store: Pick<NoteStore, 'flush' | 'postpone'> }

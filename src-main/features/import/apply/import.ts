@@ -247,7 +247,7 @@ export class Importing {
       writes,
       files: new AttachmentImporter(attachments),
       isUserTyping: () => documents.isUserTyping,
-      isGiven: (id) => documents.isGiven(id),
+      isIdTaken: (id) => documents.isIdTaken(id),
       text: (id) => textOf(member, id),
       document: (id) => historyView.document(id),
       frames: (id) => historyView.whole(id).then(() => member.history.frames(id)),

@@ -10,13 +10,13 @@ export class KeyedIds {
   /** The ids that notes had before this import: for each slot, oldest first. */
   readonly given: (readonly NoteId[])[] = []
   readonly #key: string
-  readonly #isGiven: (id: NoteId) => boolean
+  readonly #isIdTaken: (id: NoteId) => boolean
   #slot = 0
 
-  /** `isGiven`: any note has or had the id. */
-  constructor(key: string, isGiven: (id: NoteId) => boolean) {
+  /** `isIdTaken`: any note has or had the id. */
+  constructor(key: string, isIdTaken: (id: NoteId) => boolean) {
     this.#key = key
-    this.#isGiven = isGiven
+    this.#isIdTaken = isIdTaken
     for (;;) {
       const { given } = this.#idsIn(this.given.length)
       if (given.length === 0) break
@@ -36,7 +36,7 @@ export class KeyedIds {
     const given: NoteId[] = []
     for (;;) {
       const id = textHash(`${this.#key}\n${slot}\n${given.length}`).slice(0, 32)
-      if (!this.#isGiven(id)) return { given, free: id }
+      if (!this.#isIdTaken(id)) return { given, free: id }
       given.push(id)
     }
   }

@@ -9,7 +9,7 @@ import type { KnownFiles } from './known-files.ts'
 import { findTwins, withoutCounter } from './twins.ts'
 
 interface Ports extends NoteTexts {
-  isGiven(id: NoteId): boolean
+  isIdTaken(id: NoteId): boolean
 }
 
 export type Identity =
@@ -59,7 +59,7 @@ export class KeyedNotes {
   claim(source: string, note: ImportedNote): Identity | Claim {
     const { path, isKeyGuessed = false, trashed: isTrashed = false } = note
     const key = `${source}\n${note.key}`
-    const ids = this.#ids.get(key) ?? new KeyedIds(key, this.#ports.isGiven)
+    const ids = this.#ids.get(key) ?? new KeyedIds(key, this.#ports.isIdTaken)
     this.#ids.set(key, ids)
     const namesakes = isKeyGuessed ? this.#namesakes(source, note) : undefined
     if (ids.given.length === 0 && namesakes === undefined) return this.#create(ids, false)

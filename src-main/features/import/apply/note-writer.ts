@@ -33,7 +33,7 @@ export interface WriterPorts extends NoteTexts {
   readonly clock: Clock
   readonly writes: Pick<Writes, 'create' | 'importFile' | 'editMetadata'>
   /** Whether any note has or had this id. */
-  isGiven(id: NoteId): boolean
+  isIdTaken(id: NoteId): boolean
   /** The notebook that new notes go into, with their own notebooks below it. */
   readonly notebook?: string | null
   readonly batches?: Batches
@@ -145,9 +145,9 @@ export class NoteWriter {
 
   /** From the path that the file would have in a mirror of its folder. */
   #idOf({ path, text, hash }: KnownFile): NoteId | null {
-    const { notebook = null, isGiven } = this.#ports
+    const { notebook = null, isIdTaken } = this.#ports
     const inVault = withoutStart(path, `${this.#top}/`)
-    return deriveId(inNotebook(notebook, inVault) ?? inVault, text, isGiven, hash)
+    return deriveId(inNotebook(notebook, inVault) ?? inVault, text, isIdTaken, hash)
   }
 
   wait(): { readonly ms: number } {

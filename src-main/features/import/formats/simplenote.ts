@@ -90,9 +90,11 @@ async function copiesIn(
     const texts = new Set(contents.map(bare))
     const titles = new Set(contents.map(firstLine))
     for (const entry of source.entries) {
-      const isBeside = [root, joinPath(root, 'trash')].includes(folderOf(entry.path))
+      const isInNotesFolder = [root, joinPath(root, 'trash')].includes(folderOf(entry.path))
       const text =
-        isBeside && entry.path.endsWith('.txt') ? await quietly(readText(entry, source)) : null
+        isInNotesFolder && entry.path.endsWith('.txt')
+          ? await quietly(readText(entry, source))
+          : null
       if (text === null) continue
       const untagged = text.replace(/^Tags:\r?\n(?: {2}.*\s*)?$(?![\s\S])/m, '')
       const isExact = texts.has(bare(text)) || texts.has(bare(untagged))

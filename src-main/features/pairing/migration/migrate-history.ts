@@ -38,9 +38,9 @@ export type MigratedNote = NoteDraft & { readonly id: NoteId }
 export async function migrateWhole({ from, to }: Sides, draft: MigratedNote): Promise<boolean> {
   const isPurged = to.machine.state.purged.has(draft.id)
   const noteId = isPurged ? sha256Hex(`brought ${draft.id} ${to.selfId}`).slice(0, 32) : draft.id
-  if (isPurged && to.documents.isGiven(noteId)) return true // An attempt before a crash has migrated it.
+  if (isPurged && to.documents.isIdTaken(noteId)) return true // An attempt before a crash has migrated it.
   const local = await readLocal(from, draft)
-  if (to.documents.isGiven(noteId)) return false
+  if (to.documents.isIdTaken(noteId)) return false
   const pending = replayWhole({ noteId, client: to.selfId }, local, draft)
   if (pending !== null) await to.documents.enqueue(pending)
   return pending !== null

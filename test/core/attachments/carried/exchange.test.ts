@@ -91,7 +91,7 @@ test('many files travel in bounded requests, and are proposed in bounded rounds'
   await world.meet([a, b], 1)
   const offers = world.requests.filter(({ name }) => name === offerRequest)
   expect(offers.map(({ body }) => body.additions.length)).toEqual([64, 64, 64, 9])
-  b.isLed = true
+  b.hasLeader = true
   await world.run([b], 1)
   expect(world.paths).toHaveLength(commandsPerRound)
   await world.reachGroup([b])

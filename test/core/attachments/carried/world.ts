@@ -112,13 +112,13 @@ export class World {
     devices: readonly CarryingDevice[],
     by: CarryingDevice['catchUpBy'] = 'entries',
   ): Promise<void> {
-    for (const device of devices) Object.assign(device, { isLed: true, catchUpBy: by })
+    for (const device of devices) Object.assign(device, { hasLeader: true, catchUpBy: by })
     for (let round = 0; round < 4; round++) {
       await this.run(devices, 2)
       for (const device of devices) device.catchUp()
     }
     await this.run(devices, 2)
-    for (const device of devices) device.isLed = false
+    for (const device of devices) device.hasLeader = false
   }
 
   async run(devices: readonly CarryingDevice[], seconds: number): Promise<void> {
@@ -140,7 +140,7 @@ export class CarryingDevice {
   peers: Peers
   /** Those with pending edits. */
   documents: readonly Document[] = []
-  isLed = false
+  hasLeader = false
   catchUpBy: 'entries' | 'snapshot' = 'entries'
   /** It runs an earlier release. */
   isOld = false
@@ -174,7 +174,7 @@ export class CarryingDevice {
       selfId: this.id,
       log: quiet,
       peers: this.peers,
-      isBeside: false,
+      isProvisional: false,
       contents: new Contents({ disk, warn: () => undefined }),
       conditions: new ConditionWaiter(clock),
       pipes: { pipeFrom: async () => null, pipeTo: () => null },
@@ -184,10 +184,10 @@ export class CarryingDevice {
       logged: () => this.index,
       pending: () => this.documents,
       memberIds: () => [...state.members.values()].flatMap((m) => (m.removedAt ? [] : m.id)),
-      isLed: () => this.isLed,
+      mayPropose: () => this.hasLeader,
       isLeader: () => false,
       documents: { pending: () => null, pendingCreations: () => [] },
-      isCutOff: () => !this.isLed,
+      isCutOff: () => !this.hasLeader,
       isClosed: () => disk !== this.disk,
       writeBlocker: () => null,
       changed: () => undefined,

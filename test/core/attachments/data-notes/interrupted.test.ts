@@ -25,7 +25,7 @@ class World extends Home {
   /** A group whose canvas is an attachment, because a phone is not updated. */
   static async before(seed: number, devices: number): Promise<World> {
     const world = new World(seed)
-    await world.waitFor(() => world.isLed())
+    await world.waitFor(() => world.mayPropose())
     await world.done(world.guests.admit(oldPhone, 'Old phone'))
     await world.done(world.guests.recordFormat(oldPhone, 4))
     await world.run(1_500)
@@ -183,7 +183,7 @@ test('[P9] a kill during a join leaves one canvas and one base, with the edits o
       value(await world.done(attachments.replace('Books.base', [Buffer.from(base)])))
       await world.run(3_000)
     }
-    await world.waitFor(() => world.isLed())
+    await world.waitFor(() => world.mayPropose())
     for (const machine of world.machines) await write(machine, board('ab'), books(5, 'read'))
     await write(world.host, board('abx'), books(50, 'read'))
     await write(joiner, board('by'), books(5, 'lent'))

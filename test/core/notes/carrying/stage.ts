@@ -126,7 +126,7 @@ export class Stage {
       if (!this.isMailHeld) for (const entry of this.mail.splice(0)) this.log.append(entry)
       for (const device of running) {
         const others = this.#linkedTo(device.id).map(({ applied }) => applied)
-        device.learn(device.isLed ? this.log.length : Math.max(0, ...others))
+        device.learn(device.hasLeader ? this.log.length : Math.max(0, ...others))
       }
       await new Promise((resume) => setImmediate(resume))
     }

@@ -61,12 +61,12 @@ test('a concurrent edit is recorded as a conflict only if it waited over five se
     [liveMs + 100, 1],
   ] as const) {
     const { mine, theirs, log, id } = await two()
-    mine.isLed = false
+    mine.hasLeader = false
     await type(mine, id, 'oat milk')
     await type(theirs, id, 'milk x2')
     await theirs.commit(log)
     mine.clock.advance(waited)
-    mine.isLed = true
+    mine.hasLeader = true
     await mine.learn(log)
     mine.proposer.setMayPropose(true)
     await settle([mine, theirs], log)

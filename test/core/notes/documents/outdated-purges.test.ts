@@ -33,11 +33,11 @@ test('a purge in flight when the note changes is rejected, and the caller is not
 
 test('a purge is withdrawn when the change arrives in a snapshot', async () => {
   const { desk, other, log, id } = await behind()
-  desk.isLed = false
+  desk.hasLeader = false
   value(await desk.writes.editMetadata(id, { kind: 'purge' }, now))
   const restoring = desk.machine.restoring()
   for (const record of other.machine.freeze().records(0)) restoring.addRecord(await record)
-  desk.isLed = true
+  desk.hasLeader = true
   restoring.finish({ index: log.entries.length, term: 1 })
   await turns()
   await desk.commit(log)
@@ -50,7 +50,7 @@ test('a purge is withdrawn when the change arrives in a snapshot', async () => {
 
 test('a purge from the outbox is withdrawn when a start finds the note changed', async () => {
   const { desk, log, id } = await behind()
-  desk.isLed = false
+  desk.hasLeader = false
   value(await desk.writes.editMetadata(id, { kind: 'purge' }, now))
   await desk.outbox.close()
   const again = await Desk.open('1', desk.disk, log)

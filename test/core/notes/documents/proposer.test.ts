@@ -32,7 +32,7 @@ test('nothing is proposed before it is durable locally', async () => {
 
 test('resending a longer text with the revision from a 202 does not duplicate it', async () => {
   const { desk, id } = await deskWithNote('one')
-  desk.isLed = false
+  desk.hasLeader = false
   for (const body of ['one two', 'one two three']) {
     value(await desk.writes.putText(id, { body, baseRev: 1 }, now))
   }
@@ -44,12 +44,12 @@ test('resending a longer text with the revision from a 202 does not duplicate it
 
 test('a text that lacks the pending edits is merged with them and never replaces them', async () => {
   const { desk, id } = await deskWithNote('one')
-  desk.isLed = false
+  desk.hasLeader = false
   value(await desk.writes.putText(id, { body: 'one, typed here', baseRev: null }, now))
   value(await desk.writes.putText(id, { body: 'one!', baseRev: 1 }, now))
   expect(desk.documents.openFor(id, 'w')?.text).toBe('one, typed here!')
   const other = await deskWithNote('one two')
-  other.desk.isLed = false
+  other.desk.hasLeader = false
   value(await other.desk.writes.putText(other.id, { body: 'one', baseRev: null }, now))
   value(await other.desk.writes.putText(other.id, { body: 'one two three', baseRev: 1 }, now))
   expect(other.desk.documents.openFor(other.id, 'w')?.text).toBe('one three')
@@ -160,11 +160,11 @@ test('a command waits for a leader and is then proposed', async () => {
 
 test('a dropped proposal is retried at the next tick', async () => {
   const desk = await Desk.open('1')
-  desk.isLed = false
+  desk.hasLeader = false
   value(await desk.writes.create(note('refused'), now))
   await turns()
   expect(desk.sent).toEqual([])
-  desk.isLed = true
+  desk.hasLeader = true
   desk.proposer.tick()
   expect(desk.drainSent()).toHaveLength(1)
 })

@@ -65,7 +65,7 @@ test('outbox edits for a purged note become a new note at startup, and a pending
   await other.commit(log)
   const image = desk.disk.crash(() => false)
   const again = await Desk.open('1', image, log)
-  again.isLed = false
+  again.hasLeader = false
   const pending = [...again.documents.pendingCreations()]
   expect(pending.map(({ text }) => text)).toEqual(['one two'])
   expect(again.proposer.sizes.commands).toBe(1)
@@ -87,7 +87,7 @@ test('a write that reuses a sequence number of an earlier incarnation resolves o
   // Neither its outbox nor what it is sure of tells this life of the second edit.
   const desk = await Desk.open('1', new LyingDisk(), sure)
   desk.clock.advance(1_000)
-  desk.isLed = false
+  desk.hasLeader = false
   let reported: unknown = null
   const writing = desk.writes.putText(id, { body: 'zero one', baseRev: null }, { ms: 60_000 })
   void writing.then((written) => {
@@ -96,7 +96,7 @@ test('a write that reuses a sequence number of an earlier incarnation resolves o
   await turns()
   await desk.learn(log)
   expect(reported).toBe(null)
-  desk.isLed = true
+  desk.hasLeader = true
   desk.proposer.setMayPropose(true)
   await turns()
   await desk.commit(log)

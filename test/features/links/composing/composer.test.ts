@@ -190,7 +190,7 @@ test.each([
       await home.waitFor(() => isAnswered || home.crashes > 0)
       if (home.crashes === 0) home.crash(home.host, 1)
       left = Number.POSITIVE_INFINITY
-      await home.waitFor(() => home.isLed())
+      await home.waitFor(() => home.mayPropose())
       const [, name, block] = /(\w+)#(\^[\w-]+)/.exec(await text(linking))
       const [note] = await call('links/resolve', { from: linking, links: [{ form: 'wiki', name }] })
       expect(await text(note.id), `write ${point}`).toContain(`Bring 2 eggs. ${block}`)

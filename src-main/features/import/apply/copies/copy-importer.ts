@@ -60,7 +60,7 @@ export class CopyImporter {
     // A zip repeats a canvas that notes in several folders link to.
     if (this.#claimed.has(id)) return
     this.#claimed.add(id)
-    if (!this.#ports.isGiven(id)) {
+    if (!this.#ports.isIdTaken(id)) {
       if (this.#namesakesOf(file).length === 0) await this.#create(file, report)
       else this.#held.push(file)
       return
