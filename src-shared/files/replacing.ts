@@ -2,8 +2,7 @@
 import type { DeviceId } from '../base/ids.ts'
 import { addLabel, numberUntilFree } from './choosing.ts'
 import type { ReplaceFile } from './command.ts'
-import type { FileRecord, FileTable } from './file.ts'
-import { fileKey, type NamedFile, validatePath } from './file.ts'
+import { type FileRecord, type FileTable, fileKey, type NamedFile, validatePath } from './file.ts'
 
 export interface Replacement {
   /** With `at` and the hash it identifies the replacement. */

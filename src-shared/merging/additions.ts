@@ -1,12 +1,13 @@
 /** Combines the insertions of both sides at one point. A common beginning is kept once; everything else is kept in full. */
 
 import { countsOf, pushTo } from '../base/collections.ts'
-import type { Fragment, TextVersion } from './fragments.ts'
 import {
+  type Fragment,
   hasBlankLine,
   isBreakBefore,
   sharesLineWith,
   spaceBefore,
+  type TextVersion,
   textOfRange,
 } from './fragments.ts'
 import { type Item, match, type Pair } from './matching.ts'

@@ -2,8 +2,13 @@
 import type { Span } from '../markdown/span.ts'
 import { type Addition, additionOf } from './additions.ts'
 import type { Block } from './blocks.ts'
-import type { Range } from './fragments.ts'
-import { type Fragment, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
+import {
+  type Fragment,
+  type Range,
+  type TextVersion,
+  type TextVersions,
+  textOfRange,
+} from './fragments.ts'
 import { mergeWords } from './merge-words.ts'
 import type { MergeConflict } from './merged-text.ts'
 import { isHeadOfTable, levelOf, type Segment } from './segments.ts'

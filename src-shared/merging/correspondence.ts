@@ -1,8 +1,7 @@
 /** Finds the counterpart of each segment in a later version of the text. */
 import { countsOf } from '../base/collections.ts'
 import { repeatedTexts, type SegmentLink } from './entries.ts'
-import type { Item, Pair } from './matching.ts'
-import { itemFor, match } from './matching.ts'
+import { type Item, itemFor, match, type Pair } from './matching.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'
 import { type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'

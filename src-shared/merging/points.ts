@@ -2,8 +2,13 @@
 import { type Addition, type PositionedAddition, together } from './additions.ts'
 import { type Stretch, spanOf } from './block-result.ts'
 import type { Block } from './blocks.ts'
-import type { Range } from './fragments.ts'
-import { type Fragment, structureOf, type TextVersion, type TextVersions } from './fragments.ts'
+import {
+  type Fragment,
+  type Range,
+  structureOf,
+  type TextVersion,
+  type TextVersions,
+} from './fragments.ts'
 import type { Segment } from './segments.ts'
 
 /** The insertions and conflicting versions at one position of the base. */

@@ -1,8 +1,8 @@
 import type { Stretch } from './block-result.ts'
-import type { Range } from './fragments.ts'
 import {
   type Fragment,
   isBreakBefore,
+  type Range,
   sharesLineWith,
   spaceAt,
   spaceBetween,

@@ -20,17 +20,17 @@ export function pack<T>(value: T): Packed<T> {
   const copies = new Map<object, unknown>()
   const copyOf = (part: object): unknown => {
     if (isLongInsertion(part)) return joined[joined.push([part[0], insertedTextOf(part)]) - 1]
-    if (Array.isArray(part)) return part.some(isObject) ? part.map(pack) : part
+    if (Array.isArray(part)) return part.some(isObject) ? part.map(visit) : part
     if (Object.getPrototypeOf(part) !== Object.prototype) return part
-    return Object.fromEntries(Object.entries(part).map(([key, each]) => [key, pack(each)]))
+    return Object.fromEntries(Object.entries(part).map(([key, each]) => [key, visit(each)]))
   }
-  const pack = (part: unknown): unknown => {
+  const visit = (part: unknown): unknown => {
     if (!isObject(part)) return part
     const copy = copies.get(part) ?? copyOf(part)
     if (copy !== part) copies.set(part, copy)
     return copy
   }
-  return { value: pack(value) as T, joined }
+  return { value: visit(value) as T, joined }
 }
 
 /** Modifies its argument, which must not be used again. */

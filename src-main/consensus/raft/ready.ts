@@ -1,5 +1,11 @@
-import type { Snapshot } from './entry.ts'
-import { appendThread, applyThread, type Entry, type HardState, type NodeId } from './entry.ts'
+import {
+  appendThread,
+  applyThread,
+  type Entry,
+  type HardState,
+  type NodeId,
+  type Snapshot,
+} from './entry.ts'
 import { type Message, newMessage } from './message.ts'
 import { hardStateOf, leaderOf, type Raft } from './raft.ts'
 import type { ReadState } from './read-only.ts'

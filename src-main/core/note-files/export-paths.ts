@@ -159,12 +159,12 @@ export function preferredPath(note: NamedNote): string {
   const importedName = path?.slice(path.lastIndexOf('/') + 1)
   const isTitled = importedName === undefined || note.names?.[renamedField] === true
   const name = isTitled
-    ? fileNameOf(note) + (splitEnding(importedName ?? '').ending || `.${note.dataKind ?? 'md'}`)
+    ? fileStemOf(note) + (splitEnding(importedName ?? '').ending || `.${note.dataKind ?? 'md'}`)
     : portableFile(importedName)
   const original = originalPath(note)
   const folders =
     original?.split('/').slice(0, -1).map(portableName) ??
-    note.notebook?.split('/').map((title) => fileNameOf({ title, body: '' })) ??
+    note.notebook?.split('/').map((title) => fileStemOf({ title, body: '' })) ??
     []
   return [...folders.map(avoidManifestName), name].join('/')
 }
@@ -196,7 +196,7 @@ export function originPath({
 }
 
 /** A portable file name made from the note's title, or "Untitled". Without extension. */
-export function fileNameOf({ title, body }: Pick<Note, 'title' | 'body'>): string {
+export function fileStemOf({ title, body }: Pick<Note, 'title' | 'body'>): string {
   const clean = (title ?? derivedTitle(body))
     .replace(/[/\\:*?"<>|\p{Cc}\u200b\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]+/gu, ' ')
     .replace(/\s+/gu, ' ')

@@ -2,10 +2,10 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Slice } from '../../../src-shared/base/time-slices.ts'
-import type { SearchSort } from '../../../src-shared/ipc/contract.ts'
 import {
   type SearchHit,
   type SearchResult,
+  type SearchSort,
   searchLimitMax,
 } from '../../../src-shared/ipc/contract.ts'
 import { type Condition, readQuery, wantedTerms } from '../../../src-shared/notes/query.ts'

@@ -8,9 +8,9 @@ import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import {
   type ExportPath,
   exportPaths,
+  fileStemOf,
   foldersOf,
   type NamedNote,
-  fileNameOf as noteFileNameOf,
   portableFile,
   preferredPath,
   splitEnding,
@@ -95,6 +95,6 @@ function hasNameOf(path: string, preferred: string): boolean {
   return [
     stem.replace(/ \(\d+\)$/, ''),
     stemOf(portableFile(fileNameOf(path))),
-    noteFileNameOf({ title: stem, body: '' }),
+    fileStemOf({ title: stem, body: '' }),
   ].includes(stemOf(fileNameOf(preferred)))
 }

@@ -11,8 +11,7 @@ import type {
 } from '../../../src-shared/ipc/views.ts'
 import { shorten } from '../../../src-shared/views/faults.ts'
 import { type ApiError, failWith, noSuchNote } from '../../core/requests/errors.ts'
-import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
-import { allowsNote } from '../../core/requests/notebook-limit.ts'
+import { allowsNote, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import {
   plainQuery,
   queryPage,

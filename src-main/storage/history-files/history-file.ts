@@ -63,7 +63,10 @@ export async function readHistory(
   if (version !== null && version > formatVersion) throw new NewerHistory(name)
   if (version === null) return { name, size: 0, isTorn: true, walk: beginning }
   let bytes = head.subarray(headerBytes)
-  for (let [walk, size, requested] = [beginning, headerBytes, firstReadBytes - headerBytes]; ; ) {
+  let walk = beginning
+  let size = headerBytes
+  let requested = firstReadBytes - headerBytes
+  for (;;) {
     const chunk = await offloadFor(offload, bytes.length).run(walkFrames, walk, bytes, isHashed)
     for (const frame of chunk.frames) onFrame(frame)
     walk = chunk.walk

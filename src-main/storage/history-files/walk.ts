@@ -36,7 +36,9 @@ export interface Walked {
  */
 export function walkFrames(from: Walk, bytes: Uint8Array, isHashed = true): Walked {
   const frames: HistoryFrame[] = []
-  for (let [walk, length] = [from, 0]; ; ) {
+  let walk = from
+  let length = 0
+  for (;;) {
     const read = readFrame(bytes, length)
     if (read.kind === 'more') return { frames, walk, length, next: read.length }
     const next = read.kind === 'torn' ? null : after(walk, read.frame, isHashed)

@@ -89,7 +89,9 @@ function alignByScore(
     }
   }
   const pairs: Pair[] = []
-  for (let [row, column] = [0, 0]; row < olds.length && column < news.length; ) {
+  let row = 0
+  let column = 0
+  while (row < olds.length && column < news.length) {
     const pair = [olds[row] as number, news[column] as number] as const
     const gain = score(...pair)
     if (gain > 0 && bestAt(row, column) === bestAt(row + 1, column + 1) + gain) {

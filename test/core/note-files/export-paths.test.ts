@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   exportPaths,
-  fileNameOf,
+  fileStemOf,
   titleBytesMax,
 } from '../../../src-main/core/note-files/export-paths.ts'
 import { checkNotePath } from '../../../src-main/core/note-files/markdown-file.ts'
@@ -10,7 +10,7 @@ import { originAt } from '../../logic/replicated/commands.ts'
 import { from, exampleNote as note } from './example-notes.ts'
 
 function named(title: string): string {
-  return fileNameOf({ title, body: '' })
+  return fileStemOf({ title, body: '' })
 }
 
 function pathsOf(notes: Parameters<typeof exportPaths>[0]): string[] {
@@ -97,8 +97,8 @@ test.each([
 })
 
 test('a note without a title is named after its first line, or Untitled', () => {
-  expect(fileNameOf({ title: null, body: '\n\n## What to do\nthings' })).toBe('What to do')
-  expect(fileNameOf({ title: null, body: ' \n' })).toBe('Untitled')
+  expect(fileStemOf({ title: null, body: '\n\n## What to do\nthings' })).toBe('What to do')
+  expect(fileStemOf({ title: null, body: ' \n' })).toBe('Untitled')
 })
 
 test('a long title is cut between two letters', () => {

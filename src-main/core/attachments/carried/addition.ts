@@ -8,9 +8,9 @@ import {
   numberUntilFree,
   portableFileName,
 } from '../../../../src-shared/files/choosing.ts'
-import type { FileTable } from '../../../../src-shared/files/file.ts'
 import {
   type FileRecord,
+  type FileTable,
   fileKey,
   type NamedFile,
   validatePath,

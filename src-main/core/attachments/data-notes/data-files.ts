@@ -16,7 +16,7 @@ import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { draftOfDocument } from '../../../logic/edits/document.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
-import { fileNameOf } from '../../note-files/export-paths.ts'
+import { fileStemOf } from '../../note-files/export-paths.ts'
 import type { Documents } from '../../notes/documents/documents.ts'
 import type { NoteObserver } from '../../notes/note-observer.ts'
 
@@ -302,7 +302,7 @@ function formerPathsOf({ origin }: Entry, { formerNames, ending }: NoteNames): r
 
 function filePathOf({ folder, name }: NotePath, ending: string): string {
   const titles = folder === '' ? [name] : [...folder.split('/'), name]
-  return titles.map((title) => fileNameOf({ title, body: '' })).join('/') + ending
+  return titles.map((title) => fileStemOf({ title, body: '' })).join('/') + ending
 }
 
 function findFreePath(preferred: string, isTaken: (path: string) => boolean): string {

@@ -3,8 +3,11 @@
 import { countsOf, pushTo } from '../../../../src-shared/base/collections.ts'
 import { fileNameOf } from '../../../../src-shared/base/paths.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
-import { type NoteTexts, versionsOf } from '../../../core/note-files/reading/known-note.ts'
+import {
+  type KnownNote,
+  type NoteTexts,
+  versionsOf,
+} from '../../../core/note-files/reading/known-note.ts'
 import {
   type FileToMatch,
   matchFiles,

@@ -10,8 +10,11 @@ import {
   marksIn,
 } from '../../../core/note-files/copies/copy-marks.ts'
 import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
-import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
-import { importedText, type NoteTexts } from '../../../core/note-files/reading/known-note.ts'
+import {
+  importedText,
+  type KnownNote,
+  type NoteTexts,
+} from '../../../core/note-files/reading/known-note.ts'
 import type { ImportedFile } from '../../../core/notes/writes/imported-file.ts'
 import { settingEdit } from '../../../core/notes/writes/metadata-edit.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'

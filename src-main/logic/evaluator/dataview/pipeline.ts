@@ -1,7 +1,12 @@
 /** Runs the clauses of a query, each on the rows of the one before. */
 
-import type { Source } from '../../../../src-shared/views/faults.ts'
-import { Fault, overLimit, withPosition, wrongType } from '../../../../src-shared/views/faults.ts'
+import {
+  Fault,
+  overLimit,
+  type Source,
+  withPosition,
+  wrongType,
+} from '../../../../src-shared/views/faults.ts'
 import { queryRowsMax } from '../../../../src-shared/views/limits.ts'
 import type { Expression } from '../expression.ts'
 import type { Run, Work } from '../run.ts'
