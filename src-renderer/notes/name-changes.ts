@@ -1,7 +1,7 @@
 /** Renames, moves and merges notebooks and tags, and undoes that. */
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
-import { applyRename, type NameChange } from '../../src-shared/notes/replicated/renaming.ts'
+import { type NameChange, nameAfterRename } from '../../src-shared/notes/replicated/renaming.ts'
 import { isInNotebook, isSameName, isUnderTag, tagsOf } from '../../src-shared/notes/scope.ts'
 import type { ErrorMessage } from '../bridge/bridge.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
@@ -94,7 +94,7 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
 }
 
 export function renamer(change: NameChange): (name: string) => string {
-  return (name) => applyRename(name, change, isSameName)
+  return (name) => nameAfterRename(name, change, isSameName)
 }
 
 function describe({ what, from, to }: NameChange, merges: boolean): string {

@@ -121,14 +121,14 @@ export function isHeading({ segments }: TextVersion, at: number): boolean {
  * Merges a row that is not part of a table which all three texts have, such as one that moved into another table.
  * Cell by cell; null on a conflict. A table can have only one header, so there `ours`, the later edit, wins.
  */
-function mergeRows(lines: Three<string>, isHead: boolean): string | null {
+function mergeRows(lines: Three<string>, isHeaderRow: boolean): string | null {
   const rows = mapThree(lines, (line) => rowOf(line).cells)
   const [, , ours] = lines
   if (rows.some(({ length }) => length !== rows[2].length))
-    return mergeWords(...lines) ?? (isHead ? ours : null)
+    return mergeWords(...lines) ?? (isHeaderRow ? ours : null)
   const cells = rows[2].map((cell, at) => {
-    if (isHead && /^[\s:-]+$/.test(cell)) return cell
-    return mergeCell(mapThree(rows, (each) => each[at])) ?? (isHead ? cell : null)
+    if (isHeaderRow && /^[\s:-]+$/.test(cell)) return cell
+    return mergeCell(mapThree(rows, (each) => each[at])) ?? (isHeaderRow ? cell : null)
   })
   return cells.includes(null) ? null : `${/^\s*/.exec(ours)?.[0]}|${cells.join('|')}|`
 }

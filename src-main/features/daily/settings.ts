@@ -6,7 +6,7 @@ import { PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
 import { settingProblem } from '../../../src-shared/daily/setting-problem.ts'
 import { usualNames } from '../../../src-shared/daily/templates.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
-import { applyRename, type NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
+import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import type { WeekRule } from '../../../src-shared/time/weeks.ts'
 import { keepDate, settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
@@ -96,7 +96,7 @@ export async function followRename(ports: DailyPorts, change: NameChange): Promi
   if (change.what !== 'notebook') return
   for (const period of ['day', 'week'] as const) {
     const { setting, isSet } = periodicNotesOf(ports, period)
-    const notebook = setting.notebook && applyRename(setting.notebook, change)
+    const notebook = setting.notebook && nameAfterRename(setting.notebook, change)
     if (isSet && notebook !== setting.notebook)
       await saveSetting(ports, { ...setting, notebook }, { ms: 0 })
   }

@@ -4,7 +4,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { isBase } from '../../../src-shared/files/media.ts'
 import { pathLink, reaches, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
-import { applyRename, type NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
+import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { baseFenceEdits } from '../../../src-shared/views/editing/base-texts.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
@@ -55,7 +55,7 @@ export class BaseRenames {
     const renamedLink = files ? (name: string) => files.nameInBase(ofNote?.(name) ?? name) : ofNote
     return this.#plan((yaml, home) => {
       const filed = change
-        ? renameInBase(yaml, change.what, (name) => applyRename(name, change, isSameName))
+        ? renameInBase(yaml, change.what, (name) => nameAfterRename(name, change, isSameName))
         : yaml
       const linked = renamedLink ? renameInBase(filed, 'note', renamedLink) : filed
       // An undo moves the notes back first, which may restore the links.

@@ -4,7 +4,7 @@
  * if the note no longer has the old name (withdrawal.ts).
  */
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { applyRename, type NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
+import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { type Document, draftOfDocument, isPurged, nextHeader } from './document.ts'
 import type { NoteDraft } from './draft.ts'
@@ -23,7 +23,7 @@ export function namesOf({ fields, tags }: Named, what: NameChange['what']): read
 export function changesIn(note: Named, rename: NameChange): readonly NameChange[] {
   const { what } = rename
   const changes = namesOf(note, what)
-    .map((from) => ({ what, from, to: applyRename(from, rename, isSameName) }))
+    .map((from) => ({ what, from, to: nameAfterRename(from, rename, isSameName) }))
     .filter(({ from, to }) => from !== to)
   // A name must be vacated before another takes it: when `a` becomes `a/b`, the tag `a/b` moves to `a/b/b` first.
   return rename.to.length > rename.from.length ? changes.reverse() : changes
@@ -43,7 +43,7 @@ export function withMoves(
   const isCovered =
     rename !== undefined &&
     document.pending.commands.every((each) => !usesNames(each) || each.renameId !== undefined) &&
-    changes.every(({ from, to }) => applyRename(from, rename) === to)
+    changes.every(({ from, to }) => nameAfterRename(from, rename) === to)
   const marks = isCovered ? { at, renameId: rename.id } : { at }
   return changes.reduce((before, change) => withMove(before, change, marks), document)
 }

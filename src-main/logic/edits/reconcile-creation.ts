@@ -45,7 +45,7 @@ export function reconcileCreation(walk: Walk): void {
 }
 
 /**
- * Drops a creation whose text is only a template, a file or a rescued text that the existing note also began with. That text becomes
+ * Drops a creation whose text is only a template, or is the file or rescued text that the existing note came from. That text becomes
  * the base on which our later edits are merged with the note.
  */
 function dropCreation(walk: Walk, create: CreateNote, { text, rev, later }: CommonStart): void {

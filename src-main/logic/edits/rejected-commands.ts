@@ -52,15 +52,15 @@ export function handleResult(
   // Every command after a lost one gets `gap`. React to one of them only, so that the queue is resent once.
   const isNext = second !== undefined && isSameForm(second, command)
   if (result.kind === 'gap' && isNext && command.seq <= document.proposedSeq) {
-    return leaveUnchanged(resend(document))
+    return withoutRejection(resend(document))
   }
   if (result.kind !== 'invalid' || first === undefined || !isSameForm(first, command)) {
-    return leaveUnchanged(document)
+    return withoutRejection(document)
   }
   return abandonFirst(document, first, result.reason)
 }
 
-function leaveUnchanged(document: Document): CommandOutcome {
+function withoutRejection(document: Document): CommandOutcome {
   return { document, rescued: null, rejection: null }
 }
 

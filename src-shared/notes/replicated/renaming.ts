@@ -51,7 +51,7 @@ function equalIgnoringCase(one: string, other: string): boolean {
 }
 
 /** The new form of `from` or of a name nested in it; any other name is returned unchanged. */
-export function applyRename(
+export function nameAfterRename(
   name: string,
   { from, to }: Pick<NameChange, 'from' | 'to'>,
   isSame = equalIgnoringCase,
@@ -66,7 +66,7 @@ export function applyRename(
 /** Follows the renames in order. A name that would become too long stays as it is. */
 function follow(name: string, what: NameChange['what'], renames: readonly NameChange[]): string {
   return renames.reduce((before, rename) => {
-    const after = rename.what === what ? applyRename(before, rename) : before
+    const after = rename.what === what ? nameAfterRename(before, rename) : before
     return after.length > lengthsMax[what] ? before : after
   }, name)
 }

@@ -20,7 +20,7 @@ import {
 } from '../../../src-main/logic/replicated/state.ts'
 import { asEvicted } from '../../../src-shared/notes/evicted-text.ts'
 import { renamesMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { applyRename } from '../../../src-shared/notes/replicated/renaming.ts'
+import { nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { encodeState } from '../../support/encode-state.ts'
 
 const at = '2026-01-01T00:00:00.000Z'
@@ -91,11 +91,11 @@ test.each([
   ['Workshop', 'Workshop'],
   ['Home/Work', 'Home/Work'],
 ])('renaming Work to Job turns %s into %s', (name, after) => {
-  expect(applyRename(name, { from: 'Work', to: 'Job' })).toBe(after)
+  expect(nameAfterRename(name, { from: 'Work', to: 'Job' })).toBe(after)
 })
 
 test('a rename tells the dotless ı from i', () => {
-  expect(applyRename('kır', { from: 'kir', to: 'x' })).toBe('kır')
+  expect(nameAfterRename('kır', { from: 'kir', to: 'x' })).toBe('kır')
 })
 
 test('[A8] late commands follow every rename that their author missed, also in parts', () => {

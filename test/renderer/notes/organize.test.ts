@@ -7,7 +7,7 @@ import { createOrganize } from '../../../src-renderer/notes/organize.ts'
 import { createNotices } from '../../../src-renderer/ui/announce.ts'
 import type { NoteEdit, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
-import { applyRename, type NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
+import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 
 beforeEach(() => vi.stubGlobal('localStorage', { getItem: () => null, setItem: () => undefined }))
 afterEach(() => vi.unstubAllGlobals())
@@ -39,7 +39,7 @@ function organizing(...parts: Partial<NoteSummary>[]) {
     restoreViews: async () => null,
     renameAll: (change: NameChange) =>
       each(byId.values(), ({ id, notebook, tags, inlineTags }) => {
-        const renamed = (name: string) => applyRename(name, change)
+        const renamed = (name: string) => nameAfterRename(name, change)
         if (change.what === 'notebook') set(id, { notebook: notebook && renamed(notebook) })
         else set(id, { tags: tags.map(renamed), inlineTags: inlineTags?.map(renamed) })
       }),
@@ -209,7 +209,7 @@ test.each([
   ['tag', 'my meal', '(#x OR tag:food) "a tag:food"', '(#x OR tag:"my meal") "a tag:food"'],
   ['notebook', 'A/food', 'notebook:"food" tag:food #food', 'notebook:A/food tag:food #food'],
 ] as const)('a query follows the %s to “%s”', (what, to, query, expected) => {
-  const renamed = (name: string) => applyRename(name, { from: 'food', to })
+  const renamed = (name: string) => nameAfterRename(name, { from: 'food', to })
   expect(renameInSearch({ query, filter: { kind: 'tag', tag: 'food' } }, what, renamed)).toEqual({
     query: expected,
     filter: { kind: 'tag', tag: what === 'tag' ? to : 'food' },
@@ -238,10 +238,10 @@ test('renaming there and back gives the same query', () => {
       filter: { kind: 'all' } as const,
     }
     const there = renameInSearch(search, 'tag', (name) =>
-      applyRename(name, { from: 'food', to: 'a/b' }),
+      nameAfterRename(name, { from: 'food', to: 'a/b' }),
     )
     expect(
-      renameInSearch(there, 'tag', (name) => applyRename(name, { from: 'a/b', to: 'food' })),
+      renameInSearch(there, 'tag', (name) => nameAfterRename(name, { from: 'a/b', to: 'food' })),
     ).toEqual(search)
   }
 })

@@ -4,7 +4,10 @@ import { ok } from '../../../../src-shared/base/outcome.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { validateTag } from '../../../../src-shared/notes/replicated/command-check.ts'
-import { applyRename, type NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
+import {
+  type NameChange,
+  nameAfterRename,
+} from '../../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../../src-shared/notes/scope.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { namesOf, withMoves } from '../../../logic/edits/moves.ts'
@@ -243,7 +246,7 @@ function changesOf(
 ): readonly NameChange[] {
   const validate = what === 'tag' ? validateTag : validateNotebook
   const follow = (name: string, rename: NameChange) =>
-    rename.what === what ? applyRename(name, rename, isSameName) : name
+    rename.what === what ? nameAfterRename(name, rename, isSameName) : name
   return names
     .map((from) => ({ what, from, to: renames.reduce(follow, from) }))
     .filter(({ from, to }) => from !== to && validate(to) === null)

@@ -7,7 +7,10 @@ import { isInlineTag, planTagRename } from '../../../../src-shared/links/inline-
 import { invertRewrites } from '../../../../src-shared/links/link-repair.ts'
 import { deepCopy } from '../../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
-import { applyRename, type NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
+import {
+  type NameChange,
+  nameAfterRename,
+} from '../../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
 import type { IndexedNote } from '../../../core/link-index/link-index.ts'
 import {
@@ -149,7 +152,8 @@ export class AllRenames {
 
   async #planNotebook(change: NameChange, onProgress: OnProgress): Result<RenamePlan> {
     const { index, withFiles } = this.#ports
-    const folderOf = ({ folder }: NoteNames) => folder && applyRename(folder, change, isSameName)
+    const folderOf = ({ folder }: NoteNames) =>
+      folder && nameAfterRename(folder, change, isSameName)
     const notes = [...index.names.notes()].filter((note) => folderOf(note) !== note.folder)
     // Leaving out the others keeps the rename of a notebook without links one entry in the log.
     const mayHaveLinks = (note: NoteNames): boolean =>
