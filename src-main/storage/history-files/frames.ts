@@ -62,6 +62,9 @@ export function versionIn(bytes: Uint8Array): number | null {
   return bytes[magic.length] as number
 }
 
+/** On a phone, `Buffer.write` is JavaScript, and many times slower. */
+const encoder = new TextEncoder()
+
 /** Writes straight into the result: a buffer for each frame would cost more than its JSON. */
 export function encodeFrames(frames: readonly HistoryFrame[]): Uint8Array {
   const payloads = frames.map((frame) => JSON.stringify(fieldsOf(frame)))
@@ -71,7 +74,7 @@ export function encodeFrames(frames: readonly HistoryFrame[]): Uint8Array {
   let at = 0
   for (const json of payloads) {
     const start = at + frameHeaderBytes
-    const length = writer.write(json, start)
+    const length = encoder.encodeInto(json, bytes.subarray(start)).written
     writer.writeUInt32LE(length, at)
     writer.writeUInt32LE(crc32(bytes.subarray(start, start + length)), at + 4)
     at = start + length
