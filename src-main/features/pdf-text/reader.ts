@@ -19,6 +19,8 @@ export interface Reading {
   readonly pages: number
   /** Why some text is missing. */
   readonly reason: UnreadReason | null
+  /** The process died. `reason` blames the file, but another program may have killed it. */
+  readonly wasKilled?: true
 }
 
 export type OnPage = (text: string, words: readonly string[]) => void
@@ -45,13 +47,14 @@ export class PdfReader {
     return new Promise((resolve) => {
       let pages = 0
       let hasBegun = false
+      let wasKilled = false
       const end = (reason: UnreadReason | null, isReusable = false): void => {
         stopStep()
         stopTotal()
         signal.removeEventListener('abort', onAbort)
         this.#onEvent = null
         if (!isReusable) this.endIdleProcess()
-        resolve({ pages, reason })
+        resolve(wasKilled ? { pages, reason, wasKilled } : { pages, reason })
       }
       const fail = (cause: string): void => {
         warn(`the reader failed: ${cause}`)
@@ -80,8 +83,10 @@ export class PdfReader {
           case 'failed':
             return fail(event.cause)
           case 'exited':
-            // Its watchdog has killed it, or an update has replaced the program's files since the device started.
-            return hasBegun ? end('too-large') : fail('its process did not start')
+            // An update may have replaced the program's files since the device started.
+            if (!hasBegun) return fail('its process did not start')
+            wasKilled = true
+            return end('too-large')
         }
       }
       send({ kind: 'file', size: bytes.length })

@@ -34,6 +34,8 @@ export const processesMax = 2
 export const attemptsMax = 3
 /** The machine may have been busy, so a PDF that ran out of time is read once more, after the next start. */
 export const slowAttemptsMax = 2
+/** A kill from outside looks like the watchdog's, so a PDF whose reader died is read once more, at once [P11]. */
+const killedAttemptsMax = 2
 /** A search waits for the bytes of a PDF until its name has been known for this long. */
 export const arrivalMsMax = 5_000
 
@@ -46,7 +48,7 @@ interface Unread {
   readonly attempts: number
   /** When it was first seen. */
   readonly since: number
-  /** It has exceeded the limits of the second process. */
+  /** It has exceeded the limits of the second process, or the first has died on it. */
   readonly isHeavy?: true
 }
 
@@ -209,7 +211,9 @@ export class TextCache {
       await this.#write(hash, encodeAttempt(before))
     if (signal.aborted || (extracted === null && !this.#ports.isHere(hash))) return
     if (isHeavy) return void this.#unread.set(hash, { attempts: before, since, isHeavy })
-    const { text, ...reading } = extracted ?? failure
+    const { text, wasKilled, ...reading } = extracted ?? failure
+    if (wasKilled && before + 1 < killedAttemptsMax)
+      return void this.#unread.set(hash, { attempts: before + 1, since, isHeavy: true })
     const bytes = encodeText(hash, { ...reading, attempts: before + 1 }, text)
     const stored = reading.reason === 'failed' ? null : await this.#write(hash, bytes)
     const { heldBytesMax } = this.#ports.limits

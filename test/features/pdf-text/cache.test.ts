@@ -32,7 +32,12 @@ const leaseFile = textFileOf(hashOf(lease))
 const opened: PdfTexts[] = []
 afterEach(() => Promise.all(opened.splice(0).map((pdfs) => pdfs.close())))
 
-function setUp(files: Buffer[], disk = new WatchedDisk(), limits = pdfLimits) {
+function setUp(
+  files: Buffer[],
+  disk = new WatchedDisk(),
+  limits = pdfLimits,
+  startProcess = startReader,
+) {
   const clock = new ManualClock()
   const here = new Set(files.map(hashOf))
   /** The hashes whose bytes were read, and what holds a read up. */
@@ -56,7 +61,7 @@ function setUp(files: Buffer[], disk = new WatchedDisk(), limits = pdfLimits) {
     disk,
     clock,
     limits,
-    startProcess: startReader,
+    startProcess,
     log: { warn: () => {} },
     changed: () => {},
     contents: { hashes: async () => here, read: async () => new Uint8Array(0), stream },
@@ -273,6 +278,31 @@ test('[P14] an attempt counts if the process is killed, and not if it is closed'
   expect(attempts()).toBe('1')
   await pdfs.close()
   expect(attempts()).toBe('0')
+})
+
+test.each([
+  [1, { state: 'searchable' }, [2]],
+  [2, { state: 'partial', reason: 'too-large' }, []],
+])('[P11] a PDF whose reader is killed %i times is %o', async (kills, state, pages) => {
+  let starts = 0
+  const startProcess: typeof startReader = (file, args, events) => {
+    if (++starts > kills) return startReader(file, args, events)
+    let isKilled = false
+    const child = startReader(file, args, {
+      ...events,
+      message(report) {
+        if (isKilled) return
+        events.message(report)
+        isKilled = report.kind === 'page'
+        if (isKilled) child.kill()
+      },
+    })
+    return child
+  }
+  const { disk, settled, find } = setUp([lease], undefined, undefined, startProcess)
+  expect(await settled()).toEqual([state])
+  expect([await find('rent'), await find('deposit'), starts]).toEqual([[1], pages, 2])
+  expect(await setUp([lease], disk.afterKill()).states()).toEqual([state])
 })
 
 test('on a full disk the text stays in memory; a file over the limit is not opened', async () => {

@@ -128,6 +128,7 @@ test('[P11] a page that exhausts the buffers or the heap ends its process; earli
     expect(await limited(pdfOf(['First', page]))).toEqual({
       pages: 2,
       reason: 'too-large',
+      wasKilled: true,
       texts: ['First'],
     })
   expect((await limited(pdfOf(['Plums']))).texts).toEqual(['Plums'])
