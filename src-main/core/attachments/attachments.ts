@@ -1,10 +1,5 @@
-/**
- * The entry point to the attachments of one membership. It connects the module's parts, passes ticks and applied commands to them, and
- * looks files up. What it shows is the replicated file table with this device's pending changes on top, plus the data notes (canvases and
- * bases that are stored as notes).
- */
+/** The entry point to the attachments of one membership. It connects the module's parts, and passes calls, ticks and applied commands to them. */
 
-import { foldCase } from '../../../src-shared/base/fold.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
@@ -16,8 +11,6 @@ import {
   type NamedFile,
 } from '../../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
-import { isEditedInQuire } from '../../../src-shared/files/media.ts'
-import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { notNow, type Result } from '../requests/errors.ts'
@@ -27,10 +20,10 @@ import { Exchange } from './carried/exchange.ts'
 import { Conversion } from './data-notes/conversion.ts'
 import { DataFiles, isDataFile } from './data-notes/data-files.ts'
 import { DataWriter } from './data-notes/data-writer.ts'
-import { isMarked } from './data-notes/merge-marks.ts'
 import { notCommitted } from './errors.ts'
 import type { ExportedFiles } from './exported-files.ts'
 import { Fetcher } from './fetcher.ts'
+import { FileLookup } from './file-lookup.ts'
 import { FileRenames } from './file-renames.ts'
 import { FileWriter } from './file-writer.ts'
 import { isRenameMarker } from './former-paths.ts'
@@ -52,6 +45,7 @@ export class Attachments {
   readonly renames: FileRenames
   readonly whereabouts: Whereabouts
   readonly conversion: Conversion
+  readonly #lookup: FileLookup
   readonly #fetcher: Fetcher
   readonly #holders: Holders
   readonly #purges: Purges
@@ -69,6 +63,7 @@ export class Attachments {
     const { state } = ports
     const records = () => state().files.values()
     const here = () => this.#here
+    this.#lookup = new FileLookup(ports, this)
     this.renames = new FileRenames(ports, this)
     this.naming = new Naming({
       ...ports,
@@ -81,7 +76,7 @@ export class Attachments {
     this.dataFiles = new DataFiles({
       ...ports,
       pathsBefore: (key) => this.renames.paths.pathsOf(key),
-      isAttachment: (key, note) => this.#isAttachment(key, note),
+      isAttachment: (key, note) => this.#lookup.isAttachment(key, note),
       onPurging: (id, addresses) => this.conversion.onPurging(id, addresses),
       changed: () => {
         this.#names = null
@@ -115,12 +110,12 @@ export class Attachments {
       here,
       holders: this.#holders,
       exchange: this.#exchange,
-      attachmentRecords: () => this.#attachmentRecords(),
+      attachmentRecords: () => this.#lookup.attachmentRecords(),
     })
     this.#purges = new Purges(ports, {
       naming: this.naming,
       here,
-      records: () => [...this.#namedRecords(), ...this.naming.replacements.records],
+      records: () => [...this.#lookup.namedRecords(), ...this.naming.replacements.records],
       hasMoved: (file) =>
         isRenameMarker(file) ||
         (this.dataFiles.at(fileKey(file)) ?? this.renames.formerlyAt(fileKey(file))) !== null,
@@ -240,87 +235,10 @@ export class Attachments {
     this.#ports.changed()
   }
 
-  /** All files that this device shows: the group's, those whose names or new contents are still pending, and the data notes. */
-  *records(): Iterable<FileRecord> {
-    for (const record of this.#attachmentRecords()) {
-      if (!isEditedInQuire(record)) yield record
-      else if (this.dataFiles.at(fileKey(record)) !== null)
-        continue // The attachment is being converted into that data note.
-      else yield this.naming.pendingTrash.has(record) ? { ...record, state: 'trashed' } : record
-    }
-    yield* this.dataFiles.records()
-  }
-
-  /** Whether the name belongs to a file other than the one that this note was made from. */
-  #isAttachment(key: string, { fields }: Pick<Note, 'fields'>): boolean {
-    const record = this.#ports.state().files.get(key)
-    if (record !== undefined && record.state !== 'purged') return !isMarked(fields, record)
-    return this.naming.records.some((each) => fileKey(each) === key)
-  }
-
-  /** The visible files without the data notes. Each has its newest pending content and its former paths. */
-  *#attachmentRecords(): Iterable<FileRecord> {
-    const { replacements } = this.naming
-    const { paths } = this.renames
-    for (const record of this.#namedRecords()) {
-      const isReplaced = replacements.hasPending && replacements.latestAt(fileKey(record)) !== null
-      if (!isReplaced && !paths.isHidden(record)) yield paths.describe(record)
-    }
-    for (const record of replacements.latest) yield paths.describe(record)
-  }
-
-  /** The committed records that are not purged, followed by the pending names. */
-  *#namedRecords(): Iterable<FileRecord> {
-    for (const record of this.#ports.state().files.values()) {
-      if (record.state !== 'purged') yield record
-    }
-    yield* this.naming.records
-  }
-
   /** The index that resolves links to files. */
   get names(): FileNames {
     this.#names ??= new FileNames(this.records())
     return this.#names
-  }
-
-  /** The file that this device shows at this address, with pending changes. A former path finds a renamed file. */
-  at(address: string): FileRecord | null {
-    const matches = (record: FileRecord) => fileKey(record) === foldCase(address)
-    const latest =
-      this.naming.replacements.latestAt(foldCase(address)) ?? this.dataFiles.at(foldCase(address))
-    const record =
-      latest ?? this.#findCommitted(address) ?? this.naming.records.find(matches) ?? null
-    return this.renames.toVisible(record) ?? this.renames.formerlyAt(foldCase(address))
-  }
-
-  /** Like `at`, but without pending names and replacements. */
-  committedAt(address: string): FileRecord | null {
-    const direct = this.renames.toVisible(this.#findCommitted(address))
-    const visible = direct === null ? this.at(address) : null
-    return visible === null
-      ? direct
-      : this.renames.toVisible(this.#findCommitted(addressOf(visible)))
-  }
-
-  #findCommitted(address: string): FileRecord | null {
-    const { files, notes } = this.#ports.state()
-    const file = this.dataFiles.at(foldCase(address))
-    const record = file !== null && notes.has(file.note) ? file : files.get(foldCase(address))
-    return record === undefined || record.state === 'purged' ? null : record
-  }
-
-  /** The newest pending content of this file, and the reason that it is not committed yet. */
-  pendingReplacement(address: string): { readonly hash: string; readonly reason: Text } | null {
-    const { replacements } = this.naming
-    const record = replacements.latestAt(foldCase(address))
-    return record && { hash: record.hash, reason: replacements.reasonFor(record) }
-  }
-
-  /** Whether the group has the file as this device shows it. */
-  isCommitted(address: string): boolean {
-    const visible = this.at(address)
-    if (isDataFile(visible)) return this.#ports.documents.pending(visible.note) === null
-    return visible === this.committedAt(address)
   }
 
   /** Resolves a note's links, in order. Missing contents move to the front of the fetch queue. */
@@ -363,6 +281,12 @@ export class Attachments {
     this.#purges.add(hash)
   }
 
+  readonly records: FileLookup['records'] = () => this.#lookup.records()
+  readonly at: FileLookup['at'] = (address) => this.#lookup.at(address)
+  readonly committedAt: FileLookup['committedAt'] = (address) => this.#lookup.committedAt(address)
+  readonly pendingReplacement: FileLookup['pendingReplacement'] = (address) =>
+    this.#lookup.pendingReplacement(address)
+  readonly isCommitted: FileLookup['isCommitted'] = (address) => this.#lookup.isCommitted(address)
   readonly info: Whereabouts['info'] = (record) => this.whereabouts.info(record)
   readonly isUnconfirmedBy: Whereabouts['isUnconfirmedBy'] = (...args) =>
     this.whereabouts.isUnconfirmedBy(...args)
