@@ -172,9 +172,9 @@ function textAfterCommittedParcels(
   note: HeldNote | undefined,
 ): string {
   if (carried === undefined || note === undefined || !isLoaded(note)) return ''
-  const standingOf = createStatusReader(note, [])
+  const statusOf = createStatusReader(note, [])
   const firstPending = carried.parcels.findIndex((each) =>
-    ['waiting', 'displaced'].includes(standingOf(each)),
+    ['waiting', 'displaced'].includes(statusOf(each)),
   )
   return firstPending === 0
     ? ''

@@ -101,7 +101,7 @@ export function commonVersions(
   return common
 }
 
-/** The copies that replacements, imports and conflicts have left of this file, oldest first. */
+/** The copies that replacements and imports have left of this file, oldest first. */
 export function formerContents(
   { records }: Pick<VersionSources, 'records'>,
   file: Pick<NamedFile, 'source' | 'path'>,
