@@ -2,7 +2,7 @@ import { dataKindOf, dataKindOfPath } from '../../../src-shared/base/data-kind.t
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { isMarked } from '../../core/attachments/data-notes/merge-marks.ts'
 import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
-import { shownFiles } from '../../core/attachments/former-paths.ts'
+import { salvageFiles } from '../../core/attachments/salvage-files.ts'
 import { pendingUnder } from '../../core/data-dir/pending-edits.ts'
 import { type ExportedNote, exportedNote } from '../../core/note-files/export-paths.ts'
 import { salvageOldDirectory } from '../../features/upgrade/old-directory.ts'
@@ -16,7 +16,7 @@ import { type ReadableNotes, readableNotes } from './readable-notes.ts'
 
 export interface Salvaged {
   readonly notes: readonly ExportedNote[]
-  /** The attachments; only those that match their hash are exported. */
+  /** The attachments, also pending ones; only those that match their hash are exported. */
   readonly files: ExportedFiles
 }
 
@@ -39,7 +39,7 @@ export async function salvageNotes(disk: Disk): Promise<Salvaged> {
   return {
     notes: collectNotes(state, pending),
     files: {
-      records: shownFiles(state.files).filter((file) => !isConverted(file)),
+      records: (await salvageFiles(disk, state.files)).filter((file) => !isConverted(file)),
       isHere: ({ hash }) => isSoundIn(disk, hash),
       stream: (file) => contentIn(disk, file),
     },

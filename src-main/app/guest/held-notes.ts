@@ -3,8 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { shownFiles } from '../../core/attachments/former-paths.ts'
-import { readPendingNames } from '../../core/attachments/queue-formats.ts'
+import { salvageFiles } from '../../core/attachments/salvage-files.ts'
 import { copiedNote, type Saving } from '../../core/note-files/copies/copied-note.ts'
 import type { ExportedNote } from '../../core/note-files/export-paths.ts'
 import { aliasOf } from '../../logic/edits/parcels/slots.ts'
@@ -71,7 +70,7 @@ export async function salvageHeld(ports: Pick<GuestPorts, 'disk' | 'clock'>): Pr
       const history = () => historyIn(group, loadedNote(state, id) ?? null)
       notes.set(id, async () => copiedNote(id, await history(), edits.get(id) ?? null, saving))
     }
-    files.push(...shownFiles(state.files), ...(await readPendingNames(group)))
+    files.push(...(await salvageFiles(group, state.files)))
   }
   const ownIds = stored === null ? [] : [stored.id, aliasOf(stored.id)]
   // What the host has confirmed is not known any more.

@@ -3,18 +3,19 @@
  * of a queue holds the items in memory, proposes them, and calls `retire` when the file table shows that one has been applied.
  */
 import type { Disk } from '../../storage/disk/disk.ts'
-import { makeDurableDir, removeForGood } from '../../storage/disk/durable.ts'
+import { makeDurableDir, SyncFailed } from '../../storage/disk/durable.ts'
 import { namesDir } from '../notes/stored-list.ts'
 import type { NamingPorts } from './naming-ports.ts'
 
 export interface QueueFormat<Item> {
-  /** Picks this queue's numbers from a listing of `names/`, in the order in which the items are loaded. */
+  /** Picks this queue's numbers from a listing of `names/`, oldest first. */
   numbersIn(listing: readonly string[]): readonly number[]
   pathOf(number: number): string
   /** Returns null if the file is missing or damaged. */
   read(disk: Disk, number: number): Promise<Item | null>
   /** Creates or replaces the file, atomically and durably. */
   write(disk: Disk, number: number, item: Item): Promise<void>
+  remove(disk: Disk, number: number): Promise<void>
 }
 
 export class DurableQueue<Item> {
@@ -23,6 +24,7 @@ export class DurableQueue<Item> {
   /** For the number of each retired item, the log index that `savedCommit` must reach before its file may be removed. */
   readonly #retired = new Map<number, number>()
   #nextNumber = 1
+  #syncFailure: SyncFailed | null = null
 
   constructor(ports: NamingPorts, format: QueueFormat<Item>) {
     this.#ports = ports
@@ -47,13 +49,15 @@ export class DurableQueue<Item> {
   async save(item: Item, number = this.#nextNumber++): Promise<number> {
     const { disk, isClosed } = this.#ports
     if (isClosed()) throw new Error('Quire is closing, or this device has moved to another group.')
-    await makeDurableDir(disk, namesDir)
-    await this.#format.write(disk, number, item)
+    await this.#write(async () => {
+      await makeDurableDir(disk, namesDir)
+      await this.#format.write(disk, number, item)
+    })
     return number
   }
 
   remove(number: number): Promise<void> {
-    return removeForGood(this.#ports.disk, this.#format.pathOf(number))
+    return this.#write(() => this.#format.remove(this.#ports.disk, number))
   }
 
   /**
@@ -77,5 +81,18 @@ export class DurableQueue<Item> {
   logFailure(number: number, error: unknown): void {
     const path = this.#format.pathOf(number)
     this.#ports.log.error(`files: ${path}: ${String(error)}; will retry at the next start`)
+  }
+
+  /** Refuses all writes after a failed fsync, because a later one might report success for data that was dropped. */
+  async #write(write: () => Promise<void>): Promise<void> {
+    if (this.#syncFailure !== null) throw this.#syncFailure
+    try {
+      await write()
+    } catch (error) {
+      if (error instanceof SyncFailed) this.#syncFailure = error
+      throw error
+    }
+    // Concurrent writes share the directory, and only one of them may get its error.
+    if (this.#syncFailure !== null) throw this.#syncFailure
   }
 }

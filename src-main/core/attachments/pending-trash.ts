@@ -30,10 +30,12 @@ export class PendingTrash {
     return this.#list.open()
   }
 
-  /** Call once the pending names of these files are durable. */
+  /** Call once the pending names of these files are durable. Rejects if the list cannot be saved. */
   async add(files: readonly NamedFile[]): Promise<void> {
     const added = files.map(({ source, path, hash }) => ({ source, path, hash }))
-    if (added.length > 0) await this.#list.update((items) => [...items, ...added])
+    if (added.length === 0) return
+    const isSaved = await this.#list.update((items) => [...items, ...added])
+    if (!isSaved) throw new Error(`${pendingTrashFile.path} cannot be written`)
   }
 
   has(file: NamedFile): boolean {

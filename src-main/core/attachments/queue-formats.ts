@@ -4,22 +4,21 @@ import { z } from 'zod'
 import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
 import { isWallTime, writeJson } from '../../../src-shared/base/json.ts'
 import type { AddFiles } from '../../../src-shared/files/command.ts'
-import { type FileRecord, validateFile } from '../../../src-shared/files/file.ts'
+import { validateFile } from '../../../src-shared/files/file.ts'
 import type { Replacement } from '../../../src-shared/files/replacing.ts'
 import { decodeEntry, encodeCommand } from '../../logic/replicated/command-codec.ts'
 import { logIndexMax } from '../../network/transport/limits.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
-import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
+import { readSmallFile, removeForGood, replaceFile } from '../../storage/disk/durable.ts'
 import {
   type JsonFile,
   memberOf,
   readJsonFileOrNull,
+  removeJsonFile,
   writeJsonFile,
 } from '../../storage/disk/json-file.ts'
 import { namesDir } from '../notes/stored-list.ts'
 import type { Addition } from './carried/addition.ts'
 import type { QueueFormat } from './durable-queue.ts'
-import { pendingRecordOf } from './file-commands.ts'
 
 const clientSchema = z.custom<DeviceId>((id) => typeof id === 'string' && isDeviceId(id))
 
@@ -47,6 +46,9 @@ export const commandFiles: QueueFormat<AddFiles> = {
     const entries = encodeCommand(command)
     if (!entries.ok) throw new Error('too many names for one command')
     return replaceFile(disk, this.pathOf(number), entries.value[0])
+  },
+  remove(disk, number) {
+    return removeForGood(disk, this.pathOf(number))
   },
 }
 
@@ -91,21 +93,6 @@ function checksumOf(additions: unknown): string {
   return createHash('sha256').update(writeJson(additions)).digest('hex')
 }
 
-/** Reads the pending names of a membership that fails to open. Damaged files are skipped. */
-export async function readPendingNames(disk: Disk): Promise<readonly FileRecord[]> {
-  const records: FileRecord[] = []
-  const listing = await disk.names(namesDir)
-  for (const number of commandFiles.numbersIn(listing)) {
-    const command = await commandFiles.read(disk, number)
-    records.push(...(command?.files.map((file) => pendingRecordOf(command, file)) ?? []))
-  }
-  for (const number of batchFiles.numbersIn(listing)) {
-    const additions = (await batchFiles.read(disk, number)) ?? []
-    records.push(...additions.map((addition) => pendingRecordOf(addition, addition.file)))
-  }
-  return records
-}
-
 function jsonFormat<Item>(
   prefix: string,
   codec: Omit<JsonFile<Item>, 'path'>,
@@ -113,14 +100,18 @@ function jsonFormat<Item>(
   const family = { ...codec, path: `${namesDir}/${prefix}*` }
   return {
     ...family,
-    numbersIn: (listing) => numbersAfter(prefix, listing).sort((a, b) => a - b),
+    numbersIn: (listing) => numbersAfter(prefix, listing),
     pathOf: (number) => memberOf(family, number).path,
     read: (disk, number) => readJsonFileOrNull(disk, memberOf(family, number)),
     write: (disk, number, item) => writeJsonFile(disk, memberOf(family, number), item),
+    remove: (disk, number) => removeJsonFile(disk, memberOf(family, number)),
   }
 }
 
 function numbersAfter(prefix: string, listing: readonly string[]): number[] {
   const pattern = new RegExp(`^${prefix}(\\d+)$`)
-  return listing.flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number)
+  return listing
+    .flatMap((name) => pattern.exec(name)?.[1] ?? [])
+    .map(Number)
+    .sort((a, b) => a - b)
 }

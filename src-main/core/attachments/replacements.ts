@@ -196,12 +196,12 @@ export class Replacements {
 
   /** Merges the head of the queue with the group's content. Whatever interrupts that, it is tried again after `proposeAgainMs`. */
   async #merge(key: string, queue: Pending[], committed: FileRecord): Promise<void> {
-    const { disk, contents, log, state, catchUp, fetchNow, isClosed, changed } = this.#ports
+    const { contents, log, state, catchUp, fetchNow, isClosed, changed } = this.#ports
     const head = queue[0] as Pending
     const store = async (merged: BasedFile): Promise<void> => {
       if (isClosed() || this.#ports.dataFileAt?.(key)) return
       const replacement = { ...head.replacement, ...merged }
-      await replacementFiles.write(disk, head.number, replacement)
+      await this.#stored.save(replacement, head.number)
       queue[0] = pendingOf(head.number, replacement)
       changed()
     }

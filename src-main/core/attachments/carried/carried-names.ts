@@ -12,8 +12,6 @@ import {
 } from '../../../../src-shared/files/file.ts'
 import { aliasOf } from '../../../logic/edits/parcels/slots.ts'
 import { isTombstoned } from '../../../logic/replicated/members/table.ts'
-import { SyncFailed } from '../../../storage/disk/durable.ts'
-import { memberOf, removeJsonFile } from '../../../storage/disk/json-file.ts'
 import { namesDir } from '../../notes/stored-list.ts'
 import { DurableQueue } from '../durable-queue.ts'
 import { pendingRecordOf, proposeCommand } from '../file-commands.ts'
@@ -43,7 +41,6 @@ export class CarriedNames {
   #visible: readonly FileRecord[] | null = null
   #appliedAtLastTick = 0
   #nextRoundAt = Number.NEGATIVE_INFINITY
-  #syncFailure: SyncFailed | null = null
 
   constructor(ports: NamingPorts) {
     this.#ports = ports
@@ -116,7 +113,7 @@ export class CarriedNames {
       const fresh = [...distinct].flatMap(([id, addition]) => (this.has(id) ? [] : addition))
       for (let at = 0; at < fresh.length; at += additionsPerBatch) {
         const batch = fresh.slice(at, at + additionsPerBatch)
-        this.#hold(batch, await this.#write(() => this.#queue.save(batch)))
+        this.#hold(batch, await this.#queue.save(batch))
       }
     })
   }
@@ -221,25 +218,13 @@ export class CarriedNames {
 
   /** Rewrites a batch with only its pending additions, or removes it if there are none. */
   #trim(number: number): Promise<void> {
-    const { disk, isClosed } = this.#ports
     const rest = [...this.#held.values()].flatMap((held) =>
       held.batch === number ? held.addition : [],
     )
     return this.#writeLock.run(async () => {
-      if (isClosed()) return
-      if (rest.length > 0) await this.#write(() => this.#queue.save(rest, number))
-      else await this.#write(() => removeJsonFile(disk, memberOf(batchFiles, number)))
+      if (this.#ports.isClosed()) return
+      if (rest.length > 0) await this.#queue.save(rest, number)
+      else await this.#queue.remove(number)
     })
-  }
-
-  /** Refuses all writes after a failed fsync, because a later one might report success for data that was dropped. */
-  async #write<T>(write: () => Promise<T>): Promise<T> {
-    if (this.#syncFailure !== null) throw this.#syncFailure
-    try {
-      return await write()
-    } catch (error) {
-      if (error instanceof SyncFailed) this.#syncFailure = error
-      throw error
-    }
   }
 }
