@@ -193,6 +193,24 @@ test('the toolbar over a selection formats it', async ({ page, note }) => {
   await expect(tool('Bold')).toHaveCount(0)
 })
 
+test('the toolbar’s buttons follow a parse that ends late', ownWindow, async ({ page, note }) => {
+  await note.open('First line\n\nBeds\n\nSow beans')
+  await press(page, 'ControlOrMeta+End', `${wordKey}+Shift+ArrowLeft`)
+  const bold = page
+    .getByRole('toolbar', { name: 'Formatting' })
+    .getByRole('button', { name: 'Bold' })
+  await bold.evaluate((button: HTMLElement) => {
+    // As on a busy machine, the edit's own parse runs out of time.
+    const { now } = Date
+    let calls = 0
+    Date.now = () => now() + 100 * calls++
+    button.click()
+    Date.now = now
+  })
+  await note.becomes('First line\n\nBeds\n\nSow **beans**')
+  await expect(bold).toHaveAttribute('aria-pressed', 'true')
+})
+
 test(
   'Vim keys load when they are chosen, and work in tables too',
   ownWindow,

@@ -1,5 +1,6 @@
 /** A small toolbar that appears over a selection once it has stopped changing. */
 
+import { syntaxTree } from '@codemirror/language'
 import { type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
@@ -27,12 +28,15 @@ class SelectionToolbar {
     this.#view = view
   }
 
-  update({ transactions, selectionSet, focusChanged, geometryChanged, state }: ViewUpdate): void {
+  update(update: ViewUpdate): void {
+    const { transactions, selectionSet, focusChanged, geometryChanged, startState, state } = update
     const isMoved = transactions.some((each) => each.isUserEvent('select'))
     if (isMoved) this.#isChosen = !transactions.some((each) => each.isUserEvent('select.search'))
     if (state.selection.main.empty) this.#isChosen = false
     if (!this.#isChosen || state.readOnly) return this.#hide()
-    if (!selectionSet && !focusChanged && !geometryChanged) return
+    // The buttons read the syntax tree, which a busy machine completes only after the edit.
+    const isReparsed = this.#bar !== null && syntaxTree(state) !== syntaxTree(startState)
+    if (!selectionSet && !focusChanged && !geometryChanged && !isReparsed) return
     if (isMoved || !this.#view.hasFocus) this.#hide()
     this.#showAfter(this.#bar === null ? restMs : 0)
   }
