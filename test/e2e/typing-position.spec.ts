@@ -84,6 +84,21 @@ test('Enter ends Rename in the first line, and changes no text', async ({ page, 
   await note.becomes('A\nb')
 })
 
+test('Enter ends Rename below the underline of a heading', async ({ page, note }) => {
+  await note.open('Pasta\n=====\nlemons')
+  await press(page, 'F2', 'Enter', '2', 'Space')
+  await note.becomes('Pasta\n=====\n2 lemons')
+})
+
+test('Enter breaks the first line again after a click has ended Rename', async ({ page, note }) => {
+  await note.open('Pasta\nlemons')
+  await press(page, 'F2', 'A')
+  await note.becomes('A\nlemons')
+  await page.locator('.title-line').click()
+  await press(page, 'End', 'Enter', 'b')
+  await note.becomes('A\nb\nlemons')
+})
+
 test('Rename edits the first line of a note that takes its title from it', async ({
   page,
   note,

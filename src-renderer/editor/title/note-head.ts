@@ -1,15 +1,7 @@
 /** The scrolling header above the text, with the note's details and title field, and the keys that move the focus there. */
-import {
-  type EditorState,
-  type Extension,
-  type Line,
-  Prec,
-  StateEffect,
-  StateField,
-} from '@codemirror/state'
+import { type EditorState, type Extension, Prec } from '@codemirror/state'
 import { type Command, EditorView, keymap, ViewPlugin } from '@codemirror/view'
 import { createStore, type Store } from '../../ui/store.ts'
-import { lineMarks } from '../line-marks.ts'
 import { element } from '../preview/widgets.ts'
 import { panelOf, propertiesField } from '../properties/properties-state.ts'
 import {
@@ -20,9 +12,9 @@ import {
   textStart,
   titleDisplay,
   titleDisplayOf,
-  titleLineWords,
   typingStart,
 } from './title-display.ts'
+import { titleRenaming } from './title-renaming.ts'
 
 export interface NoteHead {
   readonly dom: HTMLElement
@@ -112,46 +104,6 @@ export function focusTitle(view: EditorView): boolean {
   return true
 }
 
-const startRenaming = StateEffect.define()
-
-/** True from "Rename this note" until the cursor leaves the first line. */
-const isRenaming = StateField.define<boolean>({
-  create: () => false,
-  update: (wasRenaming, { effects, startState, state }) =>
-    effects.some((effect) => effect.is(startRenaming)) ||
-    (wasRenaming && cursorLine(state).number === cursorLine(startState).number),
-})
-
-function cursorLine({ doc, selection }: EditorState): Line {
-  return doc.lineAt(selection.main.head)
-}
-
-/** Enter goes on to the text, as it does in the title field. A line break would replace the selected title. */
-const finishRenaming: Command = (view) => {
-  const { state } = view
-  if (!state.field(isRenaming) || state.readOnly) return false
-  const { to } = cursorLine(state)
-  view.dispatch(
-    to === state.doc.length
-      ? { changes: { from: to, insert: '\n' }, selection: { anchor: to + 1 }, userEvent: 'input' }
-      : { selection: { anchor: lineMarks(state, state.doc.lineAt(to + 1)).textFrom } },
-  )
-  return true
-}
-
-/** False unless the note takes its title from a first line that can be edited in place. */
-export function selectTitleLine(view: EditorView): boolean {
-  const words = view.state.readOnly ? null : titleLineWords(view.state)
-  if (words === null) return false
-  view.dispatch({
-    selection: { anchor: words.from, head: words.to },
-    effects: startRenaming.of(null),
-    scrollIntoView: true,
-  })
-  view.focus()
-  return true
-}
-
 export function focusTextStart(view: EditorView): void {
   view.dispatch({ selection: { anchor: typingStart(view.state) }, scrollIntoView: true })
   view.focus()
@@ -174,7 +126,6 @@ const leaveUpwards: Command = (view) => {
 }
 
 const keys = keymap.of([
-  { key: 'Enter', run: finishRenaming },
   { key: 'ArrowUp', run: leaveUpwards },
   // The first line of the text has no line above it to change places with.
   { key: 'Alt-ArrowUp', run: (view) => textStart(view.state) > 0 && isOnFirstLine(view) },
@@ -187,4 +138,4 @@ const scrolling = EditorView.scrollHandler.of(({ state, scrollDOM }, { head }, {
   return y !== 'nearest'
 })
 
-export const noteHead: Extension = [titleDisplay, isRenaming, plugin, Prec.high(keys), scrolling]
+export const noteHead: Extension = [titleDisplay, titleRenaming, plugin, Prec.high(keys), scrolling]

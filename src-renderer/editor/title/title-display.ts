@@ -17,6 +17,8 @@ import { panelOf, propertiesField } from '../properties/properties-state.ts'
 export const titleLineLengthMax = 100
 /** How many empty lines may stand before the title's line. */
 export const blankLinesMax = 8
+/** Only so much of the line below the title is tested for an underline or a table's dashes. */
+const testedLengthMax = 1_000
 
 export type TitleDisplay =
   /** The field shows the title, or offers to add one if the text does not begin with one. */
@@ -77,6 +79,13 @@ function firstLine({ doc }: EditorState, start: number): Line | null {
   return first
 }
 
+/** The line of `===` or `---` that makes `first` a heading, or else `first` itself. */
+export function lastLineOfTitle({ doc }: EditorState, first: Line): Line {
+  if (first.number === doc.lines || headingMark.test(first.text)) return first
+  const next = doc.line(first.number + 1)
+  return underline.test(next.text.slice(0, testedLengthMax)) ? next : first
+}
+
 function isFolded(state: EditorState, { to }: Span): boolean {
   let isFound = false
   foldedRanges(state).between(to - 1, to, () => {
@@ -95,7 +104,7 @@ export function titleDisplayOf(state: EditorState): TitleDisplay {
   const first = firstLine(state, properties?.source.length ?? 0)
   if (first === null || first.length > 2_000) return field
   const next = first.number < doc.lines ? doc.line(first.number + 1) : null
-  const below = next?.text.slice(0, 1_000) ?? ''
+  const below = next?.text.slice(0, testedLengthMax) ?? ''
   const mark = headingMark.exec(first.text)?.[0] ?? ''
   const text = first.text.slice(mark.length).trimEnd()
   if (otherBlock.test(first.text) || tableRule.test(below)) return field
@@ -106,7 +115,7 @@ export function titleDisplayOf(state: EditorState): TitleDisplay {
   }
 
   const line = { from: first.from, to: first.to }
-  const last = next !== null && mark === '' && underline.test(below) ? next : first
+  const last = lastLineOfTitle(state, first)
   const whole = { from: first.from, to: last.to }
   // The cursor needs a line to stand on, and a folded heading holds the way to its text.
   const isNeeded =

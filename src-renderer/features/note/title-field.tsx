@@ -4,13 +4,9 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
-import {
-  focusTextStart,
-  type NoteHead,
-  selectTitleLine,
-  showOwnTitle,
-} from '../../editor/title/note-head.ts'
+import { focusTextStart, type NoteHead, showOwnTitle } from '../../editor/title/note-head.ts'
 import { titleDisplayOf, titleLineWords } from '../../editor/title/title-display.ts'
+import { selectTitleLine } from '../../editor/title/title-renaming.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { isWindowBlur, type SaveResult, useFieldDraft } from '../../session/drafts/field-draft.ts'
 import type { NoteSession } from '../../session/session.ts'
