@@ -21,9 +21,8 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
   let shownIds: readonly unknown[] = []
   const lock = new Lock()
   /** One window at a time, so that the one which renames is the one which can undo what has followed. */
-  const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
-    return lock.run(() => globalThis.navigator?.locks?.request(key, work) ?? work())
-  }
+  const inTurn = <T>(work: () => Promise<T>): Promise<T> =>
+    lock.run(() => globalThis.navigator?.locks?.request(key, work) ?? work())
 
   /** `own` is left to the action that made it. */
   const catchUp = async (own?: NameChange): Promise<void> => {
