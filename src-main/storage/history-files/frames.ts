@@ -64,11 +64,16 @@ export function versionIn(bytes: Uint8Array): number | null {
 
 /** On a phone, `Buffer.write` is JavaScript, and many times slower. */
 const encoder = new TextEncoder()
+/** Room for the worst case. In a buffer of the exact size, `encodeInto` of Node 25 and 26 cuts Cyrillic or Hebrew text short. */
+const bytesPerUnitMax = 3
 
-/** Writes straight into the result: a buffer for each frame would cost more than its JSON. */
+/** Writes into one buffer: a buffer for each frame would cost more than its JSON. */
 export function encodeFrames(frames: readonly HistoryFrame[]): Uint8Array {
   const payloads = frames.map((frame) => JSON.stringify(fieldsOf(frame)))
-  const size = payloads.reduce((sum, json) => sum + frameHeaderBytes + Buffer.byteLength(json), 0)
+  const size = payloads.reduce(
+    (sum, json) => sum + frameHeaderBytes + json.length * bytesPerUnitMax,
+    0,
+  )
   const bytes = new Uint8Array(size)
   const writer = Buffer.from(bytes.buffer)
   let at = 0
@@ -79,7 +84,7 @@ export function encodeFrames(frames: readonly HistoryFrame[]): Uint8Array {
     writer.writeUInt32LE(crc32(bytes.subarray(start, start + length)), at + 4)
     at = start + length
   }
-  return bytes
+  return bytes.slice(0, at)
 }
 
 function fieldsOf(frame: HistoryFrame): unknown {

@@ -42,3 +42,14 @@ test.each([
 ])('the payload %s counts as torn, although its checksum matches', (json) => {
   expect(readFrame(framed(json), 0)).toEqual({ kind: 'torn' })
 })
+
+test.each(['é', 'я', 'éя', 'ש😀', '中', '\ud800'])(
+  'a text of %j is read back whole at every length',
+  (letters) => {
+    for (let count = 0; count < 200; count++) {
+      const frame = { kind: 'text', rev: 1, body: letters.repeat(count) }
+      const bytes = encodeFrames([frame])
+      expect(readFrame(bytes, 0)).toEqual({ kind: 'frame', frame, length: bytes.length })
+    }
+  },
+)
