@@ -6,6 +6,8 @@ import { needsSecretService } from './key-ring.ts'
 
 /** What each platform needs before the app is ready. */
 export function preparePlatform(colors: Colors = 'system'): void {
+  // Chromium otherwise writes local storage only about once a minute, and a kill would bring back older tabs and settings.
+  app.commandLine.appendSwitch('enable-aggressive-domstorage-flushing')
   if (process.platform === 'linux') prepareLinux(colors)
   if (process.platform === 'win32') {
     // The taskbar identifies the app by the id in the installer's shortcut. Bare Electron must not pass for the installed app.

@@ -1,5 +1,5 @@
 /** Typing goes on where it stopped, without a click. Real keys, and no debugger. */
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
 import { test } from './support/fixture.ts'
@@ -41,6 +41,29 @@ test('after a kill, the note that was open last opens', async ({ machine }) => {
 
   machine.start()
   await display.window('Last · Quire')
+})
+
+test('after a kill, all tabs are back', async ({ machine }) => {
+  const { display } = machine
+  const folder = join(machine.profile, 'Local Storage', 'leveldb')
+  const stored = () =>
+    readdirSync(folder)
+      .filter((name) => name.endsWith('.log'))
+      .map((name) => readFileSync(join(folder, name), 'latin1'))
+      .join()
+  machine.start()
+  await display.focus(await display.window('Quire'))
+  await display.type('First')
+  await display.window('First · Quire')
+  // By default, Chromium would take a minute for each write after the first.
+  for (const tab of [1, 2, 3]) {
+    await display.keys('ctrl+t')
+    await expect.poll(stored).toContain(`"active":${tab},"tabs"`)
+  }
+  await machine.killAll()
+
+  const page = await machine.start([], { showsPages: true }).page()
+  await expect(page.getByRole('tab')).toHaveCount(4)
 })
 
 test('keys that follow “Open in a new window” go to that window', async ({ machine }) => {
