@@ -9,6 +9,7 @@ import { shortenLines } from '../../editor/shortened-lines.ts'
 import { difference, textOf } from '../../session/difference.ts'
 import { classes } from '../../ui/button.tsx'
 import { nonceOfPage } from '../../ui/nonce.ts'
+import { wordDiff } from './word-diff.ts'
 import './comparison.css'
 
 interface VersionTextProps {
@@ -21,7 +22,7 @@ interface VersionTextProps {
 
 /** Deleted text is drawn whole, long lines too. So a version that deletes more UTF-16 units is shown without its differences. */
 export const deletedLengthMax = 65_536
-const diffConfig = { scanLimit: 2_000, timeout: 40 }
+const diffConfig = { override: wordDiff }
 
 export function isComparable(before: string, after: string): boolean {
   if (before.length <= deletedLengthMax) return true
