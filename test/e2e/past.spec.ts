@@ -160,4 +160,8 @@ test('canvases and bases have their icons', async ({ page, device }) => {
   const rows = page.getByRole('dialog', { name: /^Your notes/ }).getByRole('option')
   await expect(rows.filter({ hasText: 'Plan' }).getByLabel('Canvas')).toBeVisible()
   await expect(rows.filter({ hasText: 'Shelf' }).getByLabel('Base')).toBeVisible()
+  await rows.filter({ hasText: 'Shelf' }).click()
+  await expect(page.getByText('These rows are today’s notes.')).toBeVisible()
+  await rows.filter({ hasText: 'Plan' }).click()
+  await expect(page.getByText('on this canvas are shown as they are today')).toBeVisible()
 })

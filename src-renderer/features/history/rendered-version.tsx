@@ -40,14 +40,23 @@ export function RenderedVersion({ context, text }: RenderedVersionProps) {
   if (text.trim() === '') return <p className="history-hint">{t('This version is empty.')}</p>
   if (context.kind !== undefined) {
     return (
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which needs the keyboard too.
-      <section className="version-text is-rendered" aria-label={t('Preview')} tabIndex={0}>
-        <Contained fallback={t('This view couldn’t be shown.')}>
-          <Suspense>
-            <Slot name="dataVersion" kind={context.kind} note={context.note} text={text} />
-          </Suspense>
-        </Contained>
-      </section>
+      <>
+        <p className="version-caveat">
+          {context.kind === 'base'
+            ? t(
+                'These rows are today’s notes. Only the base’s filters, columns and layout are from that time.',
+              )
+            : t('Notes, files and views on this canvas are shown as they are today.')}
+        </p>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which needs the keyboard too. */}
+        <section className="version-text is-rendered" aria-label={t('Preview')} tabIndex={0}>
+          <Contained fallback={t('This view couldn’t be shown.')}>
+            <Suspense>
+              <Slot name="dataVersion" kind={context.kind} note={context.note} text={text} />
+            </Suspense>
+          </Contained>
+        </section>
+      </>
     )
   }
   if (text.length <= renderedLengthMax || isDrawing(text))
