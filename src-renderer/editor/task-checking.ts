@@ -34,7 +34,12 @@ export function awaitsRecurrence(line: Line): boolean {
 export function toggleBoxes(state: EditorState, boxes: readonly Span[]): ChangeSet {
   const text = state.doc.toString()
   const isDone = hasOpenBox(state, boxes)
-  const calendar: Calendar = {
+  const calendar = currentCalendar()
+  return state.changes(boxes.flatMap((box) => checkEdits(text, box, isDone, calendar)))
+}
+
+export function currentCalendar(): Calendar {
+  return {
     today: localTimeOf(new Date()).date,
     nextDay: (...question) => {
       const loaded = recurrence.get()
@@ -42,7 +47,6 @@ export function toggleBoxes(state: EditorState, boxes: readonly Span[]): ChangeS
       return loaded.nextDay(...question)
     },
   }
-  return state.changes(boxes.flatMap((box) => checkEdits(text, box, isDone, calendar)))
 }
 
 export function hasOpenBox(state: EditorState, boxes: readonly Span[]): boolean {

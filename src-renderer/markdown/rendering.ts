@@ -1,5 +1,7 @@
 import type { SyntaxNode, Tree } from '@lezer/common'
+import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { ViewLanguage } from '../../src-shared/ipc/views.ts'
+import type { Anchor } from '../../src-shared/links/anchors.ts'
 import type { Definitions, MarkdownLink } from '../../src-shared/markdown/links.ts'
 
 /** A picture, file or note that the text embeds. */
@@ -13,6 +15,23 @@ export interface Embed {
   readonly width: number | null
 }
 
+/** What an embed shows of a note. */
+export interface EmbeddedPart {
+  readonly note: NoteId
+  /** The whole note, as Markdown. */
+  readonly text: string
+  readonly anchor: Anchor
+  /** What was rendered. It ends where the anchor's text ends. */
+  readonly source: string
+}
+
+/** `RenderPorts.task` for the tasks of embedded notes. The text around a part may change while the part stays. */
+export type EmbeddedTaskPort = (
+  box: HTMLInputElement,
+  at: number,
+  latest: () => EmbeddedPart,
+) => void
+
 export interface RenderPorts {
   /** Called with the element of each link to a note or a file, which by itself opens nothing. */
   link?(element: HTMLElement, link: MarkdownLink): void
@@ -20,6 +39,8 @@ export interface RenderPorts {
   address?(element: HTMLElement, address: string): void
   /** Called with the element of each tag, and its name without `#`. */
   tag?(element: HTMLElement, name: string): void
+  /** Called with each task's box, which is disabled. `at` is its offset in the source, where a CRLF counts as one unit. */
+  task?(box: HTMLInputElement, at: number): void
   /** Null, or no such port: the embed is shown as a link. Nothing is ever loaded without this port. */
   embed?(embed: Embed): Node | null | Promise<Node | null>
   /** The views of a fence, or the value of an inline query. Undefined, or no such port: it is shown as code. */

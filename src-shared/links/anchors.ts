@@ -102,14 +102,17 @@ export function findBlock(text: string, id: string): Span | null {
 }
 
 /** What an embed or a preview shows of a text; null if the text has no such heading or block. */
-export function anchoredText(text: string, { heading, block }: Anchor): string | null {
-  if (block !== null) {
-    const span = findBlock(text, block)
-    return span === null ? null : text.slice(span.from, span.to)
-  }
-  if (heading === null || heading === '') return text.slice(frontMatterOf(text)?.end ?? 0)
+export function anchoredText(text: string, anchor: Anchor): string | null {
+  const span = anchoredSpan(text, anchor)
+  return span === null ? null : text.slice(span.from, span.to)
+}
+
+export function anchoredSpan(text: string, { heading, block }: Anchor): Span | null {
+  if (block !== null) return findBlock(text, block)
+  if (heading === null || heading === '')
+    return { from: frontMatterOf(text)?.end ?? 0, to: text.length }
   const section = findSection(text, heading)
-  return section === null ? null : text.slice(section.from, section.end)
+  return section === null ? null : { from: section.from, to: section.end }
 }
 
 /** The paragraphs and list items that could be given a block id, and have none. */

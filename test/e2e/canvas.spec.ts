@@ -229,6 +229,43 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
   await expect(field).toBeFocused()
 })
 
+test('[F31] a click checks a task in a card, or in the note that a card shows', async ({
+  editor,
+  page,
+  device,
+}) => {
+  const body = 'Packing\n\n- [ ] Socks\n- [ ] Socks'
+  const id = await device.add({ body })
+  const packing = async () => await (await device.api.member()).links.notes.markdown(id)
+  const text = '- [ ] Tent\n- [ ] Water 🔁 every day 📅 2030-03-01'
+  await editor.open('Plans\n\nSee [[Ideas.canvas]]', {
+    'Ideas.canvas': canvasText([
+      card('a', { text, height: 200 }),
+      fileCard('b', 'Packing.md', { x: 360, height: 200 }),
+    ]),
+  })
+  const canvas = await noteAt(device.api, 'Ideas.canvas')
+  await editor.content.getByText('Ideas.canvas').click()
+  const saved = async () => (await cardTexts(device))[0]
+  const box = (name: string) => page.getByRole('checkbox', { name })
+  await box('Tent').click()
+  await expect.poll(saved).toBe(text.replace('[ ]', '[x]'))
+  await editor.press('ControlOrMeta+z')
+  await expect.poll(saved).toBe(text)
+  await box('Water').press('Space')
+  await expect.poll(saved).toMatch(/\[ \] Water.*2030-03-02\n- \[x\] Water.*2030-03-01 ✅/)
+
+  await expect(cardWith(page, 'Socks').getByText('Packing')).toHaveCount(1)
+  await box('Socks').last().click()
+  await expect.poll(packing).toBe('Packing\n\n- [ ] Socks\n- [x] Socks')
+  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+  await expect.poll(packing).toBe(body)
+  await expect(box('Socks').last()).not.toBeChecked()
+
+  await device.trash(canvas)
+  await expect(cardWith(page, 'Tent').getByRole('checkbox').first()).toBeDisabled()
+})
+
 const ideas = {
   'Ideas.canvas': canvasText([card('a', { text: 'Tent pegs' }), card('Map', { x: 300 })]),
 }

@@ -2,9 +2,9 @@
 import { type Parse, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { tagsOf } from '../../../src-shared/markdown/tags.ts'
+import { keyedTasks } from '../../../src-shared/notes/task-keys.ts'
 import { dueIn } from '../../../src-shared/tasks/due.ts'
 import type { QueriedTask } from '../../logic/evaluator/dataview/queried-task.ts'
-import { keyedTasks } from './note-tasks.ts'
 
 export function allTasksOf(text: string, parse: Parse = parseOnce()): readonly QueriedTask[] {
   const tasks = keyedTasks(text, parse)

@@ -2,6 +2,7 @@
 import type { ChangedTask, TaskUndo } from '../../../src-shared/ipc/daily.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { parseOnce } from '../../../src-shared/markdown/parse.ts'
+import { checkedTask, type KeyedTask, keyedTasks } from '../../../src-shared/notes/task-keys.ts'
 import {
   type Calendar,
   checkEdits,
@@ -12,7 +13,6 @@ import {
 import { fieldsIn, referenceOf } from '../../../src-shared/tasks/fields.ts'
 import { isOpen, statusOf } from '../../../src-shared/tasks/line.ts'
 import { editBetween } from '../../../src-shared/tasks/writing.ts'
-import { checkedTask, type KeyedTask, keyedTasks } from '../../core/derived/note-tasks.ts'
 
 export interface TaskChange extends ChangedTask {
   readonly edits: readonly Edit[]

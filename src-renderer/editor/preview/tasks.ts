@@ -46,7 +46,9 @@ export const tasks: Construct = {
     box.disabled = true
     box.defaultChecked = isDone
     box.setAttribute('aria-label', statusLabels[status])
-    return element('p', isDone ? 'rendered-task is-done' : 'rendered-task', box, content)
+    const task = element('p', isDone ? 'rendered-task is-done' : 'rendered-task', box, content)
+    rendering.ports.task?.(box, node.from)
+    return task
   },
 }
 

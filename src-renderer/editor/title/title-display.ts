@@ -7,7 +7,7 @@ import { type EditorState, type Line, StateEffect, StateField } from '@codemirro
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
+import { derivedTitle, onOneLine, startBehindTitle } from '../../../src-shared/notes/title.ts'
 import type { Properties } from '../../../src-shared/properties/property-model.ts'
 import { lineMarks } from '../line-marks.ts'
 import { isRevealed } from '../preview/revealing.ts'
@@ -58,6 +58,7 @@ const otherBlock =
   /^(?: {4}|\t)|^ *(?:[-*+] |\d{1,9}[.)] |[>|<]|```|~~~|\$\$|%%|(?:[-*_] *){3,}\r?$|\[[^\]]*\]:)|!\[/
 const tableRule = /^(?=.*\|)[ |:]*-[ |:-]*\r?$/
 const underline = /^ {0,3}(?:=+|-+)\s*$/
+const anyLink = /\[\[|\]\(|:\/\//
 const headingMark = /^ {0,3}#{1,6}[ \t]+/
 const propertyTitles = new WeakMap<Properties, string>()
 
@@ -147,6 +148,21 @@ function repeats(text: string, title: string): boolean {
   const bare = /^(\*{1,3}|_{1,3})(.+)\1$/.exec(text)?.[2] ?? text
   const wanted = onOneLine(title).toLowerCase()
   return [text, bare].some((each) => onOneLine(each).toLowerCase() === wanted)
+}
+
+/**
+ * For an embed or a preview, which has the title above it. `body` has no front matter. A first line that is no heading stays if it is
+ * more than a title: a task, a table's head, prose, or a line with a link.
+ */
+export function withoutTitleLine(body: string, title: string): string {
+  if (/^\s*#{1,6}\s/.test(body)) return body.slice(startBehindTitle(body, title))
+  const start = body.lastIndexOf('\n', body.search(/\S/)) + 1
+  const [first = '', below = ''] = body.slice(start).split('\n', 2)
+  const words = first.trim()
+  if (otherBlock.test(first) || tableRule.test(below) || anyLink.test(words)) return body
+  if (words.length > titleLineLengthMax) return body
+  if (!repeats(words, title) && derivedTitle(words) !== title) return body
+  return body.slice(start + first.length + (underline.test(below) ? below.length + 1 : 0))
 }
 
 /** Where the text that is on the screen begins: behind the properties, and behind a line that the field stands in for. */

@@ -4,6 +4,7 @@ import { originOfFile } from '../../../src-shared/ipc/link-origin.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { nonceOfPage } from '../../ui/nonce.ts'
 import type { CardPorts } from './ports.ts'
+import type { CardTasks } from './use-card-tasks.ts'
 
 /** Whether the canvas has a tab of its own, or is embedded in a note or in another canvas. */
 type Place = 'tab' | 'embed'
@@ -26,11 +27,16 @@ export function cardContent(
   path: string,
   place: Place,
   ports: CardPorts,
+  tasks?: CardTasks,
 ): CardContent {
   const view = editors.get(place) ?? hiddenEditor(ports)
   editors.set(place, view)
-  const renderPorts = ports.renderPorts(view, originOfFile(path))
-  return { element: renderMarkdown(markdown, renderPorts).element, destroy: renderPorts.destroy }
+  const renderPorts = ports.renderPorts(view, originOfFile(path), tasks?.embedded)
+  const { element } = renderMarkdown(markdown, {
+    ...renderPorts,
+    task: (box, at) => tasks?.own(box, at),
+  })
+  return { element, destroy: renderPorts.destroy }
 }
 
 function hiddenEditor({ embedders }: CardPorts): EditorView {

@@ -16,6 +16,7 @@ import { cardSizeMin } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { cardContent } from './card-content.ts'
 import { Field } from './field.tsx'
+import { useCardTasks } from './use-card-tasks.ts'
 
 export type CardNode = Node<Item, 'card'>
 
@@ -70,7 +71,7 @@ export const Card = memo(function Card(props: NodeProps<CardNode>) {
             <span dir="auto">{name}</span>
           </div>
         ) : isTiny && kind === 'text' ? null : (
-          <Content markdown={markdownOf(node)} isSelected={selected} isShown={isPainted} />
+          <Content id={id} markdown={markdownOf(node)} isSelected={selected} isShown={isPainted} />
         )}
         {kind === 'group' && (canWrite || label !== '') ? (
           <div className="canvas-group-label" dir="auto">
@@ -100,13 +101,15 @@ function overlaps(start: number, length: number, room: number): boolean {
 }
 
 interface ContentProps {
+  readonly id: string
   readonly isShown: boolean
   readonly markdown: string
   readonly isSelected: boolean
 }
 
-function Content({ markdown, isSelected, isShown }: ContentProps) {
+function Content({ id, markdown, isSelected, isShown }: ContentProps) {
   const { path, ports } = useOpenCanvas()
+  const tasks = useCardTasks(id, markdown)
   const box = useRef<HTMLDivElement>(null)
   const [overflows, setOverflows] = useState(false)
   // A large canvas draws only the cards that have come into view.
@@ -114,10 +117,10 @@ function Content({ markdown, isSelected, isShown }: ContentProps) {
   if (isShown && !isSeen) setSeen(true)
   useEffect(() => {
     if (!isSeen) return
-    const content = cardContent(markdown, path, 'tab', ports)
+    const content = cardContent(markdown, path, 'tab', ports, tasks)
     box.current?.replaceChildren(content.element)
     return content.destroy
-  }, [isSeen, markdown, path, ports])
+  }, [isSeen, markdown, path, ports, tasks])
   return (
     <div
       ref={box}

@@ -2,12 +2,16 @@ import type { Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import type { FilesView } from '../../editor/media/file-store.ts'
-import type { RenderPorts } from '../../markdown/rendering.ts'
+import type { EmbeddedTaskPort, RenderPorts } from '../../markdown/rendering.ts'
 
 /** What cards need of other features, so that they show what an embedded note shows. */
 export interface CardPorts {
   /** The editor extensions that draw files, views and drawings. */
   embedders(): Extension
-  renderPorts(view: EditorView, from: LinkOrigin): RenderPorts & { destroy(): void }
+  renderPorts(
+    view: EditorView,
+    from: LinkOrigin,
+    task?: EmbeddedTaskPort,
+  ): RenderPorts & { destroy(): void }
   readonly addFile: FilesView['add']
 }

@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import { backlinksPanel } from '../../editor/view-settings.ts'
+import type { EmbeddedTaskPort } from '../../markdown/rendering.ts'
 import { useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
 import type { Feature } from '../../workspace/feature.tsx'
@@ -16,7 +17,7 @@ import { noteLinks } from './note-links.ts'
 
 interface LinksFeature extends Feature {
   /** Makes the links and embeds of Markdown outside a note work. */
-  renderPorts(view: EditorView, from: LinkOrigin): Inner
+  renderPorts(view: EditorView, from: LinkOrigin, task?: EmbeddedTaskPort): Inner
 }
 
 export function linksFeature(services: Services): LinksFeature {
@@ -44,7 +45,7 @@ export function linksFeature(services: Services): LinksFeature {
   return {
     commands: { 'go.backlinks': toggleBacklinks, 'heading.rename': heading.run },
     editor: [editor, heading.editor],
-    renderPorts: (view, from) => innerPorts(content, view, from, []),
+    renderPorts: (view, from, task) => innerPorts({ ...content, task }, view, from, []),
     providers: [provideLinkActions(actions)],
     slots: {
       belowText: Backlinks,

@@ -10,7 +10,6 @@ import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
 import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
 import { frontMatterOf, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { unlessLost } from '../../bridge/bridge.ts'
 import { offerItems } from '../../bridge/context-items.ts'
 import {
@@ -25,8 +24,9 @@ import { addressItems, noteLinkItems } from '../../editor/preview/link-items.ts'
 import { asNoteLink } from '../../editor/preview/link-targets.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
 import { element } from '../../editor/preview/widgets.ts'
+import { withoutTitleLine } from '../../editor/title/title-display.ts'
 import { foundLink } from '../../markdown/file-links.ts'
-import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
+import type { Embed, EmbeddedTaskPort, RenderPorts } from '../../markdown/rendering.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import type { Following, Gesture } from './following.ts'
 import type { LinkStore } from './link-store.ts'
@@ -42,6 +42,8 @@ export interface ContentPorts {
   readonly following: Following
   showTag(tag: string): void
   summary(id: NoteId): NoteSummary | undefined
+  /** Without it, the boxes of tasks stay disabled. */
+  readonly task?: EmbeddedTaskPort | undefined
 }
 
 export interface EmbedTarget {
@@ -74,12 +76,14 @@ export function linkedContent(
   const body = element('div', 'linked-body')
   const chain = [...outer, keyOf(target.id, anchor)]
   let visible: string | null | undefined
+  let latest = ''
   let inner: Inner | null = null
   const unfollow = ports.store.followText(target.id, (stored) => {
     // A link by id may lead to a canvas or a base.
     const text = stored && asMarkdown(ports.summary(target.id)?.dataKind ?? null, stored)
     const paint = text !== null && meansDrawing(text, anchor) && view.state.facet(drawingPainter)
     const part = text === null || paint ? text : partOf(text, { target, anchor })
+    latest = text ?? ''
     if (part === visible) return
     visible = part
     inner?.destroy()
@@ -93,9 +97,13 @@ export function linkedContent(
     }
     inner = innerPorts(ports, view, target.id, chain)
     if (part === null || part.trim() === '')
-      body.replaceChildren(remark(emptyMessage(part, anchor)))
+      body.replaceChildren(remark(emptyMessage(latest, part, anchor)))
     else {
-      const { element: rendered, ready } = renderMarkdown(part.slice(0, visibleLengthMax), inner)
+      const embedded = () => ({ note: target.id, text: latest, anchor, source: part })
+      const { element: rendered, ready } = renderMarkdown(part.slice(0, visibleLengthMax), {
+        ...inner,
+        task: (box, at) => ports.task?.(box, at, embedded),
+      })
       const rest = part.length > visibleLengthMax ? [remark(t('Open the note to read more.'))] : []
       body.replaceChildren(rendered, ...rest)
       void ready.then(() => view.requestMeasure())
@@ -116,7 +124,7 @@ function partOf(text: string, { target, anchor }: EmbedTarget): string | null {
   const part = anchoredText(text, anchor)
   if (part === null || anchor.block !== null) return part
   if (anchor.heading !== null) return part.replace(/^.*(?:\r?\n(?:[=-]+[ \t]*(?=\r?\n|$))?)?/, '')
-  const body = /^\s*#{1,6}\s/.test(part) ? part.slice(startBehindTitle(part, target.title)) : part
+  const body = withoutTitleLine(part, target.title)
   return body.trim() === '' ? propertiesOf(text) : body
 }
 
@@ -130,9 +138,10 @@ function propertiesOf(text: string): string {
   return lines?.join('\n') ?? ''
 }
 
-function emptyMessage(part: string | null, { heading, block }: Anchor): string {
+function emptyMessage(text: string, part: string | null, { heading, block }: Anchor): string {
+  if (part !== null && heading !== null) return t('This section is empty.')
   if (part !== null)
-    return heading === null ? t('This note is empty.') : t('This section is empty.')
+    return text.trim() === '' ? t('This note is empty.') : t('This note has only a title.')
   if (block !== null) return t('Block not found in this note.')
   return heading === null ? t('This note was deleted.') : t('Heading not found in this note.')
 }

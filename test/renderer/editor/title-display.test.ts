@@ -11,6 +11,7 @@ import {
   titleDisplay,
   titleDisplayOf,
   titleLineLengthMax,
+  withoutTitleLine,
 } from '../../../src-renderer/editor/title/title-display.ts'
 
 function stateOf(doc: string, own: string | null): EditorState {
@@ -101,3 +102,17 @@ test.each([
 ])('a note opens with its cursor at %j', (marked) => {
   expect(openingPosition(stateOf(marked.replace('‸', ''), null))).toBe(marked.indexOf('‸'))
 })
+
+test.for(['Old Rome', '# Old Rome', '\nOld *Rome*\r', '**old rome**', 'Old Rome\n==='])(
+  'a preview leaves out the title line %j',
+  (line) => {
+    expect(withoutTitleLine(`${line}\nForum`, 'Old Rome')).toBe('\nForum')
+  },
+)
+
+test.for(['Old Rome is far', '- [ ] Old Rome', '> Old Rome', 'Old [[Rome]]', '    Old Rome'])(
+  'a preview keeps %j, which is more than the title',
+  (line) => {
+    expect(withoutTitleLine(line, 'Old Rome')).toBe(line)
+  },
+)
