@@ -208,6 +208,10 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...base, 'src-shared/markdown', 'src-shared/notes'],
     packages: ['re2js'],
   },
+  'src-shared/notes/task-keys.ts': {
+    modules: [...base, 'src-shared/markdown', 'src-shared/notes', 'src-shared/tasks'],
+    packages: [],
+  },
   'src-shared/tasks': {
     modules: [...base, 'src-shared/markdown', 'src-shared/time/local-time.ts'],
     packages: [],
