@@ -58,7 +58,7 @@ const otherBlock =
   /^(?: {4}|\t)|^ *(?:[-*+] |\d{1,9}[.)] |[>|<]|```|~~~|\$\$|%%|(?:[-*_] *){3,}\r?$|\[[^\]]*\]:)|!\[/
 const tableRule = /^(?=.*\|)[ |:]*-[ |:-]*\r?$/
 const underline = /^ {0,3}(?:=+|-+)\s*$/
-const anyLink = /\[\[|\]\(|:\/\//
+const linkOrValue = /`=|\$.+\$|\[\[|\]\(|:\/\//
 const headingMark = /^ {0,3}#{1,6}[ \t]+/
 const propertyTitles = new WeakMap<Properties, string>()
 
@@ -152,14 +152,14 @@ function repeats(text: string, title: string): boolean {
 
 /**
  * For an embed or a preview, which has the title above it. `body` has no front matter. A first line that is no heading stays if it is
- * more than a title: a task, a table's head, prose, or a line with a link.
+ * more than a title: a task, a table's head, prose, or a line with a link, a formula or an inline query.
  */
 export function withoutTitleLine(body: string, title: string): string {
   if (/^\s*#{1,6}\s/.test(body)) return body.slice(startBehindTitle(body, title))
   const start = body.lastIndexOf('\n', body.search(/\S/)) + 1
   const [first = '', below = ''] = body.slice(start).split('\n', 2)
   const words = first.trim()
-  if (otherBlock.test(first) || tableRule.test(below) || anyLink.test(words)) return body
+  if (otherBlock.test(first) || tableRule.test(below) || linkOrValue.test(words)) return body
   if (words.length > titleLineLengthMax) return body
   if (!repeats(words, title) && derivedTitle(words) !== title) return body
   return body.slice(start + first.length + (underline.test(below) ? below.length + 1 : 0))
