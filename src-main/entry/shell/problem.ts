@@ -71,7 +71,8 @@ export function openKeyQuestion(platform: string): Question<Choice> {
       [t('Try again'), 'again'],
       [t('Quit'), 'quit'],
     ],
-    usual: 'in-file',
+    // The dialog may appear while the user types, and a space presses this button.
+    usual: 'again',
     cancel: 'quit',
   }
 }

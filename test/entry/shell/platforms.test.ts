@@ -199,3 +199,8 @@ test('every text of the dialogs comes from the catalog', () => {
   ])
   expect(texts.filter((text) => !/^⟦.*⟧$/.test(text))).toEqual([])
 })
+
+test('a stray space or Enter neither stores the key in a file nor replaces it', () => {
+  expect(openKeyQuestion('linux').usual).toBe('again')
+  expect(openErrorQuestion({ kind: 'locked', message: '' }, 'linux').usual).toBe('again')
+})
