@@ -2,6 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { Lock } from '../../../src-shared/base/lock.ts'
+import { isSameName } from '../../../src-shared/notes/scope.ts'
 import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import { type ApiClient, ApiError } from '../serve/api-client.ts'
 import { DeviceAccess, type DeviceConnection } from './device-access.ts'
@@ -15,6 +16,8 @@ export interface CallPorts {
     work: (connection: DeviceConnection) => Promise<string>,
     options: { readonly mayCreate: boolean },
   ): Promise<string>
+  /** Reaches the user's log, and not the model. */
+  warn(message: string): void
 }
 
 interface Call {
@@ -33,6 +36,7 @@ export class Calls {
   #waiting = 0
   /** A device has a new token after each start. */
   #checkedToken: string | null = null
+  #hasCheckedNotebooks = false
 
   constructor(ports: CallPorts) {
     this.#ports = ports
@@ -58,6 +62,7 @@ export class Calls {
     let answer: string | undefined
     const work = async (connection: DeviceConnection): Promise<string> => {
       if (!connection.isOffline) await this.#checkRelease(connection.api)
+      await this.#checkNotebooks(connection.api)
       signal.throwIfAborted()
       const api = connection.api.actingFor({ id: this.#connectionId, client })
       answer = await tool.run(input as never, new DeviceAccess({ ...connection, api }, notebooks))
@@ -83,6 +88,16 @@ export class Calls {
     if (api.address.token === this.#checkedToken) return
     await api.call('GET /v1/notebooks')
     this.#checkedToken = api.address.token
+  }
+
+  /** A notebook without notes may be mistyped. That is no error, since the assistant may be meant to fill it. */
+  async #checkNotebooks(api: ApiClient): Promise<void> {
+    const { notebooks: within, warn } = this.#ports
+    if (within === undefined || this.#hasCheckedNotebooks) return
+    const { notebooks } = await api.call('GET /v1/notebooks', { dataNotes: true, within })
+    this.#hasCheckedNotebooks = true
+    const empty = within.filter((given) => !notebooks.some(({ name }) => isSameName(name, given)))
+    for (const name of empty) warn(`Check --notebook: there are no notes in “${name}”.`)
   }
 }
 

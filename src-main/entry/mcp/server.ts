@@ -26,7 +26,6 @@ interface ServerOptions extends CallPorts {
   readonly mayWrite: boolean
   readonly input: Readable
   readonly output: Writable
-  warn(message: string): void
 }
 
 const readOnly = 'This connection is read-only. The user can allow changes with quire mcp --write.'

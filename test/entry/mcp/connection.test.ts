@@ -142,6 +142,22 @@ test('calls before the end of the input are answered, and a stray line is only r
   expect([code, stderr]).toEqual([0, expect.stringContaining('Couldn’t handle a message')])
 })
 
+test('a mistyped notebook is reported once on standard error, and calls are answered as usual', async () => {
+  const dir = await house.newDir()
+  await quire(['--data-dir', dir, 'add', 'Log', '--notebook', 'Work/Plans'])
+  const request = { jsonrpc: '2.0', method: 'tools/call', params: { name: 'list_notes' } }
+  const stdin = [1, 2].map((id) => `${JSON.stringify({ ...request, id })}\n`).join('')
+  const run = (...flags: string[]) => quire(['--data-dir', dir, 'mcp', ...flags], { stdin })
+
+  const correct = await run('--notebook', 'work')
+  expect(correct).toMatchObject({ code: 0, stdout: expect.stringContaining('Log'), stderr: '' })
+  expect(await run('--notebook', 'work', '--notebook', 'Hmoe')).toMatchObject({
+    code: 0,
+    stdout: correct.stdout,
+    stderr: 'Check --notebook: there are no notes in “Hmoe”.\n',
+  })
+})
+
 test('a message beyond the limit ends the command', async () => {
   const stdin = '{"jsonrpc":"2.0","id":1,"method":"ping"}\n'.padStart(messageBytesMax)
   expect(await quire(['mcp'], { stdin })).toMatchObject({ code: 0, lines: [expect.any(String)] })
@@ -150,7 +166,7 @@ test('a message beyond the limit ends the command', async () => {
 
 test('waiting calls and attempts are limited, and a canceled call is not run', async () => {
   const withDevice = vi.fn(() => Promise.reject(new ApiError('disconnected', 'Gone')))
-  const calls = new Calls({ withDevice })
+  const calls = new Calls({ withDevice, warn: vi.fn() })
   const run = (signal: AbortSignal) =>
     calls.run({ tool: listTags, args: {}, client: '', signal }).catch(({ message }) => message)
   const canceled = Array.from({ length: waitingCallsMax - 1 }, () => run(AbortSignal.abort()))
