@@ -409,3 +409,32 @@ test('an attachment is saved whole, and its open or stored tab becomes the noteâ
   await expect(title(next)).toHaveValue('Ideas')
   await next.close()
 })
+
+test('a dropped PDF becomes a card, and a dropped Markdown file does not', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Plans', { 'Ideas.canvas': '{}' })
+  await runCommand(page, 'Go to note')
+  await page.getByRole('combobox').fill('ideas')
+  await page
+    .getByRole('dialog')
+    .getByRole('option', { name: /^Ideas.canvas/ })
+    .click()
+  await expect(page.locator('.canvas-surface')).toBeFocused()
+  const drop = (name: string, type: string) =>
+    page.locator('.react-flow__pane').evaluate(
+      (pane, { name, type }) => {
+        const dataTransfer = new DataTransfer()
+        dataTransfer.items.add(new File(['Rent'], name, { type }))
+        pane.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
+      },
+      { name, type },
+    )
+  const files = async () => nodeValues((await stored(device, 'Ideas.canvas')).text, 'file')
+
+  await drop('Rent.md', 'text/markdown')
+  await drop('lease.pdf', 'application/pdf')
+  await expect.poll(files).toEqual(['lease.pdf'])
+})

@@ -16,7 +16,7 @@ interface Pasted {
 
 function pasteOrDrop(
   page: Page,
-  how: 'paste' | 'drop',
+  how: 'paste' | 'dragover' | 'drop',
   { names = [], texts = {} }: Pasted,
 ): Promise<void> {
   return text(page).evaluate(
@@ -116,6 +116,13 @@ test('a picture dragged from a web page becomes a web picture', async ({ page, d
   await expect.poll(device.text).toContain('![](https://x.invalid/a%281%29)')
   await pasteOrDrop(page, 'drop', { texts: { 'text/uri-list': 'https://x.invalid/b.jpg?w=2' } })
   await expect.poll(device.text).toContain('![](https://x.invalid/b.jpg?w=2)')
+})
+
+test('the drop cursor disappears when a file is dropped', async ({ page }) => {
+  await pasteOrDrop(page, 'dragover', { names: ['a.png'] })
+  await expect(page.locator('.cm-dropCursor')).toHaveCount(1)
+  await pasteOrDrop(page, 'drop', { names: ['a.png'] })
+  await expect(page.locator('.cm-dropCursor')).toHaveCount(0)
 })
 
 test('a plain text among dropped pictures is imported, and the pictures are linked', async ({

@@ -53,11 +53,13 @@ function dropTargetOf(event: DragEvent, view: EditorView | null) {
   return { files, imported, at }
 }
 
-/** A drawing or a canvas takes a picture that is dropped on it. */
+/** A drawing or a canvas takes the files whose media types start with a word of its `data-takes-files`. */
 function isForDrawing({ target, dataTransfer }: DragEvent): boolean {
   const files = [...(dataTransfer?.items ?? [])].filter(({ kind }) => kind === 'file')
-  const isOnDrawing = target instanceof Element && target.closest('[data-takes-pictures]') !== null
-  return isOnDrawing && files.every(({ type }) => type.startsWith('image/'))
+  const drawing = target instanceof Element ? target.closest('[data-takes-files]') : null
+  const prefixes = drawing?.getAttribute('data-takes-files')?.split(' ')
+  if (prefixes === undefined) return false
+  return files.every(({ type }) => prefixes.some((prefix) => type.startsWith(prefix)))
 }
 
 function listenForDrops(
@@ -79,6 +81,8 @@ function listenForDrops(
     if (event.dataTransfer?.types.includes('Files') !== true || isForDrawing(event)) return
     event.preventDefault()
     event.stopPropagation()
+    // The editor never sees this drop, and would keep showing its drop cursor.
+    event.target?.dispatchEvent(new DragEvent('dragleave', { bubbles: true }))
     onDrop(event, event.dataTransfer.items)
   }
   const listening = new AbortController()
