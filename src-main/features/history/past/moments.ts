@@ -11,6 +11,8 @@ import { countActions, dominantAction } from './actions.ts'
 /** The known commands of one note, in the order of the log. The arrays are parallel, with one element for each command. */
 export interface Stamps {
   readonly id: NoteId
+  /** The folder or export that the note was imported from. */
+  readonly source?: string | undefined
   readonly indexes: readonly number[]
   /** In ms. */
   readonly times: readonly number[]
@@ -76,11 +78,16 @@ export function burstsOf(
   renames: readonly PlacedRename[] = [],
 ): readonly Burst[] {
   // Joining the commands of each note first leaves far fewer to sort.
-  const noteRuns = notes.flatMap((note) => joinRuns(runsOf(note), sweepPauseMs))
+  const noteRuns = notes.flatMap((note) => joinRuns(runsOf(note), isSameSweep))
   noteRuns.sort((a, b) => a.first - b.first)
-  const runs = joinRuns(noteRuns, sweepPauseMs)
+  const sources = new Map(notes.map(({ id, source }) => [id, source]))
+  const runs = joinRuns(joinRuns(noteRuns, isSameSweep), (previous, run) =>
+    isSameImport(previous, run, sources),
+  )
   const sweeps = new Set(runs.filter((run) => run.notes.size >= sweepNotesMin))
-  return joinRuns(runs, burstPauseMs, sweeps)
+  const isSameBurst = (previous: Run, run: Run): boolean =>
+    !sweeps.has(previous) && !sweeps.has(run) && !isAfterPause(previous, run, burstPauseMs)
+  return joinRuns(runs, isSameBurst)
     .slice(-burstsMax)
     .reverse()
     .map((run) => ({
@@ -110,17 +117,15 @@ function* runsOf({ id, indexes, times, actions }: Stamps): Iterable<Run> {
   }
 }
 
-/** Joins neighbors that are less than `pauseMs` apart, except those in `keptSeparate`. It modifies the runs that it extends. */
-function joinRuns(runs: Iterable<Run>, pauseMs: number, keptSeparate?: ReadonlySet<Run>): Run[] {
+/** Joins neighbors that belong together. It modifies the runs that it extends. */
+function joinRuns(
+  runs: Iterable<Run>,
+  belongTogether: (previous: Run, run: Run) => boolean,
+): Run[] {
   const all: Run[] = []
   for (const run of runs) {
     const previous = all.at(-1)
-    if (
-      previous === undefined ||
-      keptSeparate?.has(previous) ||
-      keptSeparate?.has(run) ||
-      isAfterPause(previous, run, pauseMs)
-    ) {
+    if (previous === undefined || !belongTogether(previous, run)) {
       all.push(run)
       continue
     }
@@ -131,6 +136,27 @@ function joinRuns(runs: Iterable<Run>, pauseMs: number, keptSeparate?: ReadonlyS
       previous.notes.set(id, dominantAction(previous.notes.get(id), action))
   }
   return all
+}
+
+function isSameSweep(previous: Run, run: Run): boolean {
+  return !isAfterPause(previous, run, sweepPauseMs)
+}
+
+/**
+ * An import pauses for large attachments, and its canvases become notes later. The log does not mark its end, so new notes from the
+ * same source continue it. A run that also changes its notes is a repeated import.
+ */
+function isSameImport(
+  previous: Run,
+  run: Run,
+  sources: ReadonlyMap<NoteId, string | undefined>,
+): boolean {
+  if (isAfterPause(previous, run, burstPauseMs)) return false
+  if ([...run.notes.keys()].some((id) => previous.notes.has(id))) return false
+  const sourcesOf = ({ notes }: Run) =>
+    [...notes].flatMap(([id, action]) => (action === 'imported' ? [sources.get(id)] : []))
+  const later = new Set(sourcesOf(run))
+  return later.size > 0 && sourcesOf(previous).some((source) => later.has(source))
 }
 
 function isAfterPause(previous: Run, run: Run, pauseMs: number): boolean {

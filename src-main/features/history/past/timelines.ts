@@ -173,6 +173,7 @@ export class Timelines {
     this.#keptLength += keptLength
     return {
       id: note.id,
+      source: note.origin?.imported.source,
       chain: note.chain,
       latest: stateOf(note),
       isComplete,

@@ -61,6 +61,28 @@ test('a change of several notes at once is listed apart from the typing around i
   expect(startsOf(sweepNotesMin - 1, 0)).toEqual([0])
 })
 
+test('an import with pauses is one change, and another or a repeated one is not part of it', () => {
+  const part = (first: number, time: number, source = 'Vault'): Stamps[] =>
+    [first, first + 1, first + 2].map((index) => ({
+      id: `n${index}`,
+      source,
+      indexes: [index],
+      times: [time],
+      actions: ['imported'],
+    }))
+  const sizesOf = (...parts: Stamps[][]) => burstsOf(parts.flat()).map(({ notes }) => notes)
+  const short = burstPauseMs - 1
+  expect(sizesOf(part(1, 0), part(4, short), part(7, 2 * short).slice(0, 1))).toEqual([7])
+  expect(sizesOf(part(1, 0), part(4, burstPauseMs))).toEqual([3, 3])
+  expect(sizesOf(part(1, 0), part(4, short, 'Other'))).toEqual([3, 3])
+  const [note, ...rest] = part(1, 0)
+  const editedAt = (time: number): Stamps[] => [
+    { ...note, indexes: [1, 4], times: [0, time], actions: ['imported', 'edited'] },
+  ]
+  expect(sizesOf(editedAt(short), rest, part(5, short)), 'repeated').toEqual([4, 3])
+  expect(sizesOf(editedAt(9_000), rest, part(5, short)), 'typing between').toEqual([3, 1, 3])
+})
+
 test('only the latest bursts are listed', () => {
   const entries = Array.from(
     { length: burstsMax + 1 },
