@@ -27,7 +27,7 @@ export interface Swap {
   readonly rejected: Excerpt
   /** The chosen version with its range in the merged text, or only its text if the merge did not keep it. */
   readonly chosen: Excerpt | string
-  // For a table row: the chosen row, plus the cells that only the other side changed.
+  /** For a table row: the chosen row, plus the cells that only the other side changed. */
   readonly completed?: string
 }
 

@@ -141,8 +141,10 @@ async function findDeleted(
   return ok({ history, document, query, lastMatch })
 }
 
-// Collects the arguments for `reinsertPassage`. The deletion is the change that follows the matching version, together with the
-// deletions right before and after it, so that text which was erased key by key comes back whole.
+/**
+ * Collects the arguments for `reinsertPassage`. The deletion is the change that follows the matching version, together with the
+ * deletions right before and after it, so that text which was erased key by key comes back whole.
+ */
 function deletionAround(
   lastMatch: VersionMatch,
   history: NoteHistory,

@@ -49,7 +49,7 @@ export class DeletedSearch {
   #state: DeletedSearchProgress['state'] = 'running'
   #searched = 0
   #failedFetches = 0
-  // False once a note's history could not be read or fetched completely.
+  /** False once a note's history could not be read or fetched completely. */
   #isComplete = true
 
   constructor(ports: SearchPorts, query: string, limit: number, option?: DataNotesOption) {

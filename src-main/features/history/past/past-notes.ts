@@ -44,7 +44,6 @@ export interface PastRow extends PastSummary {
 export interface PastNote {
   readonly moment: Moment
   readonly row: PastRow
-  /** The text in that state, or null if it is unknown or deleted. Reading an evicted text does not keep it in memory. */
   readonly text: string
 }
 
@@ -96,7 +95,7 @@ export class PastNotes {
     return isLatest && documents.pending(id) === null
   }
 
-  /** Null: it is not known, or may not be shown. Leaves an evicted text evicted. */
+  /** The text in that state, or null if it is unknown or deleted. Reading an evicted text does not keep it in memory. */
   async text(state: NoteState): Promise<string | null> {
     const note = this.ports.machine.state.notes.get(state.id)
     if (note === undefined || isUnknown(state.history)) return null

@@ -57,9 +57,9 @@ export async function* listTar(range: ByteRange): AsyncGenerator<ListedEntry> {
 
 /** Yields what can be unpacked of a gzip file that is cut off, so that the format inside can name the loss. */
 export async function* gunzip(range: ByteRange): AsyncGenerator<Uint8Array> {
-  const gunzip = createGunzip({ chunkSize: 128 * 1024, finishFlush: constants.Z_SYNC_FLUSH })
+  const stream = createGunzip({ chunkSize: 128 * 1024, finishFlush: constants.Z_SYNC_FLUSH })
   try {
-    yield* pipeline(Readable.from(chunksOf(range), { objectMode: false }), gunzip, () => {})
+    yield* pipeline(Readable.from(chunksOf(range), { objectMode: false }), stream, () => {})
   } catch (cause) {
     asDamage(cause)
   }
