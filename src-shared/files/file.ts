@@ -22,7 +22,7 @@ export interface NamedFile {
  */
 export interface FileRecord extends NamedFile {
   readonly state: 'active' | 'trashed' | 'purged'
-  /** The device that added the file, and its wall time (ISO 8601 UTC; compared only for equality). */
+  /** The device that added the file, and its wall time or an imported file's (ISO 8601 UTC; compared only for equality). */
   readonly client: DeviceId
   readonly at: string
   /** Log index of the last command that changed this record. */

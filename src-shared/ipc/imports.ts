@@ -84,6 +84,8 @@ export const importReport = object(() => ({
   isCancelled: boolean.optional(),
   /** How many of `files.attached` are new canvases and bases that become notes. Absent: none. */
   newDataNotes: int.optional(),
+  /** How many of them have updated such a note. Absent: none. */
+  changedDataNotes: int.optional(),
 }))
 
 /** Identifies an import, which may span several calls. */

@@ -293,7 +293,7 @@ export class Attachments {
   readonly put: FileWriter['put'] = (...args) => this.#writer.put(...args)
   readonly replace: FileWriter['replace'] = (...args) => this.#writer.replace(...args)
   readonly store: FileWriter['store'] = (name, bytes) => this.#writer.store(name, bytes)
-  readonly nameAll: FileWriter['nameAll'] = (files) => this.#writer.nameAll(files)
+  readonly nameAll: FileWriter['nameAll'] = (...args) => this.#writer.nameAll(...args)
   readonly unpin: FileWriter['unpin'] = (hash) => this.#writer.unpin(hash)
 
   /** See `reimport`. */

@@ -166,9 +166,17 @@ export class FileWriter {
     }
   }
 
-  /** Gives stored contents these free names. Rejects if this device is moving to another group, where the names may not follow. */
-  async nameAll(files: readonly NamedFile[]): Promise<void> {
-    await this.#files.naming.assignAll(files)
+  /**
+   * Gives stored contents these free names. `times` dates some of them. Rejects if this device is moving to another group, where the names
+   * may not follow.
+   */
+  async nameAll(
+    files: readonly NamedFile[],
+    times: ReadonlyMap<NamedFile, string> = new Map(),
+  ): Promise<void> {
+    const { naming } = this.#files
+    await naming.assignAll(files.filter((file) => !times.has(file)))
+    for (const [file, at] of times) await naming.assignDated(file, at)
     const error = files.length === 0 ? null : this.#ports.writeBlocker()
     if (error?.kind === 'not-now') throw new TextError(causeOf(error))
   }

@@ -188,6 +188,14 @@ export class Naming {
     }
   }
 
+  /**
+   * Like `assignAll` for one file, which is dated `at`. A name that was used before is dated now instead, because its tombstone would take
+   * an addition with the same time for a duplicate.
+   */
+  async assignDated(file: NamedFile, at: string): Promise<void> {
+    await this.#assign([file], this.#ports.state().files.has(fileKey(file)) ? undefined : at)
+  }
+
   /** See `markFile`. */
   mark(file: Parameters<typeof markFile>[1], as: FileRecord['state']): Promise<boolean> {
     return markFile(this.#ports, file, as)
@@ -263,9 +271,9 @@ export class Naming {
   }
 
   /** Saves a command for these names, and proposes it if there is a leader. */
-  async #assign(files: readonly NamedFile[]): Promise<Pending> {
+  async #assign(files: readonly NamedFile[], at = this.#ports.clock.wall()): Promise<Pending> {
     const { clock, selfId } = this.#ports
-    const command: AddFiles = { kind: 'files.add', client: selfId, at: clock.wall(), files }
+    const command: AddFiles = { kind: 'files.add', client: selfId, at, files }
     const pending = this.#track(await this.#queue.save(command), command)
     if (this.#ports.mayPropose()) {
       pending.proposedAt = clock.now()

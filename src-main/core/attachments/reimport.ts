@@ -1,9 +1,10 @@
 /**
  * Imports a canvas or a base again without undoing what was changed in Quire. It is a three-way merge, whose base is the content of the
- * previous import. Each import leaves that content in the trash for the next one.
+ * previous import. Each import leaves that content in the trash for the next one, and an undo leaves the earlier content there again.
  */
 
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import {
@@ -18,23 +19,41 @@ import { merge, mergeCanvas } from '../../../src-shared/merging/merge.ts'
 import type { Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import { readCanvasText } from './canvases.ts'
-import { type DataFile, isDataFile } from './data-notes/data-files.ts'
+import { type DataFile, type DataFiles, isDataFile } from './data-notes/data-files.ts'
 import type { DataWriter } from './data-notes/data-writer.ts'
 import { isReadableFile } from './data-notes/file-identity.ts'
+import { formerContents } from './data-notes/file-versions.ts'
 import type { FileWriter } from './file-writer.ts'
 import type { Naming } from './naming.ts'
 
 type Ports = Pick<AttachmentsPorts, 'contents' | 'state'>
 
-interface Files extends Pick<FileWriter, 'replace'> {
+interface Files extends Pick<FileWriter, 'replace' | 'store' | 'unpin'> {
   readonly naming: Naming
+  readonly dataFiles: DataFiles
   readonly dataWriter: DataWriter
   fetchNow(hash: string): Promise<void>
   stream(hash: string, from: number, to: number): AsyncIterable<Uint8Array>
 }
 
 /** `outdated`: the file has had this content before, so nothing changes. `conflict`: the content was saved as a conflict copy. */
-export type Reimported = 'outdated' | 'replaced' | 'merged' | 'conflict'
+type ReimportKind = 'outdated' | 'replaced' | 'merged' | 'conflict'
+
+export interface Reimported {
+  readonly kind: ReimportKind
+  readonly update?: DataUpdate
+}
+
+/** What an import has changed in a data note. */
+export interface DataUpdate {
+  readonly id: NoteId
+  readonly file: NamedFile
+  /** The note's text. */
+  readonly before: string
+  readonly after: string
+  /** The file's text at the import before; null: unknown. */
+  readonly base: string | null
+}
 
 /** `present` is what this device shows under the file's name. The bytes of `file` must be stored already. */
 export async function reimport(
@@ -52,42 +71,91 @@ export async function reimport(
   const versions = all
     .filter((record) => fileKey(record) === fileKey(named) || kindOf(record) !== null)
     .sort((a, b) => Date.parse(a.at) - Date.parse(b.at))
-  if (versions.some(({ hash }) => hash === file.hash)) return ok('outdated')
-
-  const last = versions.findLast((record) => kindOf(record) === 'imported')
-  const result = isDataFile(present)
-    ? await importIntoNote(
-        files,
-        named,
-        present,
-        last?.hash ?? (await findFirstImportHash(files, named, present, versions)),
-      )
-    : await importIntoAttachment(ports, files, named, present, last ?? oldestOf(versions))
-  if (!result.ok || result.value === 'outdated') return result
-  if (result.value === 'conflict') await files.dataWriter.addCopy(named, 'conflict')
-  // Keep the imported content as the merge base for the next import.
-  await naming.pendingTrash.add([await files.dataWriter.addCopy(named, 'imported')])
+  const imports = formerContents({ records: () => versions }, named).filter(
+    (record) => kindOf(record) === 'imported',
+  )
+  const isKnown = versions.some(({ hash }) => hash === file.hash)
+  let result: Awaited<Result<Reimported>>
+  if (isDataFile(present)) {
+    const first = await findFirstImportHash(files, named, present, versions)
+    const hashes = [first, ...imports.map(({ hash }) => hash)]
+    const hasHad = isKnown || (await files.dataWriter.findVersion(present, file.hash)) !== null
+    if (hasHad && !isUndone(hashes, file.hash)) return ok({ kind: 'outdated' })
+    result = await importIntoNote(files, named, present, hashes.at(-1) ?? null)
+  } else {
+    if (isKnown) return ok({ kind: 'outdated' })
+    const base = imports.at(-1) ?? oldestOf(versions)
+    result = await importIntoAttachment(ports, files, named, present, base)
+  }
+  if (!result.ok) return result
+  if (result.value.kind === 'conflict') await files.dataWriter.addCopy(named, 'conflict')
+  await keepAsBase(files, named)
   return result
 }
 
+/** Takes an update back, and keeps the edits that were made since. */
+export async function undoReimport(
+  files: Files,
+  present: DataFile,
+  { file, before, after, base }: DataUpdate & { readonly base: string },
+): Result<unknown> {
+  const stored = await files.store(file.path, [toUtf8(base)])
+  if (!stored.ok) return stored
+  try {
+    // First, so that the next import never takes the undone changes for deletions that were made in Quire.
+    await keepAsBase(files, { ...file, ...stored.value })
+  } finally {
+    files.unpin(stored.value.hash)
+  }
+  return mergeIntoNote(files, present, after, before)
+}
+
+/** `hashes` are those of the imported contents, oldest first. An undo repeats one that is in effect, and so takes back those after it. */
+function isUndone(hashes: readonly (string | null)[], hash: string): boolean {
+  const inEffect: (string | null)[] = []
+  for (const each of hashes) {
+    if (inEffect.includes(each)) inEffect.splice(inEffect.indexOf(each) + 1)
+    else inEffect.push(each)
+  }
+  return hashes.includes(hash) && !inEffect.includes(hash)
+}
+
+/** Keeps a stored content as the merge base for the next import. */
+async function keepAsBase({ naming, dataWriter }: Files, file: NamedFile): Promise<void> {
+  await naming.pendingTrash.add([await dataWriter.addCopy(file, 'imported')])
+}
+
 async function importIntoNote(
-  { dataWriter }: Files,
+  files: Files,
   file: NamedFile,
   present: DataFile,
   baseHash: string | null,
 ): Result<Reimported> {
-  if ((await dataWriter.findVersion(present, file.hash)) !== null) return ok('outdated')
+  const { dataWriter } = files
   const text = await dataWriter.readText(file)
-  if (text === null || !isReadableFile(file.path, text)) return ok('conflict')
+  if (text === null || !isReadableFile(file.path, text)) return ok({ kind: 'conflict' })
   const base = baseHash === null ? null : await dataWriter.findBase(present, baseHash)
-  const ours = (await dataWriter.findBase(present, present.hash)) ?? ''
+  const merged = await mergeIntoNote(files, present, base, text)
+  if (!merged.ok) return merged
+  const update = { id: present.note, file, base, ...merged.value }
+  return ok({ kind: base === update.before ? 'replaced' : 'merged', update })
+}
+
+async function mergeIntoNote(
+  { dataWriter, dataFiles }: Files,
+  present: DataFile,
+  base: string | null,
+  text: string,
+): Result<Pick<DataUpdate, 'before' | 'after'>> {
+  const readNote = (): string => dataFiles.textOf(dataFiles.of(present.note) ?? present) ?? ''
+  const before = readNote()
   // Quire's side wins where both have moved a card. Only the note's own merge can list a conflict.
-  const merged = merge(base ?? '', text, ours, dataKindOfPath(file.path))
-  const written =
-    merged.conflicts.length === 0
-      ? await dataWriter.merge(present, ours, merged.text)
-      : await dataWriter.merge(present, base, text)
-  return written.ok ? ok(base === ours ? 'replaced' : 'merged') : written
+  const merged = merge(base ?? '', text, before, dataKindOfPath(present.path))
+  const isClean = merged.conflicts.length === 0
+  const written = isClean
+    ? await dataWriter.merge(present, before, merged.text)
+    : await dataWriter.merge(present, base, text)
+  return written.ok ? ok({ before, after: isClean ? merged.text : readNote() }) : written
 }
 
 /**
@@ -121,10 +189,10 @@ async function importIntoAttachment(
   const isUnchanged = base?.hash === present.hash
   const merged =
     isUnchanged || base === null ? null : await mergeContents(ports, files, base, file, present)
-  if (!isUnchanged && merged === null) return ok('conflict')
+  if (!isUnchanged && merged === null) return ok({ kind: 'conflict' })
   const bytes = merged === null ? files.stream(file.hash, 0, file.size) : [toUtf8(merged)]
   const done = await files.replace(addressOf(present), bytes, { baseHash: present.hash })
-  return done.ok ? ok(isUnchanged ? 'replaced' : 'merged') : done
+  return done.ok ? ok({ kind: isUnchanged ? 'replaced' : 'merged' }) : done
 }
 
 /** The oldest of these sorted versions. Returns null if their order is unknown, because a move to another group gave them new times. */

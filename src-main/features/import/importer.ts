@@ -49,8 +49,7 @@ export interface SourceFile {
   readonly reread?: () => Promise<Uint8Array>
 }
 
-export interface SourceAttachment {
-  readonly path: string
+export interface SourceAttachment extends Pick<SourceFile, 'path' | 'modifiedAt'> {
   readonly bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 }
 
@@ -69,7 +68,8 @@ export function knownParts(from: readonly SourceEntry[]): KnownParts {
 }
 
 export function attachmentFrom(entry: SourceEntry, path = entry.path): ImportItem {
-  return { kind: 'attachment', file: { path, bytes: entry.stream() }, from: [entry] }
+  const file = { path, bytes: entry.stream(), modifiedAt: entry.modifiedAt }
+  return { kind: 'attachment', file, from: [entry] }
 }
 
 /** The line for a file of the export that is not imported. */

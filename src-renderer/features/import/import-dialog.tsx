@@ -53,7 +53,7 @@ export function ImportDialog() {
             )}
           />
           <Counted
-            count={changed.length}
+            count={changed.length + (state.report.changedDataNotes ?? 0)}
             text={msg(
               '{count, plural, one {# updated note} other {# updated notes}} will be reverted.',
             )}

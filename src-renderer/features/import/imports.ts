@@ -219,6 +219,10 @@ function validateFile({ path, file }: ChosenFile): string | null {
 
 export const [useImports, provideImports] = createService<Imports>()
 
-export function isUndoable({ imported, newDataNotes = 0 }: ImportReport): boolean {
-  return imported + newDataNotes > 0
+export function isUndoable({
+  imported,
+  newDataNotes = 0,
+  changedDataNotes = 0,
+}: ImportReport): boolean {
+  return imported + newDataNotes + changedDataNotes > 0
 }

@@ -1,12 +1,16 @@
 /** Importing a vault again after its canvases and bases were changed in Quire. */
 
+import { buffer } from 'node:stream/consumers'
 import fc from 'fast-check'
+import { pack } from 'tar-stream'
 import { expect, test } from 'vitest'
 import { readText, replaceText } from '../../../src-main/core/attachments/text-files.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { until, value } from '../../app/support/devices.ts'
 import { linksOn } from '../../app/support/operations.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
 import { allowDataNotes, holdDataNotes, noteAt } from '../../support/data-notes.ts'
+import { upload } from './exports.ts'
 import { filesOn, household, importVault } from './vault.ts'
 
 const forms = ['attachment', 'note']
@@ -34,6 +38,12 @@ async function opened(context: Parameters<typeof household>[0], form = 'attachme
       expect(report.refused).toEqual([])
       if (form === 'note') await noteAt(device, `Vault/${name}`)
       return report.warnings.map(({ reason }) => reason).join()
+    },
+    async bringAndUndo(name: string, text: string, between = async () => {}, dataNotes = true) {
+      const report = await importVault(device, { 'Soup.md': 'Tomatoes', [name]: text })
+      expect(report).toMatchObject({ imported: 0, changedDataNotes: 1 })
+      await between()
+      return value(await (await device.transfer.importing()).undo(report.id, dataNotes))
     },
     async emptyTrash() {
       await settled()
@@ -205,4 +215,96 @@ test.for([
   const { id } = await importVault(device, { 'Soup.md': 'Tomatoes', 'Board.canvas': board('a') })
   expect(value(await (await device.transfer.importing()).undo(id, dataNotes)).trashed).toBe(1)
   expect(await filesOn(device)).toEqual(['Vault/Board.canvas'])
+})
+
+test.for([
+  ['Board.canvas', board('ab'), JSON.stringify(JSON.parse(board('bc')))],
+  ['Books.base', 'filters: a\r\n', 'filters: b\nviews: []\n'],
+])(
+  '[I46] the update of %s is undone, and imported again',
+  async ([name, first, second], context) => {
+    const { read, bring, bringAndUndo, emptyTrash } = await opened(context, 'note')
+    await bring(name, first)
+    for (const between of [undefined, emptyTrash]) {
+      expect(await bringAndUndo(name, second, between)).toEqual({
+        trashed: 0,
+        reverted: 1,
+        kept: [],
+      })
+      expect((await read(name)).text).toBe(first)
+    }
+    expect((await bringAndUndo(name, second, undefined, false)).reverted).toBe(0)
+    expect(await bring(name, first)).toContain('keeps its newer version')
+    expect((await read(name)).text).toBe(second)
+  },
+)
+
+test('[I46] an undo keeps the cards from Quire, and the next import brings all of the vault’s changes', async (context) => {
+  const { read, save, bring, bringAndUndo } = await opened(context, 'note')
+  const name = 'Board.canvas'
+  const cards = async () => new Set<string>(nodeValues((await read(name)).text))
+  const step = fc.record({ deletes: fc.boolean(), edits: fc.boolean(), repeats: fc.boolean() })
+  const steps = fc.sample(step, { seed: Number(process.env.SEED ?? 1), numRuns: 10 })
+  const inVault = ['first']
+  const inQuire: string[] = []
+  let imported = [...inVault]
+  await bring(name, board(inVault))
+  for (const [at, { deletes, edits, repeats }] of steps.entries()) {
+    if (deletes) inVault.shift()
+    inVault.push(`vault ${at}`)
+    await bringAndUndo(name, board(inVault), async () => {
+      if (!edits) return
+      inQuire.push(`own ${at}`)
+      await save(name, board([...(await cards()), `own ${at}`]))
+    })
+    expect(await cards()).toEqual(new Set([...imported, ...inQuire]))
+    if (!repeats) continue
+    await bring(name, board(inVault))
+    imported = [...inVault]
+    expect(await cards()).toEqual(new Set([...imported, ...inQuire]))
+  }
+})
+
+test('an undo names a canvas whose earlier file is gone, and leaves it', async (context) => {
+  const { device, read, save, bring, bringAndUndo, emptyTrash } = await opened(context, 'note')
+  const { attachments } = await device.member()
+  const name = 'Board.canvas'
+  await bring(name, board('a'))
+  await save(name, board('ax'))
+  await bring(name, board('ab'))
+  await until('the imported file is gone', async () => {
+    await emptyTrash()
+    return (await attachments.read(textHash(board('ab')), 0, 1)) === null
+  })
+  expect(await bringAndUndo(name, board('abc'))).toMatchObject({
+    reverted: 0,
+    kept: [{ path: name }],
+  })
+  expect(nodeValues((await read(name)).text).toSorted()).toEqual([...'abcx'])
+})
+
+test('a new canvas or base has its file’s time, and comes back after a permanent deletion', async (context) => {
+  const { device } = await opened(context, 'note')
+  const { view } = await device.member()
+  const files = [
+    { name: 'Board.canvas', text: board('a'), time: '2020-03-04T05:06:07.000Z' },
+    { name: 'Books.base', text: 'filters: a', time: '2021-01-01T00:00:00.000Z' },
+  ]
+  const tar = pack()
+  for (const { name, text, time } of files) tar.entry({ name, mtime: new Date(time) }, text)
+  tar.finalize()
+  const bytes = await buffer(tar)
+  value(await upload(device, 'Vault.tar', bytes, { source: 'Vault' }))
+  for (const { name, time } of files) {
+    const id = await noteAt(device, `Vault/${name}`)
+    expect(view.summary(id)).toMatchObject({ createdAt: time, updatedAt: time })
+  }
+  value(await device.files.mark('Vault/Board.canvas', 'trashed'))
+  value(await device.files.mark('Vault/Board.canvas', 'purged'))
+  value(await upload(device, 'Vault.tar', bytes, { source: 'Vault' }))
+  await noteAt(device, 'Vault/Board.canvas')
+
+  value(await upload(device, 'Other.tar', bytes, { source: 'Other' }))
+  const namesake = view.summary(await noteAt(device, 'Other/Books.base'))
+  expect(namesake.createdAt > files[1].time, 'a namesake is the younger one').toBe(true)
 })

@@ -1,6 +1,7 @@
 import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
+import { foldCase } from '../../../../src-shared/base/fold.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
 import {
   addressOf,
   type FileRecord,
@@ -18,8 +19,9 @@ import { type DataFile, isDataFile } from '../../../core/attachments/data-notes/
 import { creationOf, isReadableFile } from '../../../core/attachments/data-notes/file-identity.ts'
 import { externalSaveOf, isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
 import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
-import type { Reimported } from '../../../core/attachments/reimport.ts'
+import type { DataUpdate, Reimported } from '../../../core/attachments/reimport.ts'
 import type { ListedFile } from '../../../core/note-files/manifest.ts'
+import { datesOf } from '../../../core/note-files/reading/front-matter-metadata.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
 import { MirrorTwins } from '../../../logic/matching/mirror-twins.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
@@ -34,17 +36,24 @@ export type Address = Omit<ListedFile, 'entry'>
 export class AttachmentImporter {
   /** The canvases and bases that were added, or brought back from Trash. */
   readonly newDataFiles: NewDataFile[] = []
+  /** The changes to canvases and bases that were notes outside Trash. */
+  readonly dataUpdates: DataUpdate[] = []
   /** The contents that got a new name. */
   readonly #addedHashes = new Set<string>()
   readonly #attachments: Attachments
   /** Files that are stored but not yet named, by `fileKey`. */
   readonly #waiting = new Map<string, NamedFile>()
+  /** The file times of the canvases and bases among them, which their notes will have. */
+  readonly #times = new Map<NamedFile, string>()
+  /** The folded file names of the canvases and bases that were here before. */
+  readonly #dataNames: ReadonlySet<string>
   /** The keys of all files of this import. */
   readonly #keys = new Set<string>()
   #twins: MirrorTwins | undefined
 
   constructor(attachments: Attachments) {
     this.#attachments = attachments
+    this.#dataNames = new Set(Array.from(attachments.dataFiles.records(), foldedNameOf))
   }
 
   /** Call `name` or `drop` for the result. `named`: the name that it will have, apart from a top folder. */
@@ -92,6 +101,7 @@ export class AttachmentImporter {
     content: Content,
     addresses: readonly [Address, ...Address[]],
     mayReplace: boolean,
+    modifiedAt?: string,
   ): Promise<Outcome<Reason | null, Reason>> {
     const address =
       addresses.find((each) => this.#statusOf(content, each) !== 'free') ?? addresses[0]
@@ -113,6 +123,7 @@ export class AttachmentImporter {
     if (status === 'free' && error === null && !this.#twins.has(file)) {
       this.#waiting.set(fileKey(file), file)
       this.#addedHashes.add(file.hash)
+      this.#recordTime(file, modifiedAt)
       await this.#recordIfData(file)
       if (this.#waiting.size >= namesPerCommand) await this.settle()
       return ok(null)
@@ -150,8 +161,10 @@ export class AttachmentImporter {
   /** Resolves when the names of all files imported so far are durable. */
   async settle(): Promise<void> {
     const files = [...this.#waiting.values()]
+    const times = new Map(this.#times)
     this.#waiting.clear()
-    await this.#attachments.nameAll(files)
+    this.#times.clear()
+    await this.#attachments.nameAll(files, times)
     for (const { hash } of files) this.#attachments.unpin(hash)
   }
 
@@ -164,6 +177,13 @@ export class AttachmentImporter {
         !this.#keys.has(fileKey(record)) &&
         isOfVault(record),
     )
+  }
+
+  #recordTime(file: NamedFile, modifiedAt: string | undefined): void {
+    // The older of two namesakes has the first claim to the name, and that must remain the one that is here.
+    if (dataKindOfPath(file.path) === null || this.#dataNames.has(foldedNameOf(file))) return
+    const { updatedAt } = datesOf({ createdAt: null, updatedAt: null }, { modifiedAt })
+    if (updatedAt !== undefined) this.#times.set(file, updatedAt)
   }
 
   async #recordIfData(file: NamedFile): Promise<void> {
@@ -204,7 +224,10 @@ export class AttachmentImporter {
     const present = attachments.at(addressOf(file))
     if (present !== null && isEditedInQuire(file)) {
       const done = await attachments.reimport(file, present)
-      return done.ok ? ok(reimportReasons[done.value]) : fail(causeOf(done.error))
+      if (!done.ok) return fail(causeOf(done.error))
+      const { kind, update } = done.value
+      if (update !== undefined && present.state === 'active') this.dataUpdates.push(update)
+      return ok(reimportReasons[kind])
     }
     // Otherwise each import would take back a replacement that was made in Quire.
     const paths = [file.path, ...(present?.formerPaths ?? [])]
@@ -215,6 +238,10 @@ export class AttachmentImporter {
     const done = await attachments.replace(addressOf(file), bytes)
     return done.ok ? ok(replaced) : fail(causeOf(done.error))
   }
+}
+
+function foldedNameOf({ path }: NamedFile): string {
+  return foldCase(fileNameOf(path))
 }
 
 function isFormer(record: FileRecord, file: NamedFile): boolean {
@@ -239,7 +266,7 @@ const outdated: Reason = message(
   'import.attachment-outdated',
   'Quire keeps its newer version of this attachment. This version is in Trash.',
 )
-const reimportReasons: Record<Reimported, Reason> = {
+const reimportReasons: Record<Reimported['kind'], Reason> = {
   replaced,
   outdated: message('import.attachment-kept', 'Quire keeps its newer version of this attachment.'),
   merged: message(

@@ -2,10 +2,13 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Steps } from '../../../../src-shared/base/time-slices.ts'
 import { addressOf, type NamedFile } from '../../../../src-shared/files/file.ts'
+import { causeOf, type Text } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import { nameFieldsIn } from '../../../../src-shared/links/note-names.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
+import { type DataUpdate, undoReimport } from '../../../core/attachments/reimport.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
 import { exportPathsInSteps, type NamedNote } from '../../../core/note-files/export-paths.ts'
 import type { KnownNote, NoteVersions } from '../../../core/note-files/reading/known-note.ts'
@@ -61,6 +64,22 @@ export async function findDataNotes<File extends NamedFile>(
     }),
   )
   return found.flat()
+}
+
+/** Returns why the note was kept, or null. */
+export async function revertDataNote(
+  { attachments }: ImportParts,
+  { base, ...update }: DataUpdate,
+): Promise<Text | null> {
+  const present = attachments.dataFiles.of(update.id)
+  if (present === null || base === null) {
+    return message(
+      'import.earlier-file-gone',
+      'The file of the earlier import is gone. Restore a version from the note’s history instead.',
+    )
+  }
+  const undone = await undoReimport(attachments, present, { ...update, base })
+  return undone.ok ? null : causeOf(undone.error)
 }
 
 /** The notes outside the trash, each with its import origin and its export path. */

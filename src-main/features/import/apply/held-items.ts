@@ -26,6 +26,7 @@ export function isKeyed(held: HeldNote): held is HeldNote & { readonly claim: Cl
 export interface HeldAttachment {
   readonly path: string
   readonly content: Content
+  readonly modifiedAt?: string | undefined
   readonly named: Address
   /** A manifest or another app has given it its name. */
   readonly isFixed: boolean

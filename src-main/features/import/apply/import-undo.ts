@@ -6,6 +6,7 @@ import type { ImportUndone, ReportLine } from '../../../../src-shared/ipc/import
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import type { DataUpdate } from '../../../core/attachments/reimport.ts'
 import type { NoteMetadata } from '../../../core/notes/reading/notes-view.ts'
 import type { ImportedFile } from '../../../core/notes/writes/imported-file.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
@@ -51,6 +52,10 @@ export interface UndoPorts {
   restoreFileNames(): Promise<void>
   /** The import's new canvases and bases that have become notes. */
   findDataNotes(): Promise<readonly (NewDataFile & { readonly id: NoteId })[]>
+  /** Its changes to existing ones. */
+  readonly dataUpdates: readonly DataUpdate[]
+  /** Returns why the note was kept, or null. */
+  revertDataNote(update: DataUpdate): Promise<Text | null>
 }
 
 const mirrored = message('import.mirrored', 'Its original file is in the mirror folder.')
@@ -104,6 +109,15 @@ export class ImportUndo {
     }
     for (let at = 0; at < changes.length; at += undoneAtOnceMax)
       await Promise.all(changes.slice(at, at + undoneAtOnceMax).map(undo))
+    for (const update of includesDataNotes ? this.#ports.dataUpdates.toReversed() : []) {
+      const { id, file } = update
+      if (this.#readMetadata(id) === null) continue
+      const reason = this.#ports.hasMirroredFile(id)
+        ? mirrored
+        : await this.#ports.revertDataNote(update)
+      if (reason !== null) undone.kept.push({ path: file.path, ...textField('reason', reason) })
+      else undone.reverted++
+    }
     return undone
   }
 

@@ -12,6 +12,7 @@ import type {
   ImportRun,
   ImportUndone,
 } from '../../../../src-shared/ipc/imports.ts'
+import type { DataUpdate } from '../../../core/attachments/reimport.ts'
 import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
@@ -26,7 +27,13 @@ import { turns } from '../turns.ts'
 import { spool } from '../uploads.ts'
 import { AttachmentImporter } from './attachment-importer.ts'
 import { Batches } from './batches.ts'
-import { findDataNotes, type ImportParts, knownNotes, textOf } from './existing-notes.ts'
+import {
+  findDataNotes,
+  type ImportParts,
+  knownNotes,
+  revertDataNote,
+  textOf,
+} from './existing-notes.ts'
 import { Report } from './import-report.ts'
 import { type ImportedChange, ImportUndo, type NewDataFile } from './import-undo.ts'
 import { removeFormerNames, restoreFormerNames } from './moved-files.ts'
@@ -156,7 +163,7 @@ export class Importing {
     const writes = member.writes(by)
     const batches = new Batches(member, this.#options.batchBytes)
     const ports = () => ({ ...this.#ports(member, language, writes), notebook, batches })
-    const { report, changes, moved, dataFiles } = await writes.inBatch(() =>
+    const { report, changes, moved, dataFiles, dataUpdates } = await writes.inBatch(() =>
       batches.during(() => importAll(member, opened, ports, control, true)),
     )
     const removed = await removeFormerNames(member, moved)
@@ -165,6 +172,8 @@ export class Importing {
       hasMirroredFile: this.#hasMirroredFile,
       restoreFileNames: () => restoreFormerNames(member, removed),
       findDataNotes: () => findDataNotes(member, dataFiles),
+      dataUpdates,
+      revertDataNote: (update) => revertDataNote(member, update),
       writes: member.writes(),
       metadata: (id) => member.view.metadata(id),
       text: (id) => textOf(member, id),
@@ -175,6 +184,7 @@ export class Importing {
       ...report,
       ...describe(opened),
       ...(newDataNotes > 0 && { newDataNotes }),
+      ...(dataUpdates.length > 0 && { changedDataNotes: dataUpdates.length }),
       id,
       isCancelled: control.isCancelled,
     })
@@ -263,6 +273,7 @@ export class Importing {
 
 const unwrittenFiles: ImporterPorts['files'] = {
   newDataFiles: [],
+  dataUpdates: [],
   store: async () => ok({ hash: '', size: 0, type: '' }),
   name: async () => ok(null),
   asDataNote: async () => null,
@@ -285,11 +296,12 @@ async function importAll(
   changes: ImportedChange[]
   moved: FileRecord[]
   dataFiles: NewDataFile[]
+  dataUpdates: DataUpdate[]
 }> {
   const report = new Report()
   const changes: (readonly ImportedChange[])[] = []
   const moved: (readonly FileRecord[])[] = []
-  const dataFiles: NewDataFile[][] = []
+  const attached: Ports['files'][] = []
   for (const { source, listing, items } of opened) {
     if (control.isCancelled) break
     const known = await runStepsInSlices(knownNotes(member), turns())
@@ -298,13 +310,14 @@ async function importAll(
     report.add(await importer.import(items(isWriting)))
     changes.push(importer.changes)
     moved.push(importer.movedFiles)
-    dataFiles.push(own.files.newDataFiles)
+    attached.push(own.files)
   }
   return {
     report: report.summary,
     changes: changes.flat(),
     moved: moved.flat(),
-    dataFiles: dataFiles.flat(),
+    dataFiles: attached.flatMap((each) => each.newDataFiles),
+    dataUpdates: attached.flatMap((each) => each.dataUpdates),
   }
 }
 

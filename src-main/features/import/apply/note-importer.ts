@@ -183,7 +183,7 @@ export class NoteImporter {
     if (manifest?.error.kind === 'newer') return void report.reject(given, newerManifest)
     const kind = kindOfFile(given)
     if (kind === 'attachment')
-      return this.#attachment({ kind, file: { path: given, bytes: [bytes] } }, report)
+      return this.#attachment({ kind, file: { path: given, bytes: [bytes], modifiedAt } }, report)
     const path = this.#checkPath(given, report)
     if (path === null) return
     if (kind !== 'note') return void report.reject(path, kind.reason)
@@ -295,7 +295,7 @@ export class NoteImporter {
       }
     }
     const isFixed = (exported ?? source) !== undefined
-    const held = { path, content: stored.value, named, isFixed }
+    const held = { path, content: stored.value, modifiedAt: given.modifiedAt, named, isFixed }
     const mayHaveMoved = !isFixed && this.#matcher.mayHaveMoves
     if (this.#listing !== null && (mayHaveMoved || files.isTaken(stored.value, named)))
       this.#held.attachments.push(held)
@@ -303,12 +303,12 @@ export class NoteImporter {
   }
 
   async #name(
-    { path, content }: HeldAttachment,
+    { path, content, modifiedAt }: HeldAttachment,
     addresses: readonly [Address, ...Address[]],
     mayReplace: boolean,
     report: Report,
   ): Promise<void> {
-    const named = await this.#ports.files.name(content, addresses, mayReplace)
+    const named = await this.#ports.files.name(content, addresses, mayReplace, modifiedAt)
     this.#control.done++
     if (!named.ok) return report.reject(path, named.error)
     report.attached.push(displayPath(path))

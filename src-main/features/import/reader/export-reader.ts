@@ -178,7 +178,7 @@ function withBytes(item: AttachmentItem, process: ReaderProcess): AttachmentItem
     assert(response.kind === 'attachment-end', 'an attachment ends before the next item')
     if (response.damage !== null) throw new Unreadable(response.damage)
   }
-  return { ...item, file: { path: item.file.path, bytes: bytes() } }
+  return { ...item, file: { ...item.file, bytes: bytes() } }
 }
 
 function nameOf(upload: Upload): string {

@@ -74,8 +74,8 @@ class Jobs {
   }
 
   async #sendAttachment(item: AttachmentItem, withBytes: boolean): Promise<void> {
-    const { path, bytes } = item.file
-    await this.link.respond({ kind: 'attachment', item: { ...item, file: { path, bytes: [] } } })
+    const { bytes, ...file } = item.file
+    await this.link.respond({ kind: 'attachment', item: { ...item, file: { ...file, bytes: [] } } })
     try {
       for await (const chunk of withBytes ? bytes : []) {
         for (let at = 0; at < chunk.length; at += chunkBytesMax) {

@@ -78,7 +78,7 @@ async function readFile(file: SourceFile, manifest: Manifest, language: string):
   const { bytes, modifiedAt } = file
   const path = normalizeIfValid(file.path)
   const kind = kindOfFile(path)
-  if (kind === 'attachment') return { kind, file: { path, bytes: [bytes] } }
+  if (kind === 'attachment') return { kind, file: { path, bytes: [bytes], modifiedAt } }
   if (kind !== 'note') return rejectedFile(path, kind.reason)
   const entry = manifest.notes.get(path) ?? null
   const decoded = await decodeFile(bytes, entry, { offload: noOffload, language })
