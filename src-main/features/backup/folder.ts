@@ -97,6 +97,7 @@ export function infoOf(found: FoundBackup): BackupInfo {
     clusterId: (manifest ?? cover)?.clusterId ?? '',
     notes,
     trashed,
+    ...(manifest?.dataNotes && { dataNotes: manifest.dataNotes }),
     files: files.length,
     missingFiles,
     missingNotes,

@@ -9,8 +9,9 @@ import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { salvageNotes } from '../../../src-main/app/doctor/salvage.ts'
 import { addText } from '../../../src-main/core/attachments/text-files.ts'
 import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
+import { dataNotesFormat } from '../../../src-main/logic/replicated/format.ts'
 import { withDisk } from '../../../src-main/storage/host/node-disk.ts'
-import { applied, Household, textOf, value, wait } from '../../app/support/devices.ts'
+import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { backupsOn, notesOn, versionsOf } from '../../app/support/operations.ts'
 import {
   addDataNote,
@@ -38,9 +39,14 @@ async function releasedBackup(): Promise<{ path: string; id: string }> {
 }
 
 async function restoreTwice(device: Device, path: string, id: string) {
-  const { machine } = await device.member()
+  const { machine, attachments } = await device.member()
   value(await device.backup.restore(path, [id], { wait }))
   const canvases = await settledCanvases(device)
+  // The switch follows the first data note in the background, and changes the digest too.
+  await until(
+    'the format is switched',
+    () => attachments.dataFiles.size === 0 || machine.state.format >= dataNotesFormat,
+  )
   const digest = machine.state.digest.slice()
   value(await device.backup.restore(path, [id], { wait }))
   await settledCanvases(device)
@@ -131,4 +137,17 @@ test('the doctor’s export has a canvas once, as its file', async () => {
     expect(Object.keys(zip)).toEqual(['Plan.canvas', 'quire.json'])
     expect(strFromU8(zip['Plan.canvas'])).toBe(lettered('ab'))
   })
+})
+
+test('the counts of a backup add up to the notes that it can restore', async () => {
+  const device = await house.start('Laptop')
+  const backUp = async () => value(await backupsOn(device).create(await house.newDir()))
+  applied(await device.notes.create({ body: 'Milk' }, wait))
+  expect(await backUp()).not.toHaveProperty('dataNotes')
+  await addDataNote(device, 'Books.base', unread)
+  await addDataNote(device, 'Plan.canvas', lettered('a'))
+  applied(await notesOn(device).trash(await addDataNote(device, 'Old.canvas', lettered('b')), wait))
+  const made = await backUp()
+  expect(made).toMatchObject({ notes: 1, trashed: 0, dataNotes: { notes: 2, trashed: 1 } })
+  expect(value(await device.backup.contents(made.path, { dataNotes: true })).notes).toHaveLength(4)
 })
