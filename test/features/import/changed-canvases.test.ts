@@ -308,3 +308,12 @@ test('a new canvas or base has its file’s time, and comes back after a permane
   const namesake = view.summary(await noteAt(device, 'Other/Books.base'))
   expect(namesake.createdAt > files[1].time, 'a namesake is the younger one').toBe(true)
 })
+
+test('[I46] undoing an import that conflicted leaves the text from Quire', async (context) => {
+  const { read, save, bring, bringAndUndo } = await opened(context, 'note')
+  const dose = (mg: number) => canvasText([card('a', { text: `Dose ${mg} mg` })])
+  await bring('Board.canvas', dose(5))
+  await save('Board.canvas', dose(50))
+  await bringAndUndo('Board.canvas', dose(15))
+  expect((await read('Board.canvas')).text).toBe(dose(50))
+})
