@@ -47,6 +47,10 @@ async function opened(context: Parameters<typeof household>[0], form = 'attachme
     },
     async emptyTrash() {
       await settled()
+      const { pendingTrash } = member.attachments.naming
+      await until('the copies are in Trash', () =>
+        [...member.machine.state.files.values()].every((file) => !pendingTrash.has(file)),
+      )
       for (const file of await device.files.list({ note: null, unused: null }))
         if (file.isTrashed) value(await device.files.mark(file.path, 'purged'))
     },
