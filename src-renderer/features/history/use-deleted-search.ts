@@ -10,7 +10,7 @@ interface Search {
   readonly problem: string | null
 }
 
-// Starts a search for deleted text on the device, and polls it until the component unmounts. A new `request` object restarts it.
+/** Starts a search for deleted text on the device, and polls it until the component unmounts. A new `request` object restarts it. */
 export function useDeletedSearch(request: { readonly query: string }): Search & { cancel(): void } {
   const bridge = useBridge()
   const [search, setSearch] = useState<Search>({ progress: null, problem: null })
