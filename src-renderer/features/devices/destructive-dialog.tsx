@@ -41,7 +41,7 @@ export function DestructiveDialog(props: DestructiveDialogProps) {
   const isDone = result?.ok === true
   const hasField = consequences?.allowed === true && !isDone
   return (
-    <Dialog title={title} onClose={onClose}>
+    <Dialog title={isDone ? t('Done') : title} onClose={onClose}>
       <form onSubmit={(event) => void submit(event)}>
         <div className="dialog-body" role="status" aria-live="polite">
           {isDone ? (
