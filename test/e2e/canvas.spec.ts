@@ -410,7 +410,7 @@ test('an attachment is saved whole, and its open or stored tab becomes the noteâ
   await next.close()
 })
 
-test('a dropped PDF becomes a card, and a dropped Markdown file does not', async ({
+test('a dropped attachment becomes a card, and a dropped note or export does not', async ({
   editor,
   page,
   device,
@@ -435,6 +435,10 @@ test('a dropped PDF becomes a card, and a dropped Markdown file does not', async
   const files = async () => nodeValues((await stored(device, 'Ideas.canvas')).text, 'file')
 
   await drop('Rent.md', 'text/markdown')
+  await drop('Rent.txt', 'text/plain')
+  await drop('Rent.zip', 'application/zip')
   await drop('lease.pdf', 'application/pdf')
   await expect.poll(files).toEqual(['lease.pdf'])
+  await drop('costs.ods', '')
+  await expect.poll(files).toEqual(['lease.pdf', 'costs.ods'])
 })

@@ -116,7 +116,7 @@ export const Surface = memo(function Surface({ find }: { readonly find: string |
     if (isAccepted) event.preventDefault()
     return isAccepted
   }
-  // The import takes all files but pictures and PDFs before they get here.
+  // The import takes notes, folders and exports before they get here.
   const onDrop = (event: DragEvent): void => {
     const { dataTransfer } = event
     if (accepts(event)) return void actions.addNotes(draggedNotes(dataTransfer), pointOf(event))
@@ -133,7 +133,7 @@ export const Surface = memo(function Surface({ find }: { readonly find: string |
       tabIndex={-1}
       data-page-focus
       data-undo
-      data-takes-files={canWrite ? 'image/ application/pdf' : undefined}
+      data-takes-files={canWrite ? 'attachments' : undefined}
       onKeyDownCapture={onKeyDown}
       onFocus={onFocus}
       onPointerDownCapture={onPointerDown}

@@ -122,7 +122,7 @@ export function Board({ drawing, note, isWritable, onLoaded, onLink }: BoardProp
       className="drawing-board"
       data-shell={bridge.shell}
       data-undo
-      data-takes-files={isWritable ? 'image/' : undefined}
+      data-takes-files={isWritable ? 'pictures' : undefined}
       onKeyDownCapture={onKeyDownCapture}
     >
       <Excalidraw

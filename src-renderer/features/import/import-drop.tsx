@@ -34,32 +34,43 @@ export function ImportDrop({ attach }: ImportDropProps) {
   ) : null
 }
 
-/**
- * Files dropped on the editor are attached at the drop position, and plain texts and exports among them are imported.
- * Null if all is one import: a folder or a Markdown note may link to the files that come with it.
- */
+/** Files dropped on the editor are attached at the drop position. Null if all is one import. */
 function dropTargetOf(event: DragEvent, view: EditorView | null) {
   const transfer = event.dataTransfer
   const isOnText = event.target instanceof Node && view?.contentDOM.contains(event.target) === true
   if (transfer === null || view === null || !isOnText || view.state.readOnly) return null
+  const split = splitDrop(transfer)
+  return split && { ...split, at: view.posAtCoords({ x: event.clientX, y: event.clientY }, false) }
+}
+
+interface SplitDrop {
+  /** To be attached. */
+  readonly files: readonly File[]
+  /** Plain texts and exports. */
+  readonly imported: readonly File[]
+}
+
+/** Null if all is one import: a folder or a Markdown note may link to the files that come with it. */
+function splitDrop(transfer: DataTransfer): SplitDrop | null {
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? [])
   const imported = [...transfer.files].filter(({ name }) =>
     ['.txt', ...exportEndings].some((ending) => name.toLowerCase().endsWith(ending)),
   )
   const files = [...transfer.files].filter((file) => !imported.includes(file))
   const isImport = files.length === 0 || files.some(({ name }) => isNoteFile(name))
-  if (isImport || entries.some((entry) => entry.isDirectory)) return null
-  const at = view.posAtCoords({ x: event.clientX, y: event.clientY }, false)
-  return { files, imported, at }
+  return isImport || entries.some((entry) => entry.isDirectory) ? null : { files, imported }
 }
 
-/** A drawing or a canvas takes the files whose media types start with a word of its `data-takes-files`. */
-function isForDrawing({ target, dataTransfer }: DragEvent): boolean {
-  const files = [...(dataTransfer?.items ?? [])].filter(({ kind }) => kind === 'file')
+/** A drawing takes pictures, and a canvas takes what a note would attach. Each says so in `data-takes-files`. */
+function isForDrawing({ type, target, dataTransfer }: DragEvent): boolean {
   const drawing = target instanceof Element ? target.closest('[data-takes-files]') : null
-  const prefixes = drawing?.getAttribute('data-takes-files')?.split(' ')
-  if (prefixes === undefined) return false
-  return files.every(({ type }) => prefixes.some((prefix) => type.startsWith(prefix)))
+  if (drawing === null || dataTransfer === null) return false
+  if (drawing.getAttribute('data-takes-files') === 'pictures')
+    return [...dataTransfer.items].every(
+      (item) => item.kind !== 'file' || item.type.startsWith('image/'),
+    )
+  // The names of the files are hidden until the drop.
+  return type !== 'drop' || splitDrop(dataTransfer)?.imported.length === 0
 }
 
 function listenForDrops(
