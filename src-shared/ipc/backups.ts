@@ -26,8 +26,6 @@ export const backupFields = {
   /** How many notes are outside the trash, and how many in it. */
   notes: int,
   trashed: int,
-  /** The same counts for canvases and bases, which those leave out. Absent: none is a note. */
-  dataNotes: z.object({ notes: int, trashed: int }).optional(),
   files: int,
   /** Attachments whose bytes the device did not have. */
   missingFiles: int,

@@ -5,7 +5,6 @@ import type { BackupContents, Restored } from '../../../src-shared/ipc/backups.t
 import type { Replica } from '../../consensus/replica/replica.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { draftOfDocument } from '../../logic/edits/document.ts'
-import type { NoteDraft } from '../../logic/edits/draft.ts'
 import { freeze } from '../../logic/replicated/state.ts'
 import { type Refusal, refusalOf } from './advice.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
@@ -102,19 +101,22 @@ function sourceOf(member: BackupParts): BackupSource {
   const { machine, documents, attachments, history, identity, replica, texts } = member
   const pendingFiles = [...attachments.naming.pending, ...attachments.naming.replacements.copies]
   const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')
-  const notes = new Map<NoteId, CountedNote>(machine.state.notes)
+  const counted = [...machine.state.notes.values()].filter(
+    ({ fields }) => dataKindOf(fields) === null,
+  )
+  const isTrashed = new Map(counted.map((note) => [note.id, note.trashed]))
   for (const document of documents.withPending()) {
     const draft = draftOfDocument(document)
-    if (draft !== null) notes.set(document.noteId, draft)
+    if (draft !== null && dataKindOf(draft.fields) === null)
+      isTrashed.set(document.noteId, draft.trashed)
   }
-  const textNotes = [...notes.values()].filter(({ fields }) => dataKindOf(fields) === null)
-  const dataNotes = [...notes.values()].filter(({ fields }) => dataKindOf(fields) !== null)
+  const trashed = [...isTrashed.values()].filter(Boolean).length
   return {
     clusterId: identity.clusterId,
     index: machine.index,
     term: replica.logEnd.term,
-    ...countNotes(textNotes),
-    ...(dataNotes.length > 0 && { dataNotes: countNotes(dataNotes) }),
+    notes: isTrashed.size - trashed,
+    trashed,
     state: freeze(machine.state),
     pending: Array.from(documents.withPending(), ({ pending }) => pending),
     pendingFiles,
@@ -126,11 +128,4 @@ function sourceOf(member: BackupParts): BackupSource {
         ? null
         : attachments.stream(hash, 0, size),
   }
-}
-
-type CountedNote = Pick<NoteDraft, 'fields' | 'trashed'>
-
-function countNotes(notes: readonly CountedNote[]): Pick<BackupSource, 'notes' | 'trashed'> {
-  const trashed = notes.filter((note) => note.trashed).length
-  return { notes: notes.length - trashed, trashed }
 }

@@ -97,7 +97,6 @@ export function infoOf(found: FoundBackup): BackupInfo {
     clusterId: (manifest ?? cover)?.clusterId ?? '',
     notes,
     trashed,
-    ...(manifest?.dataNotes && { dataNotes: manifest.dataNotes }),
     files: files.length,
     missingFiles,
     missingNotes,

@@ -37,8 +37,6 @@ export const manifestSchema = common.extend({
   term: count,
   notes: count,
   trashed: count,
-  /** The same counts for canvases and bases, which those leave out. Absent: none is a note. */
-  dataNotes: z.object({ notes: count, trashed: count }).optional(),
   /** Of the data; and of the notes and the histories as the device held them. */
   hashes: z.object({ data: hash, notes: hash, history: hash }),
   /** Encrypted data is cut into pieces of `pieceBytes`. */

@@ -127,13 +127,10 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
 }
 
 function detailOf(backup: BackupInfo, shouldBeEncrypted: boolean): string {
-  const { verified, dataNotes, device, missingFiles: count, missingNotes, isEncrypted } = backup
+  const { verified, notes, device, missingFiles: count, missingNotes, isEncrypted } = backup
   if (!verified) return t('Damaged')
   if (backup.isLocked) return t('Encrypted')
-  const notes = backup.notes + (dataNotes?.notes ?? 0)
-  const trashed = backup.trashed + (dataNotes?.trashed ?? 0)
   const parts = [t('{count, plural, one {# note} other {# notes}}', { count: notes })]
-  if (trashed > 0) parts.push(t('{count, number} in Trash', { count: trashed }))
   if (count > 0)
     parts.push(t('{count, plural, one {# attachment} other {# attachments}} missing', { count }))
   if (missingNotes > 0)

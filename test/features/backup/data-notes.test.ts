@@ -138,16 +138,3 @@ test('the doctor’s export has a canvas once, as its file', async () => {
     expect(strFromU8(zip['Plan.canvas'])).toBe(lettered('ab'))
   })
 })
-
-test('the counts of a backup add up to the notes that it can restore', async () => {
-  const device = await house.start('Laptop')
-  const backUp = async () => value(await backupsOn(device).create(await house.newDir()))
-  applied(await device.notes.create({ body: 'Milk' }, wait))
-  expect(await backUp()).not.toHaveProperty('dataNotes')
-  await addDataNote(device, 'Books.base', unread)
-  await addDataNote(device, 'Plan.canvas', lettered('a'))
-  applied(await notesOn(device).trash(await addDataNote(device, 'Old.canvas', lettered('b')), wait))
-  const made = await backUp()
-  expect(made).toMatchObject({ notes: 1, trashed: 0, dataNotes: { notes: 2, trashed: 1 } })
-  expect(value(await device.backup.contents(made.path, { dataNotes: true })).notes).toHaveLength(4)
-})
