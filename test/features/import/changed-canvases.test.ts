@@ -100,7 +100,9 @@ test.for(forms)(
     const { read, bring } = await opened(context, form)
     await bring('Books.base', 'filters: a')
     for (const text of ['filters: b', 'filters: c']) {
-      expect(await bring('Books.base', text)).toContain('replaced the attachment')
+      expect(await bring('Books.base', text)).toContain(
+        form === 'note' ? 'is in its history' : 'replaced the attachment',
+      )
       expect((await read('Books.base')).text).toBe(text)
     }
   },

@@ -227,7 +227,7 @@ export class AttachmentImporter {
       if (!done.ok) return fail(causeOf(done.error))
       const { kind, update } = done.value
       if (update !== undefined && present.state === 'active') this.dataUpdates.push(update)
-      return ok(reimportReasons[kind])
+      return ok(kind === 'replaced' && update !== undefined ? updatedNote : reimportReasons[kind])
     }
     // Otherwise each import would take back a replacement that was made in Quire.
     const paths = [file.path, ...(present?.formerPaths ?? [])]
@@ -261,6 +261,10 @@ const nameTakenReason: Reason = message(
 const replaced: Reason = message(
   'import.attachment-replaced',
   'It has changed, and replaced the attachment of this name. The earlier version is in Trash.',
+)
+const updatedNote: Reason = message(
+  'import.data-note-updated',
+  'It has changed, and updated the note of this name. The earlier version is in its history.',
 )
 const outdated: Reason = message(
   'import.attachment-outdated',
