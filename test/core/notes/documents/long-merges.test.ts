@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest'
+import { Worker } from 'node:worker_threads'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { threads } from '../../../../src-main/app/threads/threads.ts'
 import { longMerges, type Merging } from '../../../../src-main/core/notes/documents/long-merges.ts'
 import { advance } from '../../../../src-main/logic/edits/advance.ts'
@@ -93,9 +94,13 @@ test('a long merge runs on the main thread when no worker is available', async (
   await desk.learn(log)
   const { merging } = requests[0] ?? {}
   if (merging === undefined) throw new Error('nothing is merged')
+  const posting = vi.spyOn(Worker.prototype, 'postMessage').mockImplementation(function () {
+    void this.terminate()
+  })
+  onTestFinished(() => posting.mockRestore())
   const warned: string[] = []
   const logger = { debug: () => undefined, warn: (line: string) => warned.push(line) }
   const merged = await longMerges(threads(systemClock, logger))(merging)
   expect(merged.text).toBe(`Call Ann today\n${page}fresh milk\n`)
-  expect(warned).toHaveLength(1) // this runner gives a thread no TypeScript
+  expect(warned).toHaveLength(1)
 })
