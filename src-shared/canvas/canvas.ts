@@ -1,8 +1,10 @@
 /** Reads and writes JSON Canvas 1.0. Items stay as they were stored, so that unknown keys survive an edit. */
-import { isFields } from '../base/json.ts'
+import { isFields, isWithinDepth, jsonIn } from '../base/json.ts'
 
 /** In UTF-16 units. */
 export const canvasLengthMax = 1_000_000
+/** Deeper JSON is no canvas. Whether it would overflow the stack depends on the JavaScript engine, and all devices must agree. */
+export const canvasDepthMax = 500
 
 /** A node or an edge. Its id is unique among its kind. */
 export interface Item {
@@ -24,8 +26,8 @@ export const emptyCanvas: Canvas = { nodes: [], edges: [], rest: {} }
 
 /** Null: the text is no canvas. A file without content is an empty one. */
 export function readCanvas(text: string): Canvas | null {
-  const data = parseJson(text.trim() || '{}')
-  if (!isFields(data)) return null
+  const data = jsonIn(text.trim() || '{}')
+  if (!isFields(data) || !isWithinDepth(data, canvasDepthMax)) return null
   const { nodes: storedNodes, edges: storedEdges, ...rest } = data
   const nodes = itemsOf(storedNodes ?? [])
   const edges = itemsOf(storedEdges ?? [])
@@ -66,16 +68,6 @@ export function textOf(item: Fields, key: string): string {
 /** The ids of the two nodes that an edge connects. */
 export function endsOf(edge: Item): readonly [from: string, to: string] {
   return [textOf(edge, 'fromNode'), textOf(edge, 'toNode')]
-}
-
-function parseJson(text: string): unknown {
-  try {
-    const data: unknown = JSON.parse(text)
-    JSON.stringify(data) // What is nested too deeply to be written again counts as unreadable.
-    return data
-  } catch {
-    return null
-  }
 }
 
 /** Scripts write ids that are missing, numbers or repeated. Each such item gets one that every device derives alike. */

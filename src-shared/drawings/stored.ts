@@ -2,7 +2,7 @@
 
 import lzString from 'lz-string'
 import { pushTo } from '../base/collections.ts'
-import { isFields, jsonIn } from '../base/json.ts'
+import { isFields, isWithinDepth, jsonIn } from '../base/json.ts'
 import { lineBreakOrCrOf } from '../base/line-break.ts'
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import {
@@ -146,11 +146,6 @@ export function parseScene(json: string): Scene | null {
 
 function isElement(value: unknown): value is DrawingElement {
   return isFields(value) && typeof value.id === 'string' && typeof value.type === 'string'
-}
-
-function isWithinDepth(value: unknown, depth: number): boolean {
-  if (typeof value !== 'object' || value === null) return true
-  return depth > 0 && Object.values(value).every((each) => isWithinDepth(each, depth - 1))
 }
 
 /** Applies the sections, and leaves one element for each id. */

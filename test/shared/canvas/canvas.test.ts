@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest'
-import { emptyCanvas, readCanvas, writeCanvas } from '../../../src-shared/canvas/canvas.ts'
+import {
+  canvasDepthMax,
+  emptyCanvas,
+  readCanvas,
+  writeCanvas,
+} from '../../../src-shared/canvas/canvas.ts'
 import { colorOf, markdownOf } from '../../../src-shared/canvas/cards.ts'
 import {
   copyOf,
@@ -11,6 +16,7 @@ import {
 } from '../../../src-shared/canvas/edits.ts'
 import { freePlace } from '../../../src-shared/canvas/free-place.ts'
 import { boxOf, coordinateMax, routeOf } from '../../../src-shared/canvas/geometry.ts'
+import { merge } from '../../../src-shared/merging/merge.ts'
 import { canvasText, card, edge, fileCard, nodeValues } from '../../support/canvases.ts'
 
 test('[F5] a canvas in the layout of Obsidian is written back byte for byte, with unknown keys', () => {
@@ -33,6 +39,15 @@ test.each(['[]', 'null', '{"nodes":[', '{"nodes":3}', '{"edges":[1]}'])(
 
 test('data that is nested too deeply to be written is no canvas', () => {
   expect(readCanvas(`{"a":${'['.repeat(200_000)}${']'.repeat(200_000)}}`)).toBeNull()
+})
+
+test('a canvas at the limit of depth is read, written and merged', () => {
+  const nested = (depth: number, value: number, b = 0) =>
+    `{"b":${b},"a":${'{"a":'.repeat(depth - 1)}${value}${'}'.repeat(depth)}`
+  const deepest = (value: number, b = 0) => nested(canvasDepthMax, value, b)
+  expect(readCanvas(nested(canvasDepthMax + 1, 1))).toBeNull()
+  const { text } = merge(deepest(1), deepest(2), deepest(1, 3), 'canvas')
+  expect(writeCanvas(readCanvas(text))).toBe(writeCanvas(readCanvas(deepest(2, 3))))
 })
 
 test('ids that are missing, numbers or repeated become distinct', () => {
