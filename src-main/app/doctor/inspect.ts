@@ -2,14 +2,17 @@ import { batchFiles } from '../../core/attachments/queue-formats.ts'
 import { readSettings, settingsFile } from '../../core/data-dir/device-settings.ts'
 import {
   activityDir,
+  assistantsDir,
   backupKeysDir,
   backupSettingsFile,
+  draftsDir,
   inboxDir,
   intentFile,
   invitationFile,
   joiningDir,
   membershipDirs,
   mirrorDir,
+  phonesDir,
 } from '../../core/data-dir/layout.ts'
 import { staleFilesIn } from '../../core/data-dir/stale-files.ts'
 import { lossMessage, unsentMissing } from '../../core/data-dir/unsent-mark.ts'
@@ -263,6 +266,9 @@ const known = [
   `${joiningDir}/`,
   `${inboxDir}/`,
   `${mirrorDir}/`,
+  `${draftsDir}/`,
+  `${phonesDir}/`,
+  `${assistantsDir}/`,
   'set-aside/',
   settingsFile.path,
   backupSettingsFile,
@@ -271,6 +277,7 @@ const known = [
   'lock.guard',
 ]
 
+const removedAtStop = ['api.json', 'channel.json']
 const uncleanStop = 'It was left by a process that did not stop cleanly.'
 const unused = 'Quire does not use this file.'
 
@@ -280,7 +287,7 @@ async function topFindings(disk: Disk): Promise<JournalFinding[]> {
   const unknown = names.filter((name) => !known.includes(name) && !staleFiles.includes(name))
   return [
     ...staleFiles.map((file) => repairable(file, interrupted)),
-    ...unknown.map((name) => note(name, name === 'api.json' ? uncleanStop : unused)),
+    ...unknown.map((name) => note(name, removedAtStop.includes(name) ? uncleanStop : unused)),
     ...((await hasFiles(disk, joiningDir, names)) ? [await joiningFinding(disk)] : []),
     ...(names.includes('old/')
       ? [note('old', 'This is data from earlier groups of this device. It is not checked.')]

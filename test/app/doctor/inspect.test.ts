@@ -217,6 +217,18 @@ test('leftovers of a killed process are listed and are not damage', async () => 
   expect((await staleFilesIn(disk)).toSorted()).toEqual(left.toSorted())
 })
 
+test('none of Quire’s own files is called unused', async () => {
+  const disk = await used()
+  for (const dir of ['drafts', 'phones', 'assistants', 'foreign']) {
+    await disk.makeDir(dir)
+    disk.tamper(`${dir}/file`, bytes('x'))
+  }
+  for (const name of ['api.json', 'channel.json']) disk.tamper(name, bytes('x'))
+  const { findings } = await checkUp(disk)
+  const unused = findings.filter(({ message }) => message.includes('does not use'))
+  expect(unused.map(({ file }) => file)).toEqual(['foreign/'])
+})
+
 test('the files of backups and the mirror are not reported as unknown', async () => {
   const disk = await used()
   disk.tamper('backups.json', bytes('{}'))
