@@ -118,6 +118,17 @@ test('a picture dragged from a web page becomes a web picture', async ({ page, d
   await expect.poll(device.text).toContain('![](https://x.invalid/b.jpg?w=2)')
 })
 
+test('a dragged file is accepted as soon as it enters an element', async ({ page }) => {
+  const isAccepted = await page.evaluate(() => {
+    const dataTransfer = new DataTransfer()
+    dataTransfer.items.add(new File(['bytes'], 'a.csv'))
+    const event = new DragEvent('dragenter', { dataTransfer, bubbles: true, cancelable: true })
+    document.body.dispatchEvent(event)
+    return event.defaultPrevented
+  })
+  expect(isAccepted).toBe(true)
+})
+
 test('the drop cursor disappears when a file is dropped', async ({ page }) => {
   await pasteOrDrop(page, 'dragover', { names: ['a.png'] })
   await expect(page.locator('.cm-dropCursor')).toHaveCount(1)

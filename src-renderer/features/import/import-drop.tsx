@@ -98,6 +98,8 @@ function listenForDrops(
   }
   const listening = new AbortController()
   const { signal } = listening
+  // A drop just after the pointer has reached another element is refused unless its `dragenter` was accepted.
+  addEventListener('dragenter', over, { signal })
   addEventListener('dragover', over, { signal })
   addEventListener('dragleave', leave, { signal })
   addEventListener('drop', drop, { capture: true, signal })
