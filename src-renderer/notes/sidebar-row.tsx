@@ -82,14 +82,16 @@ export function SidebarRow(props: SidebarRowProps) {
 
 export function useDrop(target: DropTarget | undefined) {
   const [isOver, setOver] = useState(false)
+  const over = (event: DragEvent): void => {
+    if (target?.accepts(event.dataTransfer) !== true) return
+    event.preventDefault()
+    event.dataTransfer.dropEffect = 'move'
+    setOver(true)
+  }
   return {
     isOver,
-    onDragOver: (event: DragEvent): void => {
-      if (target?.accepts(event.dataTransfer) !== true) return
-      event.preventDefault()
-      event.dataTransfer.dropEffect = 'move'
-      setOver(true)
-    },
+    onDragEnter: over,
+    onDragOver: over,
     onDragLeave: (): void => setOver(false),
     onDrop: (event: DragEvent): void => {
       setOver(false)

@@ -59,7 +59,7 @@ export function TabBar({ pane }: { readonly pane: Pane }) {
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: only a drop target; the tabs have the keys.
-    <div className="tab-bar" onDragOver={over} onDrop={drop}>
+    <div className="tab-bar" onDragEnter={over} onDragOver={over} onDrop={drop}>
       <div className="tab-list" role="tablist" aria-label={t('Tabs')} onKeyDown={keys}>
         {tabs.map((tab) => (
           <TabButton key={tab.key} tab={tab} isSelected={tab.key === pane.active} />

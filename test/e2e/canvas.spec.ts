@@ -7,6 +7,7 @@ import { readCanvas, writeCanvas } from '../../src-shared/canvas/canvas.ts'
 import { adding } from '../../src-shared/canvas/edits.ts'
 import { canvasText, card, edge, fileCard, nodeValues } from '../support/canvases.ts'
 import { noteAt } from '../support/data-notes.ts'
+import { dragQuickly } from './support/dragging.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { expectAccessible, runCommand } from './support/open-note.ts'
 import type { TestDevice } from './support/test-device.ts'
@@ -126,9 +127,9 @@ test('a canvas is made and edited by keyboard and mouse, while another device ad
   await expect.poll(saved).toMatchObject(connected)
 
   const surface = page.locator('.canvas-surface')
-  await page
-    .getByRole('option', { name: /^Rome/ })
-    .dragTo(surface, { targetPosition: { x: 480, y: 60 } })
+  await dragQuickly(page.getByRole('option', { name: /^Rome/ }), surface, {
+    targetPosition: { x: 480, y: 60 },
+  })
   await expect(cardWith(page, 'Rome')).toContainText('Forum')
   await drag(tent, -100, 40)
   await drag(tent.locator('.react-flow__resize-control.handle.bottom.right'), 60, 0)

@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/device-fixture.ts'
+import { dragQuickly } from './support/dragging.ts'
 import { giveTrashKey, trashKey } from './support/keys.ts'
 
 /** Notebooks, tags, and several notes at once. */
@@ -29,7 +30,7 @@ test('a notebook is created empty, accepts dropped notes, is renamed with its ch
   await sidebar(page)
     .getByRole('button', { name: /^All notes/ })
     .click()
-  await row(page, 'Plum cake').dragTo(sidebar(page).getByRole('button', { name: 'Letters' }))
+  await dragQuickly(row(page, 'Plum cake'), sidebar(page).getByRole('button', { name: 'Letters' }))
   await expect.poll(async () => (await device.note(0))?.notebook).toBe('Letters')
   const food = sidebar(page).getByRole('button', { name: /^food/ })
   await row(page, 'Plum cake').dragTo(food)

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
+import { dragQuickly } from './support/dragging.ts'
 import { wordKey } from './support/keys.ts'
 import type { TestDevice } from './support/test-device.ts'
 
@@ -81,7 +82,7 @@ test('tabs open, move, close and reopen, and each keeps its own draft', async ({
   await expect(text(page)).toHaveText('Elm')
   await page.keyboard.press('Alt+Shift+t')
   await expect(text(page)).toHaveText('Date')
-  await tabs.last().dragTo(tabs.first())
+  await dragQuickly(tabs.last(), tabs.first())
   await tabs.nth(2).click({ button: 'middle' })
   await expect(tabs).toHaveText(['Date', 'Apple', 'Cedar', 'Elm'])
   await tabs.first().focus()

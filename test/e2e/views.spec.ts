@@ -3,6 +3,7 @@
 import { expect, type Locator } from '@playwright/test'
 import { baseLengthMax } from '../../src-shared/ipc/views.ts'
 import { fileText, noteAt } from '../support/data-notes.ts'
+import { dragQuickly } from './support/dragging.ts'
 import { test } from './support/editor-page.ts'
 import { books, booksBase, fenced } from './support/sample-books.ts'
 import { never } from './support/window-proxy.ts'
@@ -439,4 +440,13 @@ test('views are added, renamed, duplicated and deleted, and filters nest', async
   await expect.poll(editor.saved).toBe(body.replace('DESC', `DESC\n${added}`))
   await page.reload()
   await expect(view).toHaveAccessibleName('View: Old: #1')
+})
+
+test('a property is dragged to another place in the list of columns', async ({ editor, page }) => {
+  await editor.open(`Shelf\n\n${fenced(booksBase)}\n`)
+  const view = page.locator('.base')
+  await button(view, 'Properties').click()
+  const item = (hasText: string) => view.locator('.base-item', { hasText })
+  await dragQuickly(item('year'), item('author'))
+  await expect.poll(editor.saved).toMatch(/- year\n +- author/)
 })

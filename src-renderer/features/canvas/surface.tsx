@@ -140,6 +140,7 @@ export const Surface = memo(function Surface({ find }: { readonly find: string |
       onClick={onClick}
       onDoubleClick={onDoubleClick}
       onContextMenu={onContextMenu}
+      onDragEnter={accepts}
       onDragOver={accepts}
       onDrop={onDrop}
     >

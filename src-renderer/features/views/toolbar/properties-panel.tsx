@@ -1,5 +1,5 @@
 import { ArrowDown, ArrowUp, GripVertical, Pencil, SquareFunction } from 'lucide-react'
-import { useState } from 'react'
+import { type DragEvent, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRequest } from '../../../../src-shared/ipc/views.ts'
 import { columnsIn } from '../../../../src-shared/views/editing/view-changes.ts'
@@ -41,6 +41,11 @@ export function PropertiesPanel(props: PanelProps & { readonly request: ViewRequ
           ? 'is-before'
           : 'is-after'
     const move = (step: number) => actions.moveColumn(id, at + step)
+    const over = (event: DragEvent): void => {
+      if (drag === null || at < 0) return
+      event.preventDefault()
+      if (drag.to !== at) setDrag({ ...drag, to: at })
+    }
     return (
       <li
         key={id}
@@ -51,11 +56,8 @@ export function PropertiesPanel(props: PanelProps & { readonly request: ViewRequ
           event.dataTransfer.setData('application/x-quire-column', id)
           setDrag({ id, to: at })
         }}
-        onDragOver={(event) => {
-          if (drag === null || at < 0) return
-          event.preventDefault()
-          if (drag.to !== at) setDrag({ ...drag, to: at })
-        }}
+        onDragEnter={over}
+        onDragOver={over}
         onDrop={(event) => {
           event.preventDefault()
           if (drag !== null) actions.moveColumn(drag.id, at)
