@@ -9,6 +9,7 @@ import { press } from './support/open-note.ts'
 import { addTextConflict } from './support/sample-history.ts'
 import { seed, slowDown } from './support/slow-device.ts'
 import type { TestDevice } from './support/test-device.ts'
+import { never } from './support/window-proxy.ts'
 
 /** No note has any of these letters. The first are typed at once, the next while things arrive, and the last when all is there. */
 const parts = { early: 'QZJ', during: 'XQJZ', late: 'ZZ' }
@@ -232,3 +233,30 @@ for (const id of tried) {
   test(`keys typed at once follow ${id} (seed ${seed})`, ({ page, device }) =>
     tryCommand(page, device, id))
 }
+
+test('keys typed after a command are offered if the device stops responding before it ends', async ({
+  page,
+  device,
+}) => {
+  await device.addAll(notes)
+  await page.goto(device.open)
+  await page.locator('.cm-content[contenteditable="true"]').focus()
+  const requested = new Promise<void>((resolve) => {
+    device.proxy.responses['links/text'] = async () => {
+      resolve()
+      await page
+        .getByText(/isn’t responding/)
+        .first()
+        .waitFor()
+      return undefined
+    }
+  })
+  await run(page, 'template.new')
+  await page.keyboard.type(`Meeting\nMonday\n${marker}`)
+  await requested
+  device.proxy.responses['status/alive'] = never
+
+  await expect(page.getByRole('dialog', { name: 'Typed text' })).toBeVisible()
+  expect(await placesOfMarker(page, device)).toEqual([['field Typed text', marker]])
+  expect(device.proxy.requests('notes/create')).toEqual([])
+})

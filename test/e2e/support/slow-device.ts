@@ -17,7 +17,10 @@ export function slowDown(device: TestDevice, name = '', msMax = delayMsMax): Slo
   const random = seededRandom(
     [...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, seed),
   )
-  const { delivery } = device.proxy
+  const { delivery, responses } = device.proxy
+  // Slow is not hung: by chance, two long delays would time a heartbeat out, and a browser's page would then refuse all calls.
+  const { install } = device.api
+  responses['status/alive'] = () => ({ install })
   const pending = new Set<Promise<void>>()
   let isSlow = true
   const stream = (): Delivery => {
