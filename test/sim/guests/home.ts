@@ -6,6 +6,9 @@ import { quietMsMax, unsettled } from './checks.ts'
 import type { Phone } from './phone.ts'
 import { GuestsWorld } from './world.ts'
 import { type Member, screensOf } from './writing.ts'
+// The device loads these on demand. That takes real time, in which any simulated deadline could pass.
+import '../../../src-main/features/links/composing/composer.ts'
+import '../../../src-main/logic/evaluator/renamed-names.ts'
 
 export const id = 'a'.repeat(32)
 export const now = { ms: 0 }
