@@ -19,6 +19,7 @@ const scheduling = 'src-main/logic/scheduling'
 const noteModel = [
   'src-shared/notes',
   'src-shared/merging',
+  'src-shared/rebasing',
   'src-main/logic/replicated',
   'src-main/logic/edits',
 ]
@@ -237,6 +238,17 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/merging/bases/yaml-parts.ts': {
     modules: ['src-shared/markdown'],
     packages: ['yaml'],
+  },
+  'src-shared/rebasing': {
+    modules: [
+      ...base,
+      'src-shared/drawings',
+      'src-shared/markdown',
+      'src-shared/merging',
+      'src-shared/notes/replicated/splice.ts',
+      'src-shared/tasks/fields.ts',
+    ],
+    packages: [],
   },
   'src-shared/markdown/yaml': {
     modules: [...base, 'src-shared/markdown/span.ts'],

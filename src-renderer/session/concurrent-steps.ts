@@ -1,10 +1,8 @@
 /** Rebases an unconfirmed local step and a concurrent remote step over each other: by positions, or as data where that is needed. */
 import { ChangeSet, type Text } from '@codemirror/state'
 import type { DataKind } from '../../src-shared/base/data-kind.ts'
-import { drawingStartLengthMax, isDrawing } from '../../src-shared/drawings/layout.ts'
 import { insertsFirst } from '../../src-shared/merging/line-order.ts'
-import { mergeLiveData } from '../../src-shared/merging/live-data.ts'
-import { mayRepeat } from '../../src-shared/tasks/fields.ts'
+import { mergeLiveData } from '../../src-shared/rebasing/live-data.ts'
 
 interface Splice {
   readonly from: number
@@ -66,29 +64,22 @@ function isReplacement({ from, to, insert }: Splice): boolean {
   return to > from && insert.length > 0
 }
 
-/** Like `mapOnce`, for changes of a canvas, a base, a drawing or a repeating task, which merge as data. Null for all others. */
+/** Like `mapOnce`, for changes that mapping would garble [D11]. Null for all others. */
 export function mergeOnce(
   text: Text,
   local: ChangeSet,
   remote: ChangeSet,
   kind: DataKind | null,
 ): { local: ChangeSet; remote: ChangeSet; needsReview: boolean } | null {
-  const hasScene = !kind && isDrawing(text.sliceString(0, drawingStartLengthMax))
-  if (!kind && !hasScene && !touchesRepeatingTask(text, local)) return null
-  const merged = mergeLiveData(text.toString(), local.toJSON(), remote.toJSON(), kind)
+  const parts = {
+    length: text.length,
+    slice: (from: number, to: number) => text.sliceString(from, to),
+  }
+  const merged = mergeLiveData(parts, local.toJSON(), remote.toJSON(), kind, 'theirs')
   if (merged === null) return null
   return {
     local: ChangeSet.fromJSON(merged.local),
     remote: ChangeSet.fromJSON(merged.foreign),
-    needsReview: merged.hasConflict && !hasScene,
+    needsReview: merged.hasConflict,
   }
-}
-
-/** Whether a changed line may hold a repeating task. Checking only those lines spares ordinary typing a copy of the whole text. */
-function touchesRepeatingTask(text: Text, changes: ChangeSet): boolean {
-  let isReached = false
-  changes.iterChangedRanges((from, to) => {
-    isReached ||= mayRepeat(text.sliceString(text.lineAt(from).from, text.lineAt(to).to))
-  })
-  return isReached
 }

@@ -19,7 +19,7 @@ export interface Cursor {
   readonly head: number
 }
 
-/** A window has merged its unconfirmed edit of a data note or a repeating task with another edit, and they conflict. */
+/** A window has merged its unconfirmed edit with another edit, and they conflict. */
 export interface StepConflict {
   /** The text before and after the window's edit, as it was made. */
   readonly base: string

@@ -112,6 +112,7 @@ export const slow = [
   'core/notes/carrying/data-notes.test.ts',
   'core/notes/carrying/edits-in-trash.test.ts',
   'core/notes/carrying/exchange.test.ts',
+  'core/notes/carrying/kinds-of-text.test.ts',
   'core/notes/carrying/meetings.test.ts',
   'core/notes/carrying/one-merge.test.ts',
   'core/notes/carrying/purges.test.ts',

@@ -3,10 +3,10 @@
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { merge } from '../../../src-shared/merging/merge.ts'
 import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { followRewrites, type Texts } from '../../logic/edits/rewrites/follow.ts'
+import { mergeEdit, mergeInputs } from '../../logic/edits/merge-edit.ts'
+import type { Texts } from '../../logic/edits/rewrites/follow.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
 
 export interface RevertedText {
@@ -29,14 +29,8 @@ export function revertByMerge(
 ): RevertedText {
   const edited = withConcurrentEdits(change, now, kind)
   const { before, after } = isShared ? edited : change
-  const { text, conflicts } = merge(
-    ...followRewrites(
-      winner === 'now' ? [after, before, now] : [after, now, before],
-      rewrites,
-      kind,
-    ),
-    kind,
-  )
+  const texts: Texts = winner === 'now' ? [after, before, now] : [after, now, before]
+  const { text, conflicts } = mergeEdit(texts, { kind, rewrites })
   // A similar sentence from the same device may be a new one, so both stay.
   const isDoubtful = !isShared && edited !== change
   return { changes: diff(now, text), hasConflict: conflicts.length > 0 || isDoubtful }
@@ -52,7 +46,7 @@ export function revertInTurn(
   let text = now
   let hasConflict = false
   for (const change of made.toReversed()) {
-    const texts = followRewrites([change.after, change.before, text], rewrites, kind)
+    const { texts } = mergeInputs([change.after, change.before, text], { kind, rewrites })
     const [after, before, later] = texts
     const reverted = revertByMerge({ before, after }, later, [], true, kind, 'now')
     text = splice(later, reverted.changes)

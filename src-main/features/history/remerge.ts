@@ -11,7 +11,7 @@ import { merge } from '../../../src-shared/merging/merge.ts'
 import { withSettledTasks } from '../../../src-shared/merging/repeating/merge-repeating.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../logic/edits/map-range.ts'
-import { followRewrites } from '../../logic/edits/rewrites/follow.ts'
+import { mergeInputs } from '../../logic/edits/merge-edit.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
 import { splitText } from './choices/passages.ts'
 import { type Swap, swapsFor } from './choices/swaps.ts'
@@ -42,8 +42,8 @@ export function remerge(
   result: string,
   rewrites: readonly Rewrite[],
 ): Remerged {
-  const given = followRewrites([base, committedText, splice(base, changes)], rewrites, null)
-  const texts = withSettledTasks(given)
+  const given = mergeInputs([base, committedText, splice(base, changes)], { kind: null, rewrites })
+  const texts = withSettledTasks(given.texts)
   const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts, null)
   const toResult = diff(text, result)

@@ -2,13 +2,11 @@
  * Computes the edit that undoes an old change in the current text, and keeps what was written later [H6] [H7] [H15].
  *
  * If no later edit touches the change, its inverse is moved to the current positions, which is exact. Otherwise the texts are merged.
- * So are canvases, bases, and drawings or repeating tasks that both have edited, where an edit by position could break the structure.
+ * So they are where an edit by position would garble the kind of text [D11].
  */
 
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { sharesRepeatingTask, sharesScene } from '../../../src-shared/merging/live-data.ts'
-import { merge } from '../../../src-shared/merging/merge.ts'
 import { withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import {
   type Changes,
@@ -18,6 +16,9 @@ import {
   type Section,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { needsMerge } from '../../../src-shared/rebasing/decision.ts'
+import { mergeEdit } from '../../logic/edits/merge-edit.ts'
+import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
 import { composeChanges, type Replacement, replacementsOf } from './replacements.ts'
 
 export interface Reverted {
@@ -37,6 +38,7 @@ export function revertChange(
   later: readonly Changes[],
   isShared: boolean,
   kind: DataKind | null,
+  rewrites: readonly Rewrite[] = [],
 ): Reverted {
   const made = composeChanges(before, change)
   const after = splice(before, made)
@@ -47,14 +49,11 @@ export function revertChange(
   const now = splice(after, since)
   const texts = isShared ? withConcurrentEdits({ before, after }, now, kind) : { before, after }
   const isOverlapping = texts.before !== before || overlap(after, undoing, laterEdits)
-  if (
-    kind ||
-    isOverlapping ||
-    sharesScene(after, inverse, since) ||
-    sharesRepeatingTask(after, inverse, since)
-  ) {
+  const sides = { ours: inverse, theirs: since, first: 'theirs', source: 'changes' } as const
+  if (isOverlapping || needsMerge({ text: after, kind, ...sides })) {
     // The current text is passed as `ours`, so its value wins where both have changed a property.
-    return { changes: diff(now, merge(texts.after, texts.before, now, kind).text), isOverlapping }
+    const { text } = mergeEdit([texts.after, texts.before, now], { kind, rewrites })
+    return { changes: diff(now, text), isOverlapping }
   }
   return { changes: shiftPast(undoing, laterEdits, now.length), isOverlapping: false }
 }

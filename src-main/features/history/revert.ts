@@ -14,7 +14,7 @@ import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
-import { type Document, dataKindOfDocument } from '../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument, rewritesOf } from '../../logic/edits/document.ts'
 import { spliceAll } from '../../logic/edits/text.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { changesSince, isEditedByOthers } from './current-text.ts'
@@ -70,6 +70,7 @@ function planRevert({ history, before, changes, to }: OldChange, document: Docum
     later,
     isEditedByOthers(document, author, to),
     dataKindOfDocument(document),
+    rewritesOf(document),
   ]
   return { args, length: Math.max(before.length, document.text.length) }
 }

@@ -183,6 +183,7 @@ function finishWalk(document: Document, walk: Walk): Document {
     text,
     offlineUpTo: nextOfflineUpTo(walk),
     offlineMerges: pending.commands.length === 0 ? [] : walk.offlineMerges,
+    pendingSource: pending.commands.length === 0 ? undefined : document.pendingSource,
     proposedSeq: isMapped ? 0 : document.proposedSeq,
     isSeqConfirmed: document.isSeqConfirmed || confirmed > 0,
   }

@@ -22,6 +22,7 @@ import { fail } from '../../../src-shared/base/outcome.ts'
 import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
+import type { EditSource } from '../../../src-shared/rebasing/decision.ts'
 import { draftOf, type NoteDraft } from './draft.ts'
 import { outlineOfQueue } from './long-queues.ts'
 import type { EarlierMerge } from './merge-offline.ts'
@@ -42,6 +43,8 @@ export interface Document {
   readonly baseChange: BaseChange | null
   /** Pending commands up to this seq are merged by words, not mapped by characters: offline edits, and see `requireMerge`. 0: none. */
   readonly offlineUpTo: number
+  /** Set while a program's edit may be among the pending commands. After a restart, they all count as offline edits. */
+  readonly pendingSource?: EditSource | undefined
   /** Earlier merges whose results are still pending. */
   readonly offlineMerges: readonly EarlierMerge[]
   /** Null: the next edit starts a new version, as after opening. */

@@ -3,7 +3,6 @@
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { isLineStart } from '../../../src-shared/merging/diff.ts'
 import { insertsFirst } from '../../../src-shared/merging/line-order.ts'
-import { mergeLiveData } from '../../../src-shared/merging/live-data.ts'
 import {
   type Changes,
   insertedLength,
@@ -11,6 +10,7 @@ import {
   normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { mergeLiveData } from '../../../src-shared/rebasing/live-data.ts'
 import { map } from './text.ts'
 
 export interface Mapped {
@@ -18,22 +18,26 @@ export interface Mapped {
   readonly local: Changes
   /** The remote change, transformed to apply after the local one. */
   readonly foreign: Changes
+  /** Only if the changes were merged. */
+  readonly hasConflict?: boolean
 }
 
-/**
- * Maps by characters. If both insert at one position, the local insertion comes first, because it continues text typed here,
- * unless that would join a new line to the other's words.
- * Identical replacements are applied once: two users who tick the same box get one tick. Two edits of a scene, a data note or a
- * repeating task are merged.
- */
+/** For typed changes. Those that mapping would garble are merged [D11]. */
 export function mapBoth(
   text: string,
   local: Changes,
   foreign: Changes,
   kind: DataKind | null,
 ): Mapped {
-  const merged = mergeLiveData(text, local, foreign, kind)
-  if (merged !== null) return merged
+  return mergeLiveData(text, local, foreign, kind) ?? mapByCharacters(text, local, foreign)
+}
+
+/**
+ * If both insert at one position, the local insertion comes first, because it continues text typed here,
+ * unless that would join a new line to the other's words.
+ * Identical replacements are applied once: two users who tick the same box get one tick.
+ */
+export function mapByCharacters(text: string, local: Changes, foreign: Changes): Mapped {
   const equal = equalReplacements(text, local, foreign)
   const [mine, theirs] =
     equal.size === 0

@@ -5,7 +5,6 @@
  */
 
 import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
-import { sharesRepeatingTask, sharesScene } from '../../../src-shared/merging/live-data.ts'
 import type {
   ChangeNote,
   MergedFrom,
@@ -19,14 +18,15 @@ import {
   splice,
   weightOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { type EditSource, needsMerge } from '../../../src-shared/rebasing/decision.ts'
 import { recentRevisionOf } from './file-creation.ts'
-import { garblesBase } from './live-bases.ts'
 import { collide } from './mapping.ts'
+import { mergeInputs } from './merge-edit.ts'
 import { type MergedVersion, mergeVersions } from './merge-versions.ts'
 import type { PendingNote } from './pending.ts'
 import { boundedDiff, conflictWithoutSides, mapOver, revAfter, textAfter } from './queue.ts'
 import { concurrentWith, restorationOf, restorationsIn } from './restorations/records.ts'
-import { followRewrites, type Texts } from './rewrites/follow.ts'
+import type { Texts } from './rewrites/follow.ts'
 import type { Rewrite } from './rewrites/records.ts'
 import { composeAll, spliceAll } from './text.ts'
 
@@ -43,6 +43,8 @@ export interface RemoteChange {
   readonly isGuess: boolean
   /** Commands up to this seq were made offline. */
   readonly offlineUpTo: number
+  /** How the other commands were made. */
+  readonly source: EditSource
   /** The links and tags that renames have rewritten in this note. */
   readonly rewrites: readonly Rewrite[]
   /** The applied note, which has the remote change. */
@@ -108,7 +110,7 @@ export function rebaseOnRemote(
   const rebased: NoteCommand[] = []
   const offlineMerges: EarlierMerge[] = []
   let { text, foreign, isGuess } = remote
-  const upTo = needsMerge(commands, remote) ? Number.POSITIVE_INFINITY : remote.offlineUpTo
+  const upTo = mergesLiveEdits(commands, remote) ? Number.POSITIVE_INFINITY : remote.offlineUpTo
   for (let at = 0; at < commands.length; ) {
     const batch = batchAt(commands, at, upTo)
     const current = batch.length > 0 ? batch : commands.slice(at, at + 1)
@@ -128,26 +130,25 @@ export function rebaseOnRemote(
 }
 
 /**
- * Whether live edits must be merged like offline edits. Mapping by characters would garble a data note, a view, a drawing's scene, a
- * repeating task or two restorations, or leave a rewritten name in the place of a deleted link.
+ * Whether live edits must be merged like offline edits: if mapping would garble their kind of text [D11], or if they need one of the steps
+ * before a merge. Mapping would keep two restorations of one text, or leave a rewritten name in the place of a deleted link.
  */
-function needsMerge(
+function mergesLiveEdits(
   commands: readonly NoteCommand[],
-  { text, foreign, offlineUpTo, rewrites, note }: RemoteChange,
+  { text, foreign, offlineUpTo, source, rewrites, note }: RemoteChange,
 ): boolean {
   const edits = commands.filter((each) => each.kind === 'note.change')
   const [first, ...rest] = edits.map(({ changes }) => changes)
   if (first === undefined || edits.every(({ seq }) => seq <= offlineUpTo)) return false
-  if (dataKindOf(note.fields) !== null) return true
   const restorations = restorationsIn(note.fields, commands)
   const own = edits.flatMap((each) => restorationOf(each, restorations) ?? [])
   if (own.some((each) => concurrentWith(each, restorations).length > 0)) return true
   const local = composeAll([first, ...rest])
-  if (sharesScene(text, local, foreign) || garblesBase(text, local, foreign)) return true
-  if (sharesRepeatingTask(text, local, foreign)) return true
+  const kind = dataKindOf(note.fields)
+  if (needsMerge({ text, kind, ours: local, theirs: foreign, first: 'ours', source })) return true
   if (rewrites.length === 0 || !collide(local, foreign)) return false
   const texts: Texts = [text, splice(text, foreign), splice(text, local)]
-  return followRewrites(texts, rewrites, null) !== texts
+  return mergeInputs(texts, { kind, rewrites }).texts !== texts
 }
 
 /**

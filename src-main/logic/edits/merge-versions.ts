@@ -4,34 +4,30 @@
  *
  * [D10] The last text and its conflicts are those of one merge of the last version, however the edit was divided into versions.
  */
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { editsOf, mergeLive } from '../../../src-shared/merging/live-data.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { ChangeNote } from '../../../src-shared/notes/replicated/command.ts'
-import { type Changes, normalize, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import {
+  type Changes,
+  lengthAfter,
+  normalize,
+  splice,
+} from '../../../src-shared/notes/replicated/splice.ts'
+import { editsOf } from '../../../src-shared/rebasing/edit-pairs.ts'
 import { changedRanges } from './mapping.ts'
+import { type MergeRules, mergeEdit } from './merge-edit.ts'
 import { boundedDiff } from './queue.ts'
-import { baseAfter } from './restorations/common-base.ts'
-import type { Restoration } from './restorations/records.ts'
-import { followRewrites } from './rewrites/follow.ts'
-import type { Rewrite } from './rewrites/records.ts'
+import { restorationOf } from './restorations/records.ts'
+import { spliceAll } from './text.ts'
 
 export interface LocalVersion {
   readonly command: ChangeNote
   /** Its change of the version before it, as it was written. The command may hold the result of an earlier merge. */
   readonly written: Changes
-}
-
-export interface MergeRules {
-  readonly kind: DataKind | null
-  /** The versions are live edits of a canvas or a base. */
-  readonly isLive: boolean
-  readonly rewrites: readonly Rewrite[]
-  readonly restorations: readonly Restoration[]
 }
 
 export interface MergedVersion {
@@ -63,50 +59,40 @@ export function mergeVersions(
   theirs: string,
   rules: MergeRules,
 ): { readonly text: string; readonly versions: readonly MergedVersion[] } {
-  const { kind, restorations } = rules
-  let ours = start
-  let lastBase = start
-  let longest = theirs.length
-  const bases = versions.map(({ command, written }) => {
-    ours = splice(ours, written)
-    longest = Math.max(longest, ours.length)
-    lastBase = baseAfter(command, [lastBase, theirs, ours], restorations, kind)
-    return lastBase
-  })
-  const last = mergeWhole(lastBase, theirs, ours, rules)
+  const { kind, restorations = [] } = rules
+  const commands = versions.map(({ command }) => command)
+  const changes = versions.map(({ written }) => written)
+  const ours = spliceAll(start, changes)
+  const longest = changes.reduce((most, each) => Math.max(most, lengthAfter(each)), theirs.length)
+  const textAfter = (at: number) => spliceAll(start, changes.slice(0, at + 1))
+  const last = mergeEdit([start, theirs, ours], rules, { commands, textAfter })
   // Some lines of a canvas, a base or a drawing cannot be merged without the rest.
   const isPlain = kind === null && !isDrawing(theirs) && !isDrawing(ours)
   const isByLines = isPlain && mergesLength(versions.length, longest) > wholeMergesLengthMax
   let pair: Pair = { ours: start, merged: theirs, differences: null }
-  const merged = versions.map(({ written }, at): MergedVersion => {
-    const base = bases[at] as string
-    const isRestored = base !== (bases[at - 1] ?? start)
+  let base = start
+  const merged = versions.map(({ command, written }, at): MergedVersion => {
     const isLast = at === versions.length - 1
-    if (isByLines && !isRestored && !isLast) {
+    if (isByLines && !isLast && restorationOf(command, restorations) === undefined) {
       const { result, next } = mergeChangedLines(pair, written)
       pair = next
       return { result, conflicts: null }
     }
     const after = splice(pair.ours, written)
-    const whole = isLast ? last : mergeWhole(base, theirs, after, rules)
+    const own = { commands: [command], textAfter: () => after }
+    const whole = isLast ? last : mergeEdit([base, theirs, after], rules, own)
+    const isRestored = whole.base !== base
+    base = whole.base
     const keepsOrder = isLast || kind !== null
     const text = keepsOrder ? whole.text : inLastOrder(whole.text, after, [theirs, ours, last.text])
     const result = boundedDiff(pair.merged, text)
     pair = { ours: after, merged: text, differences: null }
-    return { result, conflicts: whole.conflicts, ...(isRestored && { restored: { base, after } }) }
+    const conflicts = whole.conflicts.map((each) =>
+      whole.texts[2].slice(each.ours.from, each.ours.to),
+    )
+    return { result, conflicts, ...(isRestored && { restored: { base, after } }) }
   })
   return { text: last.text, versions: merged }
-}
-
-function mergeWhole(
-  base: string,
-  theirs: string,
-  ours: string,
-  { kind, isLive, rewrites }: MergeRules,
-): { readonly text: string; readonly conflicts: readonly string[] } {
-  const texts = followRewrites([base, theirs, ours], rewrites, kind)
-  const { text, conflicts } = kind && isLive ? mergeLive(texts, kind) : merge(...texts, kind)
-  return { text, conflicts: conflicts.map(({ ours: { from, to } }) => texts[2].slice(from, to)) }
 }
 
 /**

@@ -157,7 +157,7 @@ export function emptyCommand({ noteId, client, seq, at }: NoteCommand): EditTags
   return { kind: 'note.tags', noteId, client, seq, at, add: [], remove: [] }
 }
 
-/** Transforms the commands and a remote change over each other. Both start from `text`. */
+/** Transforms the commands and a remote change over each other. Both start from `text`. A command that conflicts gets a record. */
 export function mapOver(
   commands: readonly NoteCommand[],
   foreign: Changes,
@@ -171,7 +171,9 @@ export function mapOver(
     const both = mapBoth(before, command.changes, over, kind)
     over = both.foreign
     if (at < commands.length - 1) before = splice(before, command.changes)
-    return { ...command, changes: both.local }
+    const isUnlisted = both.hasConflict && command.receipt === undefined
+    const conflict = isUnlisted && { receipt: conflictWithoutSides(Math.max(1, command.base)) }
+    return { ...command, changes: both.local, ...conflict }
   })
   return { commands: mapped, foreign: over }
 }

@@ -3,18 +3,16 @@
  * This is slow for long texts, so the functions take plain data and can run in a worker thread.
  */
 
-import { firstWhere } from '../../../src-shared/base/collections.ts'
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { editsOf, mergeLive, sharesRepeatingTask } from '../../../src-shared/merging/live-data.ts'
-import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { importChangesLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { type Changes, splice, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
-import { mayRepeat } from '../../../src-shared/tasks/fields.ts'
-import { mapBoth } from './mapping.ts'
+import { needsMerge } from '../../../src-shared/rebasing/decision.ts'
+import { mapByCharacters } from './mapping.ts'
+import { mergeEdit, mergeInputs } from './merge-edit.ts'
 import { trimConflictRecord } from './merge-offline.ts'
-import { followRewrites, type Texts } from './rewrites/follow.ts'
+import type { Texts } from './rewrites/follow.ts'
 import type { Rewrite } from './rewrites/records.ts'
 import { composeAll } from './text.ts'
 
@@ -61,37 +59,27 @@ export function rebaseEdit(
     if (addsOnly(onScreen)) return { changes: onScreen }
   }
   const changes = changesOf(base)
-  const mapEdit = () => ({
-    changes: mapBoth(base, composeAll(since.changes), changes, null).foreign,
-  })
-  // A whole text may need a merge even with live edits: mapped by characters, a word added to a removed sentence would join the next.
-  const isMerged =
-    Boolean(dataKind) ||
-    kind === 'apart' ||
-    (mayRepeat(base) && sharesRepeatingTask(base, composeAll(since.changes), changes)) ||
-    (kind === 'live' && typeof edit === 'string' && writesInRemoved(changes, diff(base, screen)))
-  if (!isMerged && rewrites.length === 0) return mapEdit()
+  const theirs = composeAll(since.changes)
+  const source = typeof edit === 'string' ? 'text' : 'changes'
+  const isLive = kind !== 'apart'
+  const isMapped =
+    isLive &&
+    !needsMerge({ text: base, kind: dataKind, ours: changes, theirs, first: 'theirs', source })
+  const mapEdit = () => ({ changes: mapByCharacters(base, theirs, changes).foreign })
+  if (isMapped && rewrites.length === 0) return mapEdit()
   const given: Texts = [base, screen, splice(base, changes)]
-  const texts = followRewrites(given, rewrites, dataKind)
-  if (!isMerged) return texts === given ? mapEdit() : { changes: diff(screen, mapTexts(texts)) }
-  const { text, conflicts } =
-    dataKind && kind !== 'apart' ? mergeLive(texts, dataKind) : merge(...texts, dataKind)
+  const rules = { kind: dataKind, rewrites, isLive }
+  if (isMapped) {
+    const { texts } = mergeInputs(given, rules)
+    return texts === given ? mapEdit() : { changes: diff(screen, mapTexts(texts)) }
+  }
+  const { text, conflicts } = mergeEdit(given, rules)
   const merged = conflicts.length > 0 ? trimConflictRecord({ ...revs, changes }) : undefined
   return { changes: diff(screen, text), merged }
 }
 
-/** Whether `changes` writes within a longer passage that `other` removes. */
-function writesInRemoved(changes: Changes, other: Changes): boolean {
-  const removed = editsOf(other)
-  return editsOf(changes).some(({ from, to, insert }) => {
-    const around = removed[firstWhere(removed, (each) => each.to > from)]
-    if (insert === '' || around === undefined || around.from >= to) return false
-    return around.from < from || around.to > to
-  })
-}
-
 function mapTexts([base, screen, edited]: Texts): string {
-  return splice(screen, mapBoth(base, diff(base, screen), diff(base, edited), null).foreign)
+  return splice(screen, mapByCharacters(base, diff(base, screen), diff(base, edited)).foreign)
 }
 
 export interface RebasedFile {
@@ -114,8 +102,10 @@ export function rebaseFile(
   rewrites: readonly Rewrite[],
   committed = screen,
 ): RebasedFile {
-  const texts = followRewrites([file.base, screen, file.text], rewrites, file.kind)
-  const { text, conflicts } = merge(...texts, file.kind)
+  const { text, conflicts } = mergeEdit([file.base, screen, file.text], {
+    kind: file.kind,
+    rewrites,
+  })
   const toFile = text === file.text ? null : diff(committed, file.text)
   const isSmallEnough = toFile !== null && weightOf(toFile) <= importChangesLengthMax
   const conflicting = conflicts.length > 0 ? diff(file.base, file.text) : null

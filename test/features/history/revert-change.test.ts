@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { revertChange } from '../../../src-main/features/history/revert-change.ts'
+import { recordRewrites, rewritesIn } from '../../../src-main/logic/edits/rewrites/records.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { type Changes, replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 
@@ -123,4 +124,21 @@ test('[M6] undoing an old check of a repeating task leaves one open occurrence',
   expect(undone(...checked, open(3) + done(2) + done(1))[0]).toBe(open(3) + done(2))
   const reworded = (text: string) => text.replace('Pills', 'Drops')
   expect(undone(...checked, reworded(checked[1]))[0]).toBe(reworded(open(1)))
+})
+
+test('an added line is taken back although a rename has repaired its link', () => {
+  const [before, after, now] = ['', 'Ask [[Anna]].\n', 'Ask [[Berta]].\n'].map(
+    (line) => `Plan\n${line}End\n`,
+  )
+  const { field, value } = recordRewrites({}, '1', [['Anna', 'Berta']])
+  const rewrites = rewritesIn({ [field]: value })
+  const { changes } = revertChange(
+    before,
+    [diff(before, after)],
+    [diff(after, now)],
+    false,
+    null,
+    rewrites,
+  )
+  expect(splice(now, changes)).toBe(before)
 })

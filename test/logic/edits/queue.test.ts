@@ -13,6 +13,7 @@ import {
   withCommands,
 } from '../../../src-main/logic/edits/queue.ts'
 import { compose } from '../../../src-main/logic/edits/text.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import {
   type Changes,
@@ -213,4 +214,12 @@ test('a conflict record that names a dropped pending change stays valid', () => 
   expect(withCommands(pending, commands).commands).toMatchObject([
     { base: 3, receipt: { base: 2, changes: null, over: [3, 3] } },
   ])
+})
+
+test('a command that conflicts while it is mapped gets a record', () => {
+  const [text, ours, theirs] = [10, 20, 50].map((limit) => `\`\`\`base\nlimit: ${limit}\n\`\`\`\n`)
+  const command = { kind: 'note.change', base: 3, changes: diff(text, ours) }
+  const [mapped] = mapOver([command], diff(text, theirs), text, null).commands
+  expect(splice(theirs, mapped.changes)).toBe(ours)
+  expect(mapped.receipt).toEqual({ base: 2, changes: null, over: [3, 3] })
 })

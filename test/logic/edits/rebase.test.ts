@@ -4,12 +4,59 @@ import { rebaseEdit } from '../../../src-main/logic/edits/rebase.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 
-/** The text after a script has sent `body` for `base`, just after the note became `screen`. */
-function put(base: string, screen: string, body: string): string {
+/** A script has sent `body` for `base`, just after the note became `screen`. */
+function rebase(base: string, screen: string, body: string) {
   const revs = { base: 1, over: [2, 2] } as const
   const since = { base, changes: [diff(base, screen)], kind: 'live', revs, rewrites: [] } as const
-  return splice(screen, rebaseEdit(screen, body, since).changes)
+  return rebaseEdit(screen, body, since)
 }
+
+function put(base: string, screen: string, body: string): string {
+  return splice(screen, rebase(base, screen, body).changes)
+}
+
+test('[D11] two texts from one revision keep each new word, and make none up', () => {
+  const word = fc.constantFrom(
+    'Monday',
+    'Tuesday',
+    'Friday',
+    'tea',
+    'team',
+    'Ann',
+    'Anna',
+    '5',
+    '15',
+    '50',
+  )
+  const edit = fc.record({
+    at: fc.nat(5),
+    removed: fc.nat(2),
+    added: fc.array(word, { maxLength: 2 }),
+  })
+  const textOf = (words: string[]) => `Plan\n\n${words.join(' ')}\n`
+  const wordsOf = (text: string) => text.match(/\w+/g)
+  fc.assert(
+    fc.property(fc.array(word, { minLength: 1, maxLength: 5 }), edit, edit, (words, ...edits) => {
+      const base = textOf(words)
+      const sides = edits.map(({ at, removed, added }) =>
+        textOf(words.toSpliced(at, removed, ...added)),
+      )
+      const { changes, merged } = rebase(base, sides[0], sides[1])
+      if (merged !== undefined) return
+      const result = wordsOf(splice(sides[0], changes))
+      const written = sides.flatMap(wordsOf)
+      expect(result.filter((each) => !written.includes(each))).toEqual([])
+      const added = written.filter((each) => !wordsOf(base).includes(each))
+      expect(added.filter((each) => !result.includes(each))).toEqual([])
+    }),
+    { numRuns: Number(process.env.RUNS ?? 300) },
+  )
+})
+
+test('an invalid `base` fence elsewhere does not keep a valid one from merging', () => {
+  const note = (limit: string) => `\`\`\`base\na: [\n\`\`\`\n\n\`\`\`base\na: 1\n${limit}\`\`\`\n`
+  expect(put(note(''), note('limit: 5\n'), note('limit: 9\n'))).toBe(note('limit: 9\n'))
+})
 
 test('a text that edits a sentence which was just removed brings the whole sentence back', () => {
   const sentence = 'The plumber comes at nine.'

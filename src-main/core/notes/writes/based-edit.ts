@@ -4,7 +4,6 @@
  */
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../../src-shared/base/utf8.ts'
-import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { scriptAuthor } from '../../../../src-shared/ipc/steps.ts'
@@ -24,7 +23,7 @@ import {
   replacing,
   weightOf,
 } from '../../../../src-shared/notes/replicated/splice.ts'
-import { mayRepeat } from '../../../../src-shared/tasks/fields.ts'
+import { type EditSource, mayNeedMerge } from '../../../../src-shared/rebasing/decision.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { revAfter } from '../../../logic/edits/queue.ts'
 import { type Rebased, rebaseEdit, type SinceBase } from '../../../logic/edits/rebase.ts'
@@ -86,12 +85,11 @@ export function planChanges(
   const isMerged =
     since !== null &&
     (since.kind === 'apart' ||
-      since.dataKind !== null ||
       since.rewrites.length > 0 ||
-      isDrawing(base) ||
-      mayRepeat(base))
+      mayNeedMerge({ text: base, kind: since.dataKind, ours: changes, source: 'changes' }))
   const length = isMerged ? weight + base.length : weight
-  return ok({ work: rebaseEdit, args: [document.text, changes, since], length, finish: pushEdit })
+  const finish = pushFrom('changes')
+  return ok({ work: rebaseEdit, args: [document.text, changes, since], length, finish })
 }
 
 /** Plans to replace the text by its diff against the text at `baseRev`, or against the screen if that is null. */
@@ -109,7 +107,8 @@ export function planText(
     since = sinceBase(document, base, { baseRev, isLive })
   }
   const length = Math.max(body.length, document.text.length)
-  return ok({ work: rebaseEdit, args: [document.text, body, since], length, finish: pushEdit })
+  const finish = pushFrom('text')
+  return ok({ work: rebaseEdit, args: [document.text, body, since], length, finish })
 }
 
 export function validateBody(body: string): ApiError | null {
@@ -137,15 +136,12 @@ function sinceBase(
   if (first === undefined) return null
   const isOffline = committed.some((each) => each.client !== client && !isLive(each.rev))
   const isLocal = committed.length === 0 && pending.commands.length > 0
-  const dataKind = dataKindOfDocument(document)
-  // A data note or a repeating task is merged with pending edits too.
-  const lastRev = dataKind === null && !mayRepeat(base) ? (note?.rev ?? 0) : revAfter(pending)
   return {
     base,
-    dataKind,
+    dataKind: dataKindOfDocument(document),
     changes: [first, ...rest],
     kind: isOffline ? 'apart' : isLocal ? 'own' : 'live',
-    revs: { base: baseRev, over: [baseRev + 1, lastRev] },
+    revs: { base: baseRev, over: [baseRev + 1, revAfter(pending)] },
     rewrites: rewritesOf(document),
   }
 }
@@ -156,6 +152,15 @@ export function pushEdit(document: Document, edit: Rebased, at: string): Edited 
   const error =
     after.ok && after.value !== document ? validateData(document, after.value.text) : null
   return error === null ? after : fail(error)
+}
+
+/** Like `pushEdit`. If another device's change arrives while the edit is pending, its source decides whether they are merged [D11]. */
+export function pushFrom(source: EditSource): typeof pushEdit {
+  return (document, edit, at) => {
+    const after = pushEdit(document, edit, at)
+    if (!after.ok || after.value === document || document.pendingSource === 'text') return after
+    return ok({ ...after.value, pendingSource: source })
+  }
 }
 
 /** Like `pushEdit`, but may leave a canvas or a base unreadable. */

@@ -10,7 +10,7 @@ import { conflictRecordSince } from '../../../logic/edits/merge-offline.ts'
 import { conflictWithoutSides, revAfter } from '../../../logic/edits/queue.ts'
 import { type RebasedFile, rebaseFile } from '../../../logic/edits/rebase.ts'
 import { removalFrom, removesWords } from '../../../logic/edits/removal.ts'
-import { pushEdit, validateBody } from './based-edit.ts'
+import { pushEdit, pushFrom, validateBody } from './based-edit.ts'
 import { notMarkdown } from './data-checks.ts'
 import { doesNotFit, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
@@ -69,9 +69,9 @@ export function planMerge(
  */
 export function mergeFinisher(baseRev: number | null) {
   return (document: Document, { changes, conflicting }: RebasedFile, at: string): Edited => {
-    if (conflicting === null) return pushEdit(document, { changes }, at)
-    const merged = conflictRecordSince(document.pending, baseRev, conflicting)
-    return pushEdit(document, { changes, merged }, at)
+    const merged =
+      conflicting === null ? undefined : conflictRecordSince(document.pending, baseRev, conflicting)
+    return pushFrom('text')(document, { changes, merged }, at)
   }
 }
 

@@ -8,7 +8,7 @@ import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { cellsMax } from '../../../../src-shared/merging/matching.ts'
 import { outlineOf } from '../../../../src-shared/merging/outline.ts'
 import { type Segment, segmentsOf } from '../../../../src-shared/merging/segments.ts'
-import { mergesByKey } from '../../../logic/edits/live-bases.ts'
+import { mergesByKey } from '../../../../src-shared/rebasing/decision.ts'
 
 /** A sentence in prose, otherwise a line. */
 export interface Passage extends Segment {

@@ -13,8 +13,8 @@ import { diff } from '../../../../src-shared/merging/diff.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import { mapThree, type Three } from '../../../../src-shared/merging/three.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
+import { type MergedEdit, mergeEdit } from '../../../logic/edits/merge-edit.ts'
 import { differingPassages, removedItems, removedPassages } from '../../../logic/edits/removal.ts'
-import { followRewrites } from '../../../logic/edits/rewrites/follow.ts'
 import type { Rewrite } from '../../../logic/edits/rewrites/records.ts'
 import type { BaseConflict } from './base-review.ts'
 import { type CardConflict, cardConflicts } from './card-review.ts'
@@ -50,11 +50,14 @@ export function remergeData(
   // An unreadable side cannot be compared. The result holds what the merge could salvage of it, and is used in its place.
   if (!isReadableData(kind, mine)) return differencesAsConflicts(kind, result, theirs, 'theirs')
   if (!isReadableData(kind, theirs)) return differencesAsConflicts(kind, result, mine, 'mine')
-  return mergeConflicts(kind, followRewrites(inputs, rewrites, kind), result)
+  return mergeConflicts(kind, mergeEdit(inputs, { kind, rewrites }), result)
 }
 
-function mergeConflicts(kind: DataKind, texts: Three<string>, result: string): DataConflicts {
-  const { text, conflicts } = merge(...texts, kind)
+function mergeConflicts(
+  kind: DataKind,
+  { texts, text, conflicts }: MergedEdit,
+  result: string,
+): DataConflicts {
   if (kind === 'canvas') {
     const starts = new Set(conflicts.map(({ merged }) => merged.from))
     const keys = [...locateItems(text)].flatMap(([key, item]) =>

@@ -20,12 +20,11 @@ import {
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
 import { isFromFile } from '../file-creation.ts'
+import { mergeEdit } from '../merge-edit.ts'
 import { trimConflictRecord } from '../merge-offline.ts'
 import { boundedDiff, conflictWithoutSides, emptyCommand } from '../queue.ts'
 import { isRemoval, removalFrom } from '../removal.ts'
-import { baseAfter } from '../restorations/common-base.ts'
 import { restorationsIn } from '../restorations/records.ts'
-import { followRewrites } from '../rewrites/follow.ts'
 import { keyOf, type Parcel, type ParcelList, type Proposal, type RunMerge } from './parcel.ts'
 import { type Unpacked, unpackParcels } from './parcel-list.ts'
 import { mergeSecondCreation, rewritesAmong } from './replay.ts'
@@ -130,11 +129,14 @@ function mergeParcel(
   }
   const given = isContinued ? earlier : newRun(note, parcel, before)
   const { theirs } = given
-  const kind = dataKindOf(note.fields)
-  const base = baseAfter(sealed, [given.base, theirs, after], restorationsIn(note.fields), kind)
+  const rules = {
+    kind: dataKindOf(note.fields),
+    rewrites: rewritesAmong(note, list),
+    restorations: restorationsIn(note.fields),
+  }
+  const edit = { commands: [sealed], textAfter: () => after }
+  const { base, text, conflicts } = mergeEdit([given.base, theirs, after], rules, edit)
   const begun = base === given.base ? given : { ...given, base, origin: null }
-  const texts = followRewrites([base, theirs, after], rewritesAmong(note, list), kind)
-  const { text, conflicts } = merge(...texts, kind)
   const hasConflict = conflicts.length > 0
   const origin = begun.origin ?? (hasConflict ? originOf(note, begun, after) : null)
   const run = { ...begun, origin }

@@ -3,7 +3,7 @@
  * text, it merges one run of parcels after the other (runs.ts). Checkpoints let the next replay skip the runs that have not changed.
  */
 
-import { type DataKind, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
+import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { guessDataKind } from '../../../../src-shared/merging/data-notes/readable.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
@@ -13,9 +13,8 @@ import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { beganWith, isFromFile, type NoteSource } from '../file-creation.ts'
 import { mapRange } from '../map-range.ts'
-import { baseAfter } from '../restorations/common-base.ts'
-import { type Restoration, restorationOf, restorationsIn } from '../restorations/records.ts'
-import { followRewrites } from '../rewrites/follow.ts'
+import { mergeEdit } from '../merge-edit.ts'
+import { restorationsIn } from '../restorations/records.ts'
 import { type Rewrite, rewritesIn } from '../rewrites/records.ts'
 import { isBareTemplate } from '../template-creation.ts'
 import { union } from '../union.ts'
@@ -91,11 +90,16 @@ export function replayParcels(
       const isFirst = note === null && at === 0
       next = isFirst ? { ...next, text: reached } : mergeSecondCreation(text, source, command)
     } else if (choice === undefined || openConflicts.has(choice.receipt)) {
-      const known = restorationsIn(note?.fields, commands.slice(0, end))
-      const base = baseOfRun({ start: before, parcels: rest }, text, known, kind)
-      const texts = followRewrites([base, text, reached], rewrites, kind)
+      const restorations = restorationsIn(note?.fields, commands.slice(0, end))
+      const own = {
+        commands: commands.slice(at, end),
+        textAfter: (last: number) => textAfterParcels({ start: before, parcels: rest }, last + 1),
+      }
       // A run without concurrent edits is proposed unmerged, even if it leaves a canvas or a base invalid. Show the same text.
-      const merged = before === text ? { text: reached, conflicts: [] } : merge(...texts, kind)
+      const merged =
+        before === text
+          ? { text: reached, conflicts: [] }
+          : mergeEdit([before, text, reached], { kind, rewrites, restorations }, own)
       next = { text: merged.text, spans: merged.conflicts.map((each) => each.merged) }
     }
     endsInMerge = before !== text
@@ -104,20 +108,6 @@ export function replayParcels(
     at = end
   }
   return { text, checkpoints, conflicts, endsInMerge }
-}
-
-function baseOfRun(
-  run: ParcelList,
-  theirs: string,
-  restorations: readonly Restoration[],
-  kind: DataKind | null,
-): string {
-  let base = run.start
-  for (const [at, { command }] of run.parcels.entries()) {
-    if (restorationOf(command, restorations) === undefined) continue
-    base = baseAfter(command, [base, theirs, textAfterParcels(run, at + 1)], restorations, kind)
-  }
-  return base
 }
 
 export function mapSpans(spans: readonly Span[], before: string, after: string): readonly Span[] {

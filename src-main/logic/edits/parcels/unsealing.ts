@@ -72,8 +72,7 @@ function mergeRun(run: readonly Parcel[], before: string, theirs: string, kind: 
     command.kind === 'note.change' ? [{ command, written: command.changes }] : [],
   )
   if (before === theirs || versions.length === 0) return new Map<NoteCommand, Changes>()
-  const rules = { kind, isLive: false, rewrites: [], restorations: [] }
-  const merged = mergeVersions(before, versions, theirs, rules).versions
+  const merged = mergeVersions(before, versions, theirs, { kind, rewrites: [] }).versions
   return new Map(versions.map(({ command }, at) => [command as NoteCommand, merged[at]?.result]))
 }
 

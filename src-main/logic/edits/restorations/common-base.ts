@@ -15,20 +15,18 @@ import {
 } from '../../../../src-shared/merging/returning.ts'
 import { mapThree } from '../../../../src-shared/merging/three.ts'
 import { isWord, tokensOf } from '../../../../src-shared/merging/tokens.ts'
-import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { insertedTextOf } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Texts } from '../rewrites/follow.ts'
-import { concurrentWith, type Restoration, restorationOf, shortHash } from './records.ts'
+import { concurrentWith, type Restoration, shortHash } from './records.ts'
 
-/** The base for merging `command`, which gives the text `ours`, and the edits after it. Only a restoration changes it. */
+/** The base for merging the restoration `own`, which gives the text `ours`, and the edits after it. */
 export function baseAfter(
-  command: NoteCommand,
+  own: Restoration,
   [base, theirs, ours]: Texts,
   restorations: readonly Restoration[],
   kind: DataKind | null,
 ): string {
-  const own = restorationOf(command, restorations)
-  if (own === undefined || base === theirs) return base
+  if (base === theirs) return base
   const others = concurrentWith(own, restorations)
   const hash = shortHash(ours)
   // An equal hash is not enough: the other restoration may have been undone, or only its record may have arrived.

@@ -1,10 +1,10 @@
 /** [M6] What two edits of a repeating task give. */
 import { describe, expect, test } from 'vitest'
 import { diff } from '../../../../src-shared/merging/diff.ts'
-import { mergeLiveData } from '../../../../src-shared/merging/live-data.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import { withSettledTasks } from '../../../../src-shared/merging/repeating/merge-repeating.ts'
 import { taskPairsMax } from '../../../../src-shared/merging/repeating/successors.ts'
+import { mergeLiveData } from '../../../../src-shared/rebasing/live-data.ts'
 import { canvasText, card, nodeValues } from '../../../support/canvases.ts'
 import { check, march, postpone } from './routines.ts'
 

@@ -1,0 +1,191 @@
+/** [D11] The one decision whether two concurrent changes are mapped by characters, or merged. A kind of text is one row. */
+
+import type { DataKind } from '../base/data-kind.ts'
+import { drawingStartLengthMax, isDrawing, layoutOf } from '../drawings/layout.ts'
+import type { Edit } from '../markdown/edits.ts'
+import type { Span } from '../markdown/span.ts'
+import { fenceLengthMax } from '../merging/bases/merge-base.ts'
+import { parseYaml } from '../merging/bases/yaml-parts.ts'
+import { lineStart, outlineOf, type Structure } from '../merging/outline.ts'
+import { stateOf } from '../merging/repeating/line-state.ts'
+import { occurrencesIn } from '../merging/repeating/occurrences.ts'
+import { wordsIn } from '../merging/returning.ts'
+import { type Changes, splice } from '../notes/replicated/splice.ts'
+import { mayRepeat } from '../tasks/fields.ts'
+import { editsOf, interleave, mixEdits, overlaps, type TwoChanges } from './edit-pairs.ts'
+
+/**
+ * How a change was made. `typing`: by somebody who sees the result at once. `changes`: a program has named the positions. `text`: it
+ * has sent a whole text, and the positions come from a diff.
+ */
+export type EditSource = 'typing' | 'changes' | 'text'
+
+/** A string, or an editor's text, which is costly to read whole. */
+export interface Sliceable {
+  readonly length: number
+  slice(from: number, to: number): string
+}
+
+/** Our change, and the text that it was made for. */
+interface OwnChange {
+  readonly text: Sliceable
+  readonly kind: DataKind | null
+  readonly ours: Changes
+  readonly source: EditSource
+}
+
+export type Concurrent = OwnChange & TwoChanges
+
+type Texted = TwoChanges & { readonly text: string }
+
+interface Row {
+  /** A cheap first test. `near` is the text around our change. */
+  mayApply(change: OwnChange, near: string): boolean
+  /** Whether mapping by characters would give something that neither side wrote. */
+  isGarbled(changes: Texted): boolean
+}
+
+const fenceOpening = /(?:```|~~~)[ \t]*base\s/gi
+
+const kindsOfText: Readonly<Record<string, Row>> = {
+  'a canvas or a base': {
+    mayApply: ({ kind }) => Boolean(kind),
+    isGarbled: () => true,
+  },
+  'the scene of a drawing': {
+    mayApply: ({ text }) => hasScene(text),
+    isGarbled: sharesScene,
+  },
+  'a repeating task': {
+    mayApply: (_, near) => mayRepeat(near),
+    isGarbled: sharesRepeatingTask,
+  },
+  'a `base` fence': {
+    mayApply: (_, near) => near.search(fenceOpening) >= 0,
+    isGarbled: garblesFence,
+  },
+  'words that a program replaces': {
+    mayApply: ({ source, ours }) => source !== 'typing' && editsOf(ours).some(isReplacement),
+    isGarbled: replacesSameWords,
+  },
+  'words in a whole text': {
+    mayApply: ({ source }) => source === 'text',
+    isGarbled: (changes) => writesInRemoved(changes) || mixesWords(changes),
+  },
+}
+
+export function needsMerge(changes: Concurrent): boolean {
+  const rows = rowsFor(changes)
+  if (rows.length === 0) return false
+  const texted = { ...changes, text: wholeOf(changes.text) }
+  return rows.some((row) => row.isGarbled(texted))
+}
+
+/** If not, `needsMerge` is false whatever the other side has changed, and does not read the whole text. */
+export function mayNeedMerge(change: OwnChange): boolean {
+  return rowsFor(change).length > 0
+}
+
+function rowsFor(change: OwnChange): readonly Row[] {
+  const { text, ours } = change
+  const keptLength = (section: Changes[number] = 0) => (typeof section === 'number' ? section : 0)
+  const from = Math.max(0, keptLength(ours[0]) - fenceLengthMax)
+  const to = Math.min(text.length, text.length - keptLength(ours.at(-1)) + fenceLengthMax)
+  const near = text.slice(from, to)
+  return Object.values(kindsOfText).filter((row) => row.mayApply(change, near))
+}
+
+export function wholeOf(text: Sliceable): string {
+  return text.slice(0, text.length)
+}
+
+export function hasScene(text: Sliceable): boolean {
+  return isDrawing(text.slice(0, Math.min(text.length, drawingStartLengthMax)))
+}
+
+function touches(changes: Changes, { from, to }: Span): boolean {
+  return editsOf(changes).some((edit) => edit.from <= to && edit.to >= from)
+}
+
+/** One change reaches into the scene, and the other into the scene or the sections. */
+function sharesScene({ text, ours, theirs }: Texted): boolean {
+  const { sections, scene } = layoutOf(text)
+  const data = { from: sections.from, to: scene.to }
+  return (
+    (touches(ours, scene) && touches(theirs, data)) ||
+    (touches(ours, data) && touches(theirs, scene))
+  )
+}
+
+/** Both changes reach a repeating task's line, and one does more than reword it. */
+function sharesRepeatingTask({ text, ours, theirs }: Texted): boolean {
+  const reachesRule = ({ from, to }: Edit) =>
+    mayRepeat(text.slice(lineStart(text, from), text.indexOf('\n', to) + 1 || text.length))
+  const sides = [ours, theirs]
+  if (!sides.every((side) => editsOf(side).some(reachesRule))) return false
+  const statesIn = (whole: string) =>
+    JSON.stringify(occurrencesIn(whole).map((line) => stateOf(line.text)))
+  const before = statesIn(text)
+  return sides.some((side) => statesIn(splice(text, side)) !== before)
+}
+
+/** Whether a `base` fence is short enough, and valid enough, to merge by key. */
+export function mergesByKey({ from, to, lines }: Structure): boolean {
+  return to - from <= fenceLengthMax && parseYaml(lines.slice(1, -1)) !== null
+}
+
+/** Both changes leave the fence valid, and mapping would mix two new values or break its YAML. */
+function garblesFence(changes: Texted): boolean {
+  const { text, ours, theirs } = changes
+  const isShared = [...text.matchAll(fenceOpening)].some(({ index, 0: mark }) => {
+    const fence = { from: index + 1, to: text.indexOf(mark.slice(0, 3), index + 3) }
+    return fence.to >= 0 && touches(ours, fence) && touches(theirs, fence)
+  })
+  if (!isShared) return false
+  // A fence elsewhere in the note may have been invalid all along.
+  const brokenIn = (whole: string) => outlineOf(whole).bases.filter((each) => !mergesByKey(each))
+  const before = brokenIn(text).filter((each) => !touches(ours, each) && !touches(theirs, each))
+  const isValid = (whole: string) => brokenIn(whole).length <= before.length
+  if (!isValid(splice(text, ours)) || !isValid(splice(text, theirs))) return false
+  return overlaps(changes).length > 0 || !isValid(mixEdits(text, interleave(changes)))
+}
+
+function isReplacement({ from, to, insert }: Edit): boolean {
+  return from < to && insert !== ''
+}
+
+/** Mapping applies such a replacement once. */
+function areSameReplacement(one: Edit, other: Edit): boolean {
+  const isSameRange = one.from === other.from && one.to === other.to
+  return isReplacement(one) && isSameRange && one.insert === other.insert
+}
+
+/** "Monday" would become "TuesdayFriday". */
+function replacesSameWords(changes: Texted): boolean {
+  return overlaps(changes).some(
+    ({ ours, theirs }) =>
+      isReplacement(ours) && isReplacement(theirs) && !areSameReplacement(ours, theirs),
+  )
+}
+
+/** A word that we add to a removed sentence would join the next one. */
+function writesInRemoved(changes: Texted): boolean {
+  return overlaps(changes).some(
+    ({ ours, theirs }) => ours.insert !== '' && (theirs.from < ours.from || theirs.to > ours.to),
+  )
+}
+
+/** The changes meet in a word, and mapping would not give the words that both wrote: "50" and "15", made of "5", would become "150". */
+function mixesWords(changes: Texted): boolean {
+  const { text, ours, theirs } = changes
+  const edits = interleave(changes)
+  const meetInWord = edits.some((one, at) => {
+    const next = edits[at + 1]
+    if (next === undefined || next.side === one.side || areSameReplacement(one, next)) return false
+    return !/\s/.test(text.slice(one.to, next.from))
+  })
+  if (!meetInWord) return false
+  const sortedWords = (...texts: string[]) => texts.flatMap(wordsIn).sort().join(' ')
+  const written = sortedWords(splice(text, ours), splice(text, theirs))
+  return sortedWords(text, mixEdits(text, edits)) !== written
+}
