@@ -18,12 +18,13 @@ import type { StepConflict } from '../../src-shared/ipc/steps.ts'
 import { wholeLineInsertions } from '../../src-shared/merging/line-order.ts'
 import { mapOnce, mergeOnce } from './concurrent-steps.ts'
 import { dataKindOfState } from './note-of.ts'
-import { recordUndoGroup } from './undo-groups.ts'
+import { recordUndoGroup, restoration } from './undo-groups.ts'
 
 interface Step {
   readonly author: string
   readonly changes: ChangeSet
   readonly conflict?: StepConflict
+  readonly isRestoration?: true
 }
 
 interface Synced {
@@ -54,7 +55,12 @@ const synced = StateField.define<Synced>({
     const after = transaction.annotation(received)
     if (after !== undefined) return after
     if (!transaction.docChanged) return before
-    const step = { author: before.author, changes: transaction.changes }
+    const isRestoration = transaction.annotation(restoration)
+    const step = {
+      author: before.author,
+      changes: transaction.changes,
+      ...(isRestoration && { isRestoration }),
+    }
     const now = current(before)
     return { ...now, unconfirmed: [...now.unconfirmed, step] }
   },
@@ -116,7 +122,7 @@ export function receiveUpdates(
           : waiting.conflict
       text = waiting.changes.apply(text)
       over = remote
-      return local.empty ? [] : [{ author, changes: local, ...(conflict && { conflict }) }]
+      return local.empty ? [] : [{ ...waiting, changes: local, ...(conflict && { conflict }) }]
     })
     changes = changes.compose(over)
   }

@@ -124,7 +124,7 @@ export class StepSync {
       id,
       version: this.#document.version,
       steps,
-      ...this.#document.conflictToPush(),
+      ...this.#document.recordsToPush(),
     }
     this.#isPushing = true
     this.inDoubtCount = steps.length

@@ -75,12 +75,12 @@ export class SyncedDocument {
       })
   }
 
-  /** The first conflict that arose when the steps of the next push were rebased. The device lists it for review. */
-  conflictToPush(): Pick<StepBatch, 'conflict'> {
-    const step = sendableUpdates(this.state)
-      .slice(0, pushStepsMax)
-      .find(({ conflict }) => conflict !== undefined)
-    return step === undefined ? {} : { conflict: step.conflict }
+  /** What the device records with the next push: the first conflict that arose when its steps were rebased, and a restoration. */
+  recordsToPush(): Pick<StepBatch, 'conflict' | 'isRestoration'> {
+    const steps = sendableUpdates(this.state).slice(0, pushStepsMax)
+    const conflict = steps.find((step) => step.conflict !== undefined)?.conflict
+    const isRestoration = steps.some((step) => step.isRestoration)
+    return { ...(conflict && { conflict }), ...(isRestoration && { isRestoration }) }
   }
 
   /** Applies steps that follow our version. False, with nothing changed, if they do not fit our base text. */

@@ -1,6 +1,8 @@
 /** Undo and redo for the editor. They extend CodeMirror's history, so that undoing a large edit keeps what others have typed since. */
 import { history, invertedEffects, isolateHistory, redo, undo } from '@codemirror/commands'
 import {
+  Annotation,
+  type ChangeSet,
   type ChangeSpec,
   type EditorState,
   type Extension,
@@ -79,6 +81,14 @@ export function asUndoGroup(
     scrollIntoView,
     ...groupSpec(state.doc, changes.apply(state.doc)),
   })
+}
+
+/** Marks a transaction that brings back a part of an older version. The device records that, for its merges [D7]. */
+export const restoration = Annotation.define<true>()
+
+export function asRestoration(state: EditorState, changes: ChangeSet): Transaction {
+  const spec = { changes, scrollIntoView: true, annotations: restoration.of(true) }
+  return recordUndoGroup(state, { before: state.doc, after: changes.apply(state.doc) }, spec)
 }
 
 /** Records a change that the main process has already made at this window's request, so that it can be undone. `spec` applies it. */

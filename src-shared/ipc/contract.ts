@@ -51,6 +51,8 @@ export interface StepBatch {
   readonly steps: readonly TextStep[]
   /** Only in a push. */
   readonly conflict?: StepConflict | undefined
+  /** Only in a push: the steps bring back a part of an older version. */
+  readonly isRestoration?: boolean | undefined
 }
 
 export type NewNote = Public<typeof newNote>

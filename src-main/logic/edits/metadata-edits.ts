@@ -19,6 +19,7 @@ import {
 import type { NoteDraft } from './draft.ts'
 import { addCommand, textOf, withCommands } from './queue.ts'
 import { unreviewedOf } from './resolving.ts'
+import { restorationRecord } from './restorations/records.ts'
 
 type Dates = Pick<DateNote, 'createdAt' | 'updatedAt'>
 
@@ -133,4 +134,10 @@ function commandFor(
     default:
       return { kind: `note.${edit.kind}`, ...header }
   }
+}
+
+/** The edit that records that the next one restores `text` [D7]. It goes first, so that no device gets the text without it. */
+export function restorationMark(document: Document, text: string, at: string): MetadataEdit {
+  const fields = draftOfDocument(document)?.fields ?? {}
+  return { kind: 'set', ...restorationRecord(fields, document.client, text, at) }
 }

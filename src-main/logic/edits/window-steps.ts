@@ -29,6 +29,7 @@ import {
 } from './document.ts'
 import { recentRevisionOf } from './file-creation.ts'
 import { conflictRecordSince } from './merge-offline.ts'
+import { applyMetadataEdit, restorationMark } from './metadata-edits.ts'
 import { boundedDiff, raisesRev, splitSectionsMax, textAfter } from './queue.ts'
 import { composeAll } from './text.ts'
 import { queueEdit } from './versions.ts'
@@ -85,6 +86,16 @@ export function push(
   if (isIdle(changes)) return ok(updated)
   const queued = queueEdit(document, { at, ...nextHeader(document) }, changes, conflict)
   return ok({ ...updated, ...queued, text })
+}
+
+/** Like `push`, for steps that bring back old text [D7]. They are accepted even if the record is not. */
+export function pushRestored(
+  ...[document, version, given, at, conflict]: Parameters<typeof push>
+): ReturnType<typeof push> {
+  const pushed = push(document, version, given, at, conflict)
+  if (!pushed.ok || pushed.value.text === document.text) return pushed
+  const recorded = applyMetadataEdit(document, restorationMark(document, pushed.value.text, at), at)
+  return recorded.ok ? push(recorded.value, version, given, at, conflict) : pushed
 }
 
 /** A step may have split a surrogate pair that an earlier step inserted. */

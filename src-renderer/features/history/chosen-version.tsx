@@ -9,7 +9,7 @@ import { pictureUrl } from '../../editor/media/embedded-files.ts'
 import { ownTitleOf } from '../../editor/title/title-display.ts'
 import { difference } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
-import { asUndoGroup } from '../../session/undo-groups.ts'
+import { asRestoration } from '../../session/undo-groups.ts'
 import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
@@ -166,6 +166,6 @@ function ComparisonWithCurrent({ note, session, version, blocked }: ComparisonPr
   const hasParts = blocked === null && session.summary.get()?.dataKind === undefined
   // Others may have written since the text was shown.
   const restorePart = (visible: Text, part: ChangeSet) =>
-    session.change((state) => asUndoGroup(state, part.map(difference(visible, state.doc))))
+    session.change((state) => asRestoration(state, part.map(difference(visible, state.doc))))
   return <VersionText before={then.value} after={now} onPart={hasParts ? restorePart : null} />
 }

@@ -5,7 +5,11 @@ import { toggleTask } from '../../../src-renderer/editor/markdown-keys.ts'
 import { textOf } from '../../../src-renderer/session/difference.ts'
 import { pushStepsMax } from '../../../src-renderer/session/resynchronize.ts'
 import { NoteSession } from '../../../src-renderer/session/session.ts'
-import { asOneUndoStep, undoWithGroups } from '../../../src-renderer/session/undo-groups.ts'
+import {
+  asOneUndoStep,
+  asRestoration,
+  undoWithGroups,
+} from '../../../src-renderer/session/undo-groups.ts'
 import type { StepBatch } from '../../../src-shared/ipc/contract.ts'
 import { Authority, id, openView, View } from './session-scene.ts'
 
@@ -576,4 +580,18 @@ test('the text of an unanswered push is kept where it differs from another devic
   await authority.settle()
   expect(authority.text.toString()).toContain('4711')
   expect(authority.text.toString()).toContain('9999')
+})
+
+test('only the push of a restored part says so, also after it was rebased', async () => {
+  const authority = new Authority('House')
+  const view = await openView(authority)
+  view.session.change((state) =>
+    asRestoration(state, state.changes({ from: 5, insert: '\nPaint' })),
+  )
+  authority.elsewhere(0, 0, 'My ')
+  await authority.settle()
+  view.type(view.text.length, '!')
+  await authority.settle()
+  expect(authority.text.toString()).toBe('My House\nPaint!')
+  expect(authority.pushes.map((push) => push.isRestoration)).toEqual([true, true, undefined])
 })

@@ -23,6 +23,7 @@ import { hasUnappliedText, rescuePurged } from '../../../logic/edits/rejected-co
 import {
   type PushError,
   push,
+  pushRestored,
   recordOfStepConflict,
   stepsSince,
 } from '../../../logic/edits/window-steps.ts'
@@ -147,9 +148,10 @@ export class Documents {
   ): Outcome<{ readonly version: number }, PushError | { readonly kind: 'no-note' }> {
     const open = this.find(request.id)
     if (open === null) return fail({ kind: 'no-note' })
-    const { version, steps, conflict } = request
+    const { version, steps, conflict, isRestoration } = request
     const merged = conflict && recordOfStepConflict(open.document, conflict)
-    const pushed = push(open.document, version, steps, this.#ports.clock.wall(), merged)
+    const apply = isRestoration ? pushRestored : push
+    const pushed = apply(open.document, version, steps, this.#ports.clock.wall(), merged)
     if (!pushed.ok) {
       this.#notes.release(open)
       return pushed

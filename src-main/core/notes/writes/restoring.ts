@@ -4,20 +4,18 @@
  */
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { isIdle, splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import type { Document } from '../../../logic/edits/document.ts'
+import { restorationMark } from '../../../logic/edits/metadata-edits.ts'
 import type { Rebased } from '../../../logic/edits/rebase.ts'
-import { restorationRecord } from '../../../logic/edits/restorations/records.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { planText, pushEdit } from './based-edit.ts'
-import { settingEdit, withMetadataEdits } from './metadata-edit.ts'
+import { withMetadataEdits } from './metadata-edit.ts'
 import { type Edit, type Edited, offloadEdit } from './planned-edit.ts'
 
 export function pushRestoration(document: Document, edit: Rebased, at: string): Edited {
   if (isIdle(edit.changes)) return ok(document)
-  const fields = draftOfDocument(document)?.fields ?? {}
-  const record = restorationRecord(fields, document.client, splice(document.text, edit.changes), at)
-  // The record goes first, so that no device gets the text without it.
-  const recorded = withMetadataEdits(document, [settingEdit(record)], at)
+  const mark = restorationMark(document, splice(document.text, edit.changes), at)
+  const recorded = withMetadataEdits(document, [mark], at)
   return recorded.ok ? pushEdit(recorded.value, edit, at) : recorded
 }
 

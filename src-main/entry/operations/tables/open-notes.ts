@@ -17,7 +17,11 @@ const noteAt = oneNote.extend({ version: int.min(0) })
 const step = z.strictObject({ author: string.min(1).max(authorLengthMax), changes: changesSchema })
 const text = string.max(mergedBodyBytesMax)
 const conflict = z.strictObject({ base: text, ours: text }).optional()
-const steps = noteAt.extend({ steps: z.array(step).max(stepsPerPushMax), conflict })
+const steps = noteAt.extend({
+  steps: z.array(step).max(stepsPerPushMax),
+  conflict,
+  isRestoration: z.boolean().optional(),
+})
 const offset = int.min(0).max(mergedBodyBytesMax)
 const cursors = z.array(z.strictObject({ anchor: offset, head: offset })).max(cursorsPerReportMax)
 

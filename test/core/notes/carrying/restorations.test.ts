@@ -15,8 +15,9 @@ import { Dice } from '../../../sim/editing/dice.ts'
 import { blank, now, Stage } from './stage.ts'
 import { reviewsOf } from './ways.ts'
 
-/** A text to restore, or an edit. */
-type Action = string | ((text: string) => string)
+type Edit = (text: string) => string
+/** A text to restore, an edit, or "Restore this part" in a window. */
+type Action = string | Edit | { readonly part: Edit }
 
 const id = 'd'.repeat(32)
 const createdAt = '2024-01-01T00:00:00.000Z'
@@ -54,6 +55,7 @@ describe.each(Object.entries(ways))('%s', (_, meet) => {
     for (const device of [a, b]) {
       for (const action of device === a ? first : second) {
         if (typeof action === 'string') value(await restore(device, action))
+        else if ('part' in action) await stage.write(device, action.part, id, true)
         else await stage.write(device, action, id)
         await stage.pass(1)
       }
@@ -118,6 +120,50 @@ describe.each(Object.entries(ways))('%s', (_, meet) => {
       const result = await play(start, [whole, one], [...twice, whole, other])
       expect.soft(result, `seed ${seed}`).toEqual({ text: one(other(whole)), conflicts: [] })
     }
+  })
+
+  describe('both restore one part', () => {
+    const paragraph = 'The plumber comes at nine. Leave the blue door open.'
+    const whole = `House\n\n${paragraph}\n\nBuy paint.\n`
+    const damaged = 'House\n\nBuy paint.\n'
+    const part = { part: replace('House\n\n', `House\n\n${paragraph}\n\n`) }
+    const our = replace('The plumber', 'Our plumber')
+    const red = replace('blue', 'red')
+
+    test.for<[string, Action[], Action[], string]>([
+      ['each changes a word', [part, our], [part, red], our(red(whole))],
+      ['only the first does', [part, our], [part], our(whole)],
+      ['only the second does', [part], [part, our], our(whole)],
+      ['one of them with its whole version', [whole, our], [part, red], our(red(whole))],
+    ])('%s', async ([, first, second, text]) => {
+      expect(await play(damaged, first, second)).toEqual({ text, conflicts: [] })
+    })
+
+    test('two changes of one word conflict', async () => {
+      const { text, conflicts } = await play(damaged, [part, ten], [part, replace('nine', 'six')])
+      expect(text.match(/nine|ten|six|door/g).sort()).toEqual(['door', 'six', 'ten'])
+      expect(conflicts).toHaveLength(1)
+    })
+
+    test('after other edits, nothing is lost, and nothing stands twice unlisted', async () => {
+      const from = Number(process.env.SEED ?? 1)
+      for (let seed = from; seed < from + Number(process.env.RUNS ?? 4); seed++) {
+        const dice = new Dice(seed)
+        const earlier = () => dice.pick([[], [replace('paint', 'glue')], [part, () => damaged]])
+        const words = [
+          ['The', 'Our'],
+          ['nine', 'ten'],
+          ['blue', 'red'],
+          ['open', 'ajar'],
+        ]
+        const edits = [dice.pick(words), dice.pick(words)]
+        const [first, second] = edits.map(([old, word]) => [...earlier(), part, replace(old, word)])
+        const { text, conflicts } = await play(damaged, first, second)
+        for (const [, word] of edits) expect.soft(text, `seed ${seed}`).toContain(word)
+        if (conflicts.length === 0)
+          expect.soft(text.match(/plumber|door/g), `seed ${seed}`).toEqual(['plumber', 'door'])
+      }
+    })
   })
 
   test('an edit is kept if the other device undoes its restoration', async () => {

@@ -72,10 +72,15 @@ export class Stage {
     return loadedNote(this.log.state, id)
   }
 
-  async write(device: Device, change: (text: string) => string, noteId = id): Promise<void> {
+  async write(
+    device: Device,
+    change: (text: string) => string,
+    noteId = id,
+    isRestoration = false,
+  ): Promise<void> {
     const { text, version } = device.open(noteId)
     const steps = [{ author: 'editor', changes: diff(text, change(text)) }]
-    const pushed = device.documents.push({ id: noteId, version, steps }, 'window')
+    const pushed = device.documents.push({ id: noteId, version, steps, isRestoration }, 'window')
     if (!pushed.ok) throw new Error(JSON.stringify(pushed.error))
     await device.documents.whenDurable(noteId)
   }
