@@ -129,7 +129,11 @@ export class HistoryFiles {
     more: { readonly bytes: Uint8Array; readonly walk: Walk },
   ): Promise<void> {
     const { bytes } = more
-    if (bytes.length === 0) return
+    if (bytes.length === 0) {
+      // [H4] The file has these commands already, but perhaps from a run that was killed before its sync.
+      if (state.name !== null) this.#dirty.add(state.name)
+      return
+    }
     await this.#makeDir()
     this.#listed?.add(id)
     const name = (more.walk.isComplete ? completeName : partName)(this.#dir, id)

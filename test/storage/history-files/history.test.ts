@@ -354,6 +354,24 @@ test('a full disk is retried, and a failed disk stops writing and is reported', 
   expect(await textsOf(history, author)).toEqual(author.texts)
 })
 
+test('[H4] what a killed run wrote is synced before it counts as durable', async () => {
+  const disk = new LyingDisk()
+  const killed = openHistory(disk).history
+  new Author().begin('one', killed).edit(0, 0, 'x', killed)
+  await killed.flush()
+  const { history, clock } = openHistory(disk)
+  const replayed = new Author().begin('one', history).edit(0, 0, 'x', history)
+  await history.flush()
+  expect(history.isDurable).toBe(false)
+  clock.advance(syncMs)
+  await history.flush()
+  expect(history.isDurable).toBe(true)
+  // The state is stored by now, so nothing is replayed after a power cut.
+  const left = disk.crash(() => false)
+  const read = await openHistory(left, [replayed.note]).history.read(replayed.note)
+  expect(versionsOf(read).map(({ rev }) => rev)).toEqual([2, 1])
+})
+
 test('a start skips history files that are complete', async () => {
   const disk = new LyingDisk()
   const first = openHistory(disk)
