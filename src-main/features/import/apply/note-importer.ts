@@ -29,12 +29,13 @@ import { type ImportItem, type SourceFile, Unreadable } from '../importer.ts'
 import { type DecodingPorts, decodeFile } from '../reader/decoded-file.ts'
 import type { AttachmentItem, NoteItem, ReadItem, TextItem } from '../reader/read-items.ts'
 import { turns } from '../turns.ts'
-import { type Address, type AttachmentImporter, newNameReason } from './attachment-importer.ts'
+import type { Address, AttachmentImporter } from './attachment-importer.ts'
+import { AttachmentNamer } from './attachment-namer.ts'
 import { ChangedPaths } from './changed-paths.ts'
 import { CopyImporter, type CopyPorts, isCopied } from './copies/copy-importer.ts'
 import type { DataNotePlaces } from './data-note-places.ts'
 import { FileMatcher, type Matched } from './file-matcher.ts'
-import { addressesIn, type HeldAttachment, HeldItems, isInVaults } from './held-items.ts'
+import { HeldItems, isInVaults } from './held-items.ts'
 import { planHeld } from './held-plan.ts'
 import { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
@@ -77,6 +78,7 @@ export class NoteImporter {
   readonly #places: TwinPlaces
   readonly #writer: NoteWriter
   readonly #copies: CopyImporter
+  readonly #namer: AttachmentNamer
   readonly #held = new HeldItems()
   #manifest: Manifest = noManifest
   #hasNotes = false
@@ -93,6 +95,7 @@ export class NoteImporter {
     this.#places = new TwinPlaces(known, ports.notebook ?? null, new ChangedPaths(ports.offload))
     this.#writer = new NoteWriter(ports, known, listing?.top ?? '')
     this.#copies = new CopyImporter(ports, known, this.#writer)
+    this.#namer = new AttachmentNamer(ports, this.#matcher, this.#control)
   }
 
   /** What was written so far, for undo. */
@@ -158,7 +161,7 @@ export class NoteImporter {
     // Two folders may have one name.
     const hasKeyed = notes.some(({ identity }) => identity?.kind === 'known')
     const mayReplace = hasFoundAny || hasKeyed || (!this.#hasNotes && this.#source !== '')
-    await this.#nameHeld(attachmentPaths, mayReplace, report)
+    await this.#namer.nameHeld(this.#held.attachments, attachmentPaths, mayReplace, report)
     await this.#relinkUnchanged(attachmentPaths, report)
     const slice = turns()
     for (const { held, identity, match, place } of notes) {
@@ -173,28 +176,6 @@ export class NoteImporter {
       await slice()
     }
     await tasks.end()
-  }
-
-  async #nameHeld(paths: ChangedPaths, mayReplace: boolean, report: Report): Promise<void> {
-    const { files, dataNotes } = this.#ports
-    const { attachments } = this.#held
-    for (const [at, held] of attachments.entries()) {
-      if (paths.isEmpty || held.isFixed || dataKindOfPath(held.path) !== 'canvas') continue
-      const relink = (text: string) => paths.relinkCanvas(held.named, text)
-      attachments[at] = { ...held, content: await files.rewrite(held.content, held.named, relink) }
-    }
-    const addressed = attachments.map((held) => ({
-      ...held,
-      addresses: addressesIn(held.isFixed ? [] : this.#matcher.vaults, held.named),
-    }))
-    const places = mayReplace ? await dataNotes?.place(addressed) : undefined
-    attachments.length = 0
-    for (const held of addressed) {
-      const place = places?.get(held)
-      await this.#name(held, place ? [place] : held.addresses, mayReplace, report)
-      if (held.hasNewName) report.warn(held.path, [newNameReason(held.named.path)])
-    }
-    await files.settle()
   }
 
   async #relinkUnchanged(paths: ChangedPaths, report: Report): Promise<void> {
@@ -340,20 +321,7 @@ export class NoteImporter {
     const mayHaveMoved = isData || (!isFixed && this.#matcher.mayHaveMoves)
     if (this.#listing !== null && (mayHaveMoved || files.isTaken(stored.value, named)))
       this.#held.attachments.push(held)
-    else await this.#name(held, [named], named.source !== '', report)
-  }
-
-  async #name(
-    { path, content, modifiedAt }: HeldAttachment,
-    addresses: readonly [Address, ...Address[]],
-    mayReplace: boolean,
-    report: Report,
-  ): Promise<void> {
-    const named = await this.#ports.files.name(content, addresses, mayReplace, modifiedAt)
-    this.#control.done++
-    if (!named.ok) return report.reject(path, named.error)
-    report.attached.push(displayPath(path))
-    if (named.value !== null) report.warn(path, [named.value])
+    else await this.#namer.name(held, [named], named.source !== '', report)
   }
 
   async #text(
