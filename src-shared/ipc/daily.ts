@@ -58,6 +58,10 @@ export interface ChangedTask {
   readonly nextKey: string | null
   /** The day of that occurrence, if it has one. */
   readonly nextDate: string | null
+  /** What its box holds now. */
+  readonly mark: string
+  /** It has a rule that is not understood, so a check gave it no next occurrence. */
+  readonly hasEnded: boolean
   /** For `tasks/undo`. */
   readonly undo: TaskUndo
 }

@@ -22,20 +22,29 @@ function taskIn(text: string, key: string): KeyedTask | undefined {
   return keyedTasks(text, parseOnce()).find((task) => task.key === key)
 }
 
-/** A repeated request finds the line that the first one checked, and changes nothing. */
+/**
+ * A repeated request finds the line that the first one checked, and changes nothing. `checksOtherMarks`: a mark such as `>`, which
+ * counts as done in a note but not in a query, is checked like an empty box.
+ */
 export function checkTask(
   text: string,
   key: string,
   isDone: boolean,
   calendar: Calendar,
+  checksOtherMarks = false,
 ): TaskChange | null {
   const tasks = keyedTasks(text, parseOnce())
   const task = tasks.find((each) => each.key === key) ?? checkedTask(tasks, key)
   if (task === undefined) return null
-  const edits = checkEdits(text, task.stateSpan, isDone, calendar)
+  const { state, stateSpan } = task
+  const countsAsOpen = checksOtherMarks && isDone && !/^[x-]$/i.test(state)
+  const emptied = countsAsOpen ? [{ ...stateSpan, insert: ' '.repeat(state.length) }] : []
+  const edits = checkEdits(applyEdits(text, emptied), stateSpan, isDone, calendar)
   const today = (edits.length === 0 && fieldsIn(task.text).done?.date) || calendar.today
   const next = isDone ? nextOccurrence(task.text, { ...calendar, today }) : null
-  return changeOf(text, task, edits, next)
+  const change = changeOf(text, task, edits, next)
+  const hasEnded = isDone && next === null && fieldsIn(task.text).rule !== null
+  return change && { ...change, hasEnded }
 }
 
 /** `rewrite` gets what follows the box. Also null if the task is not open. */
@@ -72,13 +81,14 @@ function changeOf(
   const end = task.to + edited.length - text.length
   const tasks = keyedTasks(edited, parseOnce())
   const at = tasks.findIndex(({ to }) => to === end)
-  const key = tasks[at]?.key
-  if (key === undefined) return null
+  const changed = tasks[at]
+  if (changed === undefined) return null
+  const { key, state: mark } = changed
   // With `🏁 delete`, the line itself has become the next occurrence.
   const following = [tasks[at - 1], tasks[at]].find(
     (each) => each && next !== null && isSameOccurrence(each.text, next),
   )
   const undo = { key, before: text.slice(from, task.to), after: edited.slice(from, end) }
   const nextDate = following ? referenceOf(fieldsIn(following.text)) : null
-  return { edits, key, nextKey: following?.key ?? null, nextDate, undo }
+  return { edits, key, nextKey: following?.key ?? null, nextDate, mark, hasEnded: false, undo }
 }

@@ -10,6 +10,12 @@ import { noteFilter } from './finding.ts'
 
 const keyHint = 'Get the task’s current key from list_tasks, or for a done task from run_query.'
 
+const unknownRule = {
+  ruleUnderstood: false,
+  warning:
+    'Quire does not understand its rule, so a check adds no next occurrence. It knows rules such as "every 2 weeks" and "every month on the 1st". Correct the rule, or add the next task, with edit_note.',
+}
+
 export const listTasks = tool({
   name: 'list_tasks',
   title: 'List open tasks',
@@ -47,6 +53,7 @@ export const listTasks = tool({
         start: task.start,
         priority: task.priority,
         repeats: task.rule,
+        ...(task.ruleUnderstood === false && unknownRule),
         noteTitle: task.noteTitle,
         note: task.noteId,
         task: task.key,
@@ -75,13 +82,22 @@ export const checkTask = tool({
     const { id } = await findWritableNote(device, note)
     const change = { done, repeat: true, today: localTimeOf(new Date()).date }
     const written = await device
-      .write('PATCH /v1/notes/{id}/tasks/{key}', { id, key }, change)
+      .write('PATCH /v1/notes/{id}/tasks/{key}', { id, key, otherMarks: true }, change)
       .catch((error: unknown) => {
         if (error instanceof ApiError && error.kind === 'not-now') error.message += ` ${keyHint}`
         throw error
       })
-    const keys =
-      'key' in written ? { task: written.key, nextTask: written.nextKey ?? undefined } : {}
-    return device.describeWrite(written, { done, ...keys })
+    if (!('key' in written)) return device.describeWrite(written, { done })
+    if (done && written.mark === '-')
+      throw new Error(
+        'Nothing was changed, because the task is cancelled ("[-]"). To check it anyway, uncheck it first, with `done` false.',
+      )
+    return device.describeWrite(written, {
+      done,
+      task: written.key,
+      nextTask: written.nextKey ?? undefined,
+      unchanged: written.unchanged,
+      ...(written.ruleUnderstood === false && unknownRule),
+    })
   },
 })

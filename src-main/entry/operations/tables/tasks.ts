@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import {
+  type ChangedTask,
   calendarDay,
   taskPage,
   tasksLimitMax,
@@ -40,6 +41,8 @@ const tick = oneTask.extend({
   done: boolean,
   repeat: boolean.optional(),
   today: calendarDay.optional(),
+  /** With `repeat`: a mark such as `>` is checked too. */
+  otherMarks: boolean.nullish(),
 })
 const postponing = oneTask.extend({
   until: string.refine(isLocalMinute, 'expected a time as YYYY-MM-DDTHH:mm'),
@@ -63,7 +66,20 @@ const taskWrite = namedObject('TaskWrite', () => ({
   index: int.optional(),
   key: string,
   nextKey: stringOrNull,
+  mark: string.optional(),
+  unchanged: boolean.optional(),
+  ruleUnderstood: z.literal(false).optional(),
 }))
+
+function presentTask({ key, nextKey, mark, hasEnded, undo }: ChangedTask) {
+  return {
+    key,
+    nextKey,
+    mark,
+    unchanged: undo.before === undo.after || undefined,
+    ruleUnderstood: hasEnded ? (false as const) : undefined,
+  }
+}
 
 async function change(
   device: NotesDevice,
@@ -94,7 +110,8 @@ export const taskOperations = [
     .write(
       'tasks/tick',
       tick,
-      async ({ id, key, done, repeat, today }, device, { wait }): ReturnType<typeof change> => {
+      async (request, device, { wait }): ReturnType<typeof change> => {
+        const { id, key, done, repeat, today, otherMarks } = request
         const member = await device.member()
         if (!repeat) {
           const ticked = await member.writes().change(id, tickEdit(key, done), wait)
@@ -105,18 +122,24 @@ export const taskOperations = [
           today: today ?? localTimeOf(new Date(member.clock.wall())).date,
           nextDay,
         }
-        return change(device, id, wait, (text) => checkTask(text, key, done, calendar))
+        return change(device, id, wait, (text) =>
+          checkTask(text, key, done, calendar, otherMarks === true),
+        )
       },
       ({ task }) => task,
     )
     .route('PATCH /v1/notes/{id}/tasks/{key}', 'Check or uncheck a task', {
-      params: { ...limitedWrite, key: segment },
+      params: { ...limitedWrite, key: segment, otherMarks: flag },
       ...written,
       output: z.union([taskWrite, ...written.output.options]),
       present: ({ task, ...write }) =>
         task === null
           ? write
-          : { ...write, ...task, state: write.state === 'saved' ? write.state : undefined },
+          : {
+              ...write,
+              ...presentTask(task),
+              state: write.state === 'saved' ? write.state : undefined,
+            },
     }),
   guest.write(
     'tasks/postpone',
