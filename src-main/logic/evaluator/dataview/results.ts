@@ -22,7 +22,8 @@ import { linkToFile } from './note-fields.ts'
 import { withoutRows } from './rows.ts'
 import { type QueryTable, tasksIn } from './run-query.ts'
 
-export function plainQuery({ columns, rows, matching, problems, listing }: QueryTable): PlainView {
+export function plainQuery(table: QueryTable): PlainView {
+  const { columns, rows, matching, problems, remarks = [], listing } = table
   const json = (value: Value | Fault = null) => (value instanceof Fault ? null : jsonOf(value))
   return {
     view: '',
@@ -36,7 +37,7 @@ export function plainQuery({ columns, rows, matching, problems, listing }: Query
     total: matching,
     groups: listing?.groups.map((group) => ({ ...group, summaries: {} })) ?? [],
     summaries: {},
-    problems,
+    problems: [...problems, ...remarks],
   }
 }
 

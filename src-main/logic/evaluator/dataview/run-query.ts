@@ -14,6 +14,7 @@ import { parseInline, parseQuery, type Query } from './parse-query.ts'
 import { checkRowCount, evaluateIn, stageOf } from './pipeline.ts'
 import { type QueryRow, rowOf, taskRowsOf, withoutRows } from './rows.ts'
 import { notesFrom } from './sources.ts'
+import { hintsFor, type UnknownPath } from './unknown-paths.ts'
 
 interface QueryColumn {
   /** The title, with a number if another column has it too. */
@@ -30,6 +31,8 @@ export interface QueryTable {
   /** The number of rows before a `LIMIT` at the end. */
   readonly matching: number
   readonly problems: readonly ViewProblem[]
+  /** Problems that a window does not show, because a notebook may just be empty for now. */
+  readonly remarks?: readonly ViewProblem[]
   /** Only for a `tasks` fence, whose rows stay tasks when they are grouped. */
   readonly listing?: TaskListing
 }
@@ -87,7 +90,9 @@ function* queryTable(source: Source, run: Run): Work<QueryTable> {
     evaluate: compile(expression, source),
   }))
   const stages = query.clauses.map((clause) => stageOf(clause, source))
-  let rows = yield* firstRows(query, run)
+  const unknown: UnknownPath[] = []
+  let rows = yield* firstRows(query, run, unknown)
+  const hints = yield* hintsFor(unknown, run)
   let before = rows.length
   for (const stage of stages) {
     before = rows.length
@@ -105,15 +110,17 @@ function* queryTable(source: Source, run: Run): Work<QueryTable> {
     })),
     rows: yield* withValues(rows, all, run),
     matching: query.clauses.at(-1)?.kind === 'limit' ? before : rows.length,
-    problems: run.faults.map((fault) => problemOf(source.text, fault)),
+    problems: [...hints.problems, ...run.faults].map((fault) => problemOf(source.text, fault)),
+    remarks: hints.remarks.map((fault) => problemOf(source.text, fault)),
   }
 }
 
 export function* firstRows(
   { type, from }: Pick<Query, 'type' | 'from'>,
   run: Run,
+  unknown: UnknownPath[] = [],
 ): Work<readonly QueryRow[]> {
-  const notes = yield* notesFrom(from, run)
+  const notes = yield* notesFrom(from, run, unknown)
   if (type !== 'task') return notes.map((file) => rowOf(file))
   checkRowCount(notes.reduce((count, file) => count + (file.annotations.tasks?.length ?? 0), 0))
   return notes.flatMap(taskRowsOf)

@@ -9,13 +9,18 @@ import type { Scope } from '../scope.ts'
 import { is, type VaultFile } from '../values.ts'
 import { linkIn } from './functions.ts'
 import { isNote } from './rows.ts'
+import type { UnknownPath } from './unknown-paths.ts'
 
 type Test = (file: VaultFile) => boolean
 
-/** In the order of their names. */
-export function* notesFrom(source: Expression | null, run: Run): Work<VaultFile[]> {
+/** In the order of their names. The paths that name nothing are added to `unknown`. */
+export function* notesFrom(
+  source: Expression | null,
+  run: Run,
+  unknown: UnknownPath[],
+): Work<VaultFile[]> {
   const { scope } = run
-  const test = source === null ? () => true : yield* testOf(source, run)
+  const test = source === null ? () => true : yield* testOf(source, run, unknown)
   const notes: VaultFile[] = []
   for (const file of scope.vault.files) {
     if (run.isTurnOver) yield
@@ -25,14 +30,16 @@ export function* notesFrom(source: Expression | null, run: Run): Work<VaultFile[
   return notes
 }
 
-function* testOf(source: Expression, run: Run): Work<Test> {
+function* testOf(source: Expression, run: Run, unknown: UnknownPath[]): Work<Test> {
   if (source.kind === 'unary') {
-    const test = yield* testOf(source.of, run)
+    const excluded: UnknownPath[] = []
+    const test = yield* testOf(source.of, run, excluded)
+    unknown.push(...excluded.map((path) => ({ ...path, isExcluded: !path.isExcluded })))
     return (file) => !test(file)
   }
   if (source.kind === 'binary') {
-    const left = yield* testOf(source.left, run)
-    const right = yield* testOf(source.right, run)
+    const left = yield* testOf(source.left, run, unknown)
+    const right = yield* testOf(source.right, run, unknown)
     if (source.operator === '&&') return (file) => left(file) && right(file)
     return (file) => left(file) || right(file)
   }
@@ -40,7 +47,8 @@ function* testOf(source: Expression, run: Run): Work<Test> {
   const scope = run.scope.enter(null)
   const literal = source.kind === 'call' ? source.args[0] : source
   const text = literal?.kind === 'literal' ? String(literal.value) : ''
-  if (source.kind !== 'call') return pathTest(text, scope)
+  if (source.kind !== 'call')
+    return pathTest(text, scope, (path) => unknown.push({ path, at: source.at, isExcluded: false }))
   if (source.name !== 'tag') return linkTest(text, source.name === 'outgoing', scope)
   return ({ tags }) => {
     scope.budget.spend(1 + tags.length * (1 + (text.length >> 5)))
@@ -49,7 +57,11 @@ function* testOf(source: Expression, run: Run): Work<Test> {
 }
 
 /** A vault that was imported into a notebook keeps the paths that its queries use. */
-function pathTest(written: string, { vault, budget }: Scope): Test {
+function pathTest(
+  written: string,
+  { vault, budget }: Scope,
+  onUnknown: (path: string) => void,
+): Test {
   const plain = (name: string): string => withNotebookSpaces(name.normalize())
   const path = plain(written).replace(/^\/|\/$/g, '')
   const isInside = (folder: string | null): boolean =>
@@ -63,7 +75,10 @@ function pathTest(written: string, { vault, budget }: Scope): Test {
   // For this search, and for the test of each file.
   budget.spend(vault.files.length * 4)
   if (path === '') return () => true
-  return vault.files.some(isInFolder) ? isInFolder : isTheNote
+  if (vault.files.some(isInFolder)) return isInFolder
+  if (vault.files.some(isTheNote)) return isTheNote
+  onUnknown(path)
+  return () => false
 }
 
 function linkTest(written: string, isOutgoing: boolean, scope: Scope): Test {
