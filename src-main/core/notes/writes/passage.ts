@@ -2,6 +2,7 @@
 
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { type ApiError, failWith } from '../../requests/errors.ts'
+import { describeNearPassage } from './near-passage.ts'
 
 export interface Replacement {
   readonly find: string
@@ -11,10 +12,12 @@ export interface Replacement {
 /** An error counts up to this many occurrences. */
 export const countedOccurrencesMax = 100
 
-const notFound = failWith(
-  'does-not-fit',
-  '`find` was not found in the note. Read the note again, and copy the passage exactly, with its case, spaces and Markdown.',
-)
+const usualAdvice =
+  'Read the note again, and copy the passage exactly, with its case, spaces and Markdown.'
+
+function notFound(advice: string | null): Outcome<never, ApiError> {
+  return failWith('does-not-fit', `\`find\` was not found in the note. ${advice ?? usualAdvice}`)
+}
 
 /** Both texts are literal, apart from what a reader cannot see: the kind of line break, and whether an accent is stored separately. */
 export function withPassageReplaced(text: string, request: Replacement): Outcome<string, ApiError> {
@@ -22,7 +25,7 @@ export function withPassageReplaced(text: string, request: Replacement): Outcome
   const searched = normalize(text)
   const starts = occurrencesOf(find, searched)
   const [start] = starts
-  if (start === undefined) return notFound
+  if (start === undefined) return notFound(describeNearPassage(searched, find))
   if (starts.length > 1) {
     const count =
       starts.length > countedOccurrencesMax ? `more than ${countedOccurrencesMax}` : starts.length
@@ -35,7 +38,7 @@ export function withPassageReplaced(text: string, request: Replacement): Outcome
   const from = toStored(start)
   const to = toStored(start + find.length)
   // Normalizing can reorder the marks of one letter, and `find` may end between them.
-  if (normalize(text.slice(from, to)) !== find) return notFound
+  if (normalize(text.slice(from, to)) !== find) return notFound(null)
   return ok(text.slice(0, from) + withLineBreaksOf(text, request.replace) + text.slice(to))
 }
 

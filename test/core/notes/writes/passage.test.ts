@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { quotedPassageLengthMax } from '../../../../src-main/core/notes/writes/near-passage.ts'
 import {
   countedOccurrencesMax,
   withPassageReplaced,
@@ -80,4 +81,30 @@ test.each([
   ['a word that is stored in both ways', 'Caf\u00e9 Cafe\u0301', 'Caf\u00e9', '2 times'],
 ])('%s is not replaced', (_, text, find, reason) => {
   expect(JSON.stringify(withPassageReplaced(text, { find, replace: 'Bar' }))).toContain(reason)
+})
+
+function refusalOf(text: string, find: string): string {
+  const result = withPassageReplaced(text, { find, replace: '' })
+  return result.ok ? '' : result.error.message
+}
+
+test.each([
+  ['a no-break space', 'Trip\n5\u00a0km', '5 km', 'line 2. As JSON: "5\\u00a0km"'],
+  ['a tab', '- Bag\r\n\t- Soap\r\n', '  - Soap', 'line 2. As JSON: "\\t- Soap"'],
+  ['an empty line', '# A\n\nText\n\n', '# A\nText\n', 'line 1. As JSON: "# A\\n\\nText\\n\\n"'],
+  ['case and quotes', 'İ said “It’s 2–3”', `"it's 2-3"`, 'As JSON: "“It’s 2–3”"'],
+  ['one of two', 'Tea\na  b\na\tb', 'a b', 'several near matches is in line 2'],
+  ['a word', 'Buy tea', 'Buy jam', 'Read the note again'],
+  ['only white space', 'Buy tea', '\t', 'Read the note again'],
+])('a miss by %s is explained', (_, text, find, hint) => {
+  expect(refusalOf(text, find)).toContain(hint)
+})
+
+test('a long near match is quoted around its first difference', () => {
+  const refusal = (length: number) =>
+    refusalOf('\tend'.padStart(length, 'x'), ' end'.padStart(length, 'x'))
+  expect(refusal(quotedPassageLengthMax)).toContain('x'.repeat(quotedPassageLengthMax - 4))
+  expect(refusal(quotedPassageLengthMax + 1)).toContain(
+    `differs, as JSON: "${'x'.repeat(quotedPassageLengthMax / 2)}\\tend"`,
+  )
 })
