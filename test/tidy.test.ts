@@ -577,7 +577,11 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/app/version.ts',
       'src-main/core/requests/notebook-limit.ts',
       'src-main/entry/serve/api-client.ts',
+      // Pure functions, so that a tool reads a text as the device does.
+      'src-main/core/notes/writes/passage.ts',
       'src-main/logic/evaluator/dataview/inline-fields.ts',
+      'src-main/logic/evaluator/properties.ts',
+      'src-main/logic/evaluator/values.ts',
     ],
     packages: ['@modelcontextprotocol/sdk', 'zod', 'node:crypto', 'node:stream', 'node:timers'],
   },

@@ -44,6 +44,8 @@ export interface Properties {
   readonly list: readonly Property[]
   /** Why the YAML cannot be shown as properties; null if it can. */
   readonly problem: string | null
+  /** The line of the problem, counted from 1. */
+  readonly problemLine?: number
 }
 
 /** Null if the text has no front matter. */
@@ -59,7 +61,7 @@ export function readProperties(text: string): Properties | null {
     return { source, closing, lineEnd, list, problem: null }
   const { kind, at } = problem ?? { kind: 'no-names', at: 0 }
   const line = source.slice(0, Math.min(at, closing - lineEnd.length)).split(/\r\n?|\n/).length
-  return { source, closing, lineEnd, list: [], problem: explain(kind, line) }
+  return { source, closing, lineEnd, list: [], problem: explain(kind, line), problemLine: line }
 }
 
 function explain(kind: YamlProblem['kind'], line: number): string {

@@ -82,7 +82,7 @@ function propertiesIn(text: string): Outcome<Properties, PropertyError> {
   return all?.problem === null ? ok(all) : fail('braces')
 }
 
-function propertyNamed(list: readonly Property[], name: string): Property | undefined {
+export function propertyNamed(list: readonly Property[], name: string): Property | undefined {
   const loosely = (text: string) => text.trim().toLowerCase()
   return (
     list.find((each) => each.name === name) ??

@@ -99,6 +99,35 @@ test('counts, pages and names are those of the notebooks alone', async () => {
   })
 })
 
+test('hints and the types of properties come from the notebooks alone', async () => {
+  const hint = async (assistant: typeof limited, path: string) =>
+    JSON.stringify(await assistant.call('run_query', { query: `LIST FROM "${path}"` }))
+  const missing = await hint(limited, 'nothing')
+  for (const path of ['Diary', 'workshop', 'Workshop', 'daily']) {
+    expect(await hint(limited, path)).toBe(missing.replace('nothing', path))
+    expect(await hint(unlimited, path)).not.toBe(missing.replace('nothing', path))
+  }
+  expect(await hint(limited, 'twin')).toContain('“Work/Twin”')
+  expect(await hint(limited, 'twin')).not.toContain(marker)
+
+  const edit = { note: await idOf('Diary'), find: 'Feed  the', replace: '' }
+  expect(await unlimited.refusal('edit_note', edit)).toContain('Feed the')
+  expect(await limited.refusal('edit_note', edit)).not.toContain('Feed')
+  const api = await findRunningDevice(dir)
+  const { note: id, ...replacement } = edit
+  await expect(
+    api?.call('POST /v1/notes/{id}/replace', { id, within: notebooks }, replacement),
+  ).rejects.toMatchObject({ kind: 'not-found' })
+
+  await unlimited.call('create_note', { text: '---\nsalary: 100\n---\nPay' })
+  const property = {
+    note: (await limited.call('create_note', { text: 'Offer' })).id,
+    name: 'salary',
+  }
+  const answer = await limited.call('set_property', { ...property, value: '200' })
+  expect([answer.type, answer.warning]).toEqual(['text', undefined])
+})
+
 test('another note, and one that was moved out, are answered like one that does not exist', async () => {
   const { id, notebook } = await limited.call('create_note', { text: 'Leaving' })
   expect(notebook).toBe('Work')

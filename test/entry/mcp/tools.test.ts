@@ -10,6 +10,7 @@ import {
   valueLengthMax,
 } from '../../../src-main/entry/mcp/limits.ts'
 import { pageOf } from '../../../src-main/entry/mcp/pages.ts'
+import { findRunningDevice } from '../../../src-main/entry/serve/api-client.ts'
 import { Household } from '../../app/support/devices.ts'
 import { connectAssistant } from './support.ts'
 import { canvasWith, importVault, startApp } from './vault.ts'
@@ -145,6 +146,57 @@ test('tasks are filtered, checked, repeated and unchecked', async () => {
   expect(await textOf(equal)).toBe('Chores\n- [ ] Sweep\n- [x] Sweep\n')
 })
 
+test('a rule that is not understood is named in the list, and when its task is checked', async () => {
+  const note = await create('Lawn\n- [ ] Mow 🔁 every other week\n- [ ] Rake 🔁 every week\n')
+  const [mow, rake] = (await call('list_tasks', { note })).results
+  expect(mow).toMatchObject({ repeats: 'every other week', ruleUnderstood: false })
+  expect(mow.warning).toContain('no next occurrence')
+  expect(rake).not.toHaveProperty('warning')
+  const checked = await call('check_task', { note, task: mow.task })
+  expect(checked).toMatchObject({ done: true, ruleUnderstood: false })
+  expect(checked.warning).toContain('no next occurrence')
+  expect(await call('check_task', { note, task: rake.task })).not.toHaveProperty('warning')
+  expect(await call('check_task', { note, task: mow.task, done: false })).not.toHaveProperty(
+    'warning',
+  )
+  expect(await textOf(note)).toContain('Lawn\n- [ ] Mow 🔁 every other week\n')
+})
+
+test.each([
+  ['>', true, 'x'],
+  ['?', true, 'x'],
+  ['🔥', true, 'x'],
+  ['/', true, 'x'],
+  ['X', true, 'X'],
+  ['>', false, ' '],
+  ['-', false, ' '],
+  ['/', false, '/'],
+])('a task marked [%s] with done: %s becomes [%s]', async (before, done, after) => {
+  const note = await create(`Errand\n- [${before}] Post it\n`)
+  const [task] = await column('task', 'run_query', {
+    query: 'TASK WHERE file.path = this.file.path',
+    note,
+  })
+  const answer = await call('check_task', { note, task, done })
+  expect([answer.done, answer.unchanged]).toEqual([done, before === after || undefined])
+  expect(await textOf(note)).toBe(`Errand\n- [${after}] Post it\n`)
+})
+
+test('a cancelled task is not checked, and a deferred one repeats', async () => {
+  const note = await create('Car\n- [-] Sell\n- [>] Wash 🔁 every week 📅 2027-02-01\n')
+  const query = 'TASK WHERE file.path = this.file.path'
+  const [sell, wash] = await column('task', 'run_query', { query, note })
+  expect(await refusal('check_task', { note, task: sell })).toContain('cancelled')
+  // A script's request has to ask for that.
+  const api = await findRunningDevice(dir)
+  const request = { done: true, repeat: true }
+  expect(
+    await api?.call('PATCH /v1/notes/{id}/tasks/{key}', { id: note, key: wash }, request),
+  ).toMatchObject({ mark: '>', unchanged: true })
+  await call('check_task', { note, task: wash })
+  expect(await textOf(note)).toMatch(/^Car\n- \[-\] Sell\n- \[ \] Wash .* 2027-02-08\n- \[x\] Wash/)
+})
+
 test('a canvas and a base are edited as their source, and stay readable', async () => {
   expect(await column('kind', 'search_notes', { query: 'shutters' })).toEqual(['canvas'])
   await call('edit_note', { note: 'Board', find: 'shutters', replace: 'door' })
@@ -183,6 +235,69 @@ test('a property changes without respelling the others', async () => {
   expect(await textOf(note)).toBe(`${others}status: active\n---\nMinutes`)
   await call('remove_property', { note, name: 'status' })
   expect(await textOf(note)).toBe(`${others}---\nMinutes`)
+})
+
+test('a value that is sent as a string keeps the type of its property', async () => {
+  const note = await create('---\npages: 1\ngenres: [sf]\nread: false\nisbn: "1"\n---\nNovel')
+  const set = (name: string, value: string) => call('set_property', { note, name, value })
+  expect(await set('pages', '432')).toMatchObject({ type: 'number' })
+  await set('genres', '["a","b"]')
+  await set('read', 'true')
+  await set('isbn', '432')
+  expect(await textOf(note)).toBe(
+    '---\npages: 432\ngenres: [a, b]\nread: true\nisbn: "432"\n---\nNovel',
+  )
+  await set('pages', '007')
+  expect(await textOf(note)).toContain('pages: 007\n')
+  expect(await set('pages', 'many')).toMatchObject({
+    type: 'text',
+    warning: expect.stringContaining('number'),
+  })
+})
+
+test('a new or empty property gets the type that it has in other notes', async () => {
+  await create('---\nShelf "no.": 4\nfloor: 2\nlent to: [Bo]\ncode: "12"\n---\nAtlas')
+  const note = await create('---\nfloor:\n---\nAlmanac')
+  const values = { floor: '3', 'shelf "no."': '5', 'lent to': 'Cy', code: '13', unheard: '14' }
+  for (const [name, value] of Object.entries(values))
+    await call('set_property', { note, name, value })
+  expect(await textOf(note)).toBe(
+    '---\nfloor: 3\nshelf "no.": 5\nlent to:\n  - Cy\ncode: "13"\nunheard: "14"\n---\nAlmanac',
+  )
+})
+
+test('a passage that misses by white space is answered with one that is found', async () => {
+  const note = await create('Packing\n\n- Bag\n\t- 2\u00a0shirts \n\t- Soap\n')
+  const missed = await refusal('edit_note', { note, find: '2 shirts\n  - Soap', replace: '' })
+  expect(missed).toContain('line 4')
+  const find = JSON.parse(missed.slice(missed.indexOf('"')))
+  await call('edit_note', { note, find, replace: 'Towel' })
+  expect(await textOf(note)).toBe('Packing\n\n- Bag\n\t- Towel\n')
+})
+
+test('a query whose folder does not exist is answered with the whole path', async () => {
+  expect(await call('run_query', { query: 'LIST FROM "garden"' })).toMatchObject({
+    total: 0,
+    problems: [{ message: expect.stringContaining('“House/Garden”'), line: 1, column: 11 }],
+  })
+  expect((await call('run_query', { query: 'LIST FROM "Shed"' })).problems).toHaveLength(1)
+  expect(await call('run_query', { query: 'LIST FROM "House/Garden"' })).not.toHaveProperty(
+    'problems',
+  )
+})
+
+test('a write that breaks the front matter is saved, and its answer names the line', async () => {
+  const note = await create('---\nyear: 1965\nby: Herbert\n---\nDune')
+  const edit = (find: string, replace: string) => call('edit_note', { note, find, replace })
+  expect((await edit('by: Herbert', 'by: Frank: Herbert')).warning).toMatch(
+    /line 3.*by: Frank: Herbert/,
+  )
+  expect(await refusal('set_property', { note, name: 'year', value: 1 })).toContain('line 3')
+  expect(await refusal('remove_property', { note, name: 'year' })).toContain('line 3')
+  expect(await edit('Frank: ', 'Frank ')).not.toHaveProperty('warning')
+  expect((await call('create_note', { text: '---\na: 1\na: 2\n---\n' })).warning).toContain(
+    'line 3',
+  )
 })
 
 test('a field in the text gets no property of the same name beside it', async () => {

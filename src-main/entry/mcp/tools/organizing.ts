@@ -4,7 +4,9 @@ import { tagsMax, titleLengthMax } from '../../../../src-shared/notes/replicated
 import { hasName } from '../../../../src-shared/notes/scope.ts'
 import { inlineFieldsOf } from '../../../logic/evaluator/dataview/inline-fields.ts'
 import type { DeviceAccess } from '../device-access.ts'
+import { brokenLineOf } from '../front-matter-warning.ts'
 import { fetchNote, findNote, findWritableNote } from '../notes.ts'
+import { typedValue, typeInNotes } from '../property-types.ts'
 import {
   nameArgument,
   noteArgument,
@@ -18,13 +20,21 @@ const propertyName = nameArgument.describe('The property’s name')
 const tags = z.array(tagArgument).max(tagsMax).default([])
 
 /** Queries add a field in the text to the property of the same name, so changing the property alone would mislead. */
-async function refuseInlineField(device: DeviceAccess, id: string, name: string): Promise<void> {
-  const { body } = await fetchNote(device, id)
+function refuseInlineField(body: string, name: string): void {
   const field = inlineFieldsOf(body).find(([key]) => key.toLowerCase() === name.toLowerCase())
   if (field !== undefined)
     throw new Error(
       `Nothing was changed, because the text has the field "${field[0]}::". Change that with edit_note.`,
     )
+}
+
+/** The text of a note, if this property of it can be changed. */
+async function fetchForProperty(device: DeviceAccess, id: string, name: string): Promise<string> {
+  const { body, dataKind } = await fetchNote(device, id)
+  refuseInlineField(body, name)
+  const broken = dataKind ? null : brokenLineOf(body)
+  if (broken !== null) throw new Error(`Nothing was changed. ${broken} Repair it with edit_note.`)
+  return body
 }
 
 export const setProperty = tool({
@@ -42,14 +52,22 @@ export const setProperty = tool({
         [textArgument, z.number(), z.boolean(), z.array(textArgument)],
         'expected a string, a number, a boolean or a list of strings',
       )
-      .describe('A date is "YYYY-MM-DD", and a link "[[Title]]". A list replaces the whole list'),
+      .describe(
+        'A date is "YYYY-MM-DD", and a link "[[Title]]". A list replaces the whole list. A string is read as the number, list or checkbox that the property is',
+      ),
   },
-  async run({ note, name, value }, device) {
+  async run({ note, name, value: sent }, device) {
     const { id } = await findWritableNote(device, note)
-    await refuseInlineField(device, id, name)
+    const body = await fetchForProperty(device, id, name)
+    const askOthers = () => typeInNotes(device, name)
+    const { value, type, expected } = await typedValue(body, name, sent, askOthers)
     const change = { kind: 'set', value } as const
     const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
-    return device.describeWrite(written, { unchanged: written.unchanged })
+    const isAsExpected = expected === null || expected === type || value === ''
+    const warning = isAsExpected
+      ? undefined
+      : `The property had the type ${expected}, here or in other notes, and this value has the type ${type}.`
+    return device.describeWrite(written, { unchanged: written.unchanged, type, warning })
   },
 })
 
@@ -62,7 +80,7 @@ export const removeProperty = tool({
   input: { note: noteArgument, name: propertyName },
   async run({ note, name }, device) {
     const { id } = await findWritableNote(device, note)
-    await refuseInlineField(device, id, name)
+    await fetchForProperty(device, id, name)
     const change = { kind: 'remove' } as const
     const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
     return device.describeWrite(written, { unchanged: written.unchanged })

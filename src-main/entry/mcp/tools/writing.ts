@@ -3,7 +3,9 @@ import { z } from 'zod'
 import { titleLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import { localTimeOf } from '../../../../src-shared/time/local-time.ts'
-import { findWritableNote } from '../notes.ts'
+import { withPassageReplaced } from '../../../core/notes/writes/passage.ts'
+import { frontMatterWarning } from '../front-matter-warning.ts'
+import { fetchNote, findWritableNote } from '../notes.ts'
 import { dateArgument, noteArgument, notebookArgument, textArgument, tool } from '../tool.ts'
 
 export const createNote = tool({
@@ -32,7 +34,11 @@ export const createNote = tool({
       {},
       { body: text, title: title || null, notebook },
     )
-    return device.describeWrite(written, { title: title || derivedTitle(text), notebook })
+    return device.describeWrite(written, {
+      title: title || derivedTitle(text),
+      notebook,
+      warning: frontMatterWarning('', text),
+    })
   },
 })
 
@@ -51,9 +57,12 @@ export const editNote = tool({
   },
   async run({ note, ...replacement }, device) {
     const { id } = await findWritableNote(device, note)
-    return device.describeWrite(
-      await device.write('POST /v1/notes/{id}/replace', { id }, replacement),
-    )
+    // Read before the write, because a call that fails while reading is begun again.
+    const { body, dataKind } = await fetchNote(device, id)
+    const edited = withPassageReplaced(body, replacement)
+    const warning = edited.ok && !dataKind ? frontMatterWarning(body, edited.value) : undefined
+    const written = await device.write('POST /v1/notes/{id}/replace', { id }, replacement)
+    return device.describeWrite(written, { warning })
   },
 })
 
