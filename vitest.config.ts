@@ -47,6 +47,10 @@ const experimental = {
 
 const setupFiles = ['test/support/seed.ts', 'test/support/optimizer.ts']
 if (process.env.QUIRE_WINE) setupFiles.push('test/support/wine-faults.ts')
+if (process.env.QUIRE_BACKGROUND) setupFiles.push('test/support/low-priority.ts')
+
+/** Against what hangs for good. How long a sound test takes depends on what else the machine does, most of all in the background. */
+const timeoutMs = process.env.QUIRE_BACKGROUND ? 3_600_000 : 300_000
 
 /** Projects do not extend the root, whose `maxWorkers` would then override the command line's. */
 function defineFiles(name: string, include: string[], exclude: string[] = []) {
@@ -57,9 +61,8 @@ function defineFiles(name: string, include: string[], exclude: string[] = []) {
       exclude: [...exclude, ...others],
       // The other projects share a process among their files, which loads the code once.
       isolate: name === 'own',
-      // Against what hangs for good. How long a sound test takes depends on what else the machine does.
-      testTimeout: 300_000,
-      hookTimeout: 300_000,
+      testTimeout: timeoutMs,
+      hookTimeout: timeoutMs,
       expect: { poll: { timeout: 60_000 } },
       setupFiles,
       pool: 'forks',

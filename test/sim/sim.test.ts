@@ -13,7 +13,7 @@ test('each setting of the profile is used by one of the seeds', () => {
 })
 
 test('groups with faults violate no invariant and lose nothing acknowledged', {
-  timeout: 900_000,
+  timeout: 3_600_000,
 }, async () => {
   const totals = await runSeeds(seeds)
   expect(totals.seeds).toBe(seeds.length)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { projectFiles } from '../support/project-files.ts'
-import { covers, filesOf, isBrowserTest, suiteOf, testFiles } from './files.ts'
-import { quick, slow } from './table.ts'
+import { covers, filesOf, isBrowserTest, mayRunInBackground, suiteOf, testFiles } from './files.ts'
+import { background, foreground, quick, slow } from './table.ts'
 import { workersFor } from './workers.ts'
 
 test('every test file belongs to a suite: give its folder or its name a row in table.ts', () => {
@@ -14,6 +14,13 @@ test('every row of the table is unique, and covers a test file', () => {
   const files = testFiles()
   expect(rows.filter((row, at) => rows.indexOf(row) !== at)).toEqual([])
   expect(rows.filter((row) => !files.some((file) => covers(row, file)))).toEqual([])
+})
+
+test('every row for the background covers a file of the slow suite, and none a browser test', () => {
+  const files = filesOf('slow')
+  const rows = [...background, ...foreground]
+  expect(rows.filter((row) => !files.some((file) => covers(row, file)))).toEqual([])
+  expect(files.filter(mayRunInBackground).filter(isBrowserTest)).toEqual([])
 })
 
 test.each([

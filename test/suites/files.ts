@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { projectFiles } from '../support/project-files.ts'
-import { quick, slow } from './table.ts'
+import { background, foreground, quick, slow } from './table.ts'
 
 export type Suite = 'quick' | 'slow'
 
@@ -26,6 +26,11 @@ export function suiteOf(file: string): Suite | null {
     Math.max(0, ...rows.filter((row) => covers(row, file)).map((row) => row.length))
   if (longest(quick) === longest(slow)) return null
   return longest(quick) > longest(slow) ? 'quick' : 'slow'
+}
+
+export function mayRunInBackground(file: string): boolean {
+  const isAmong = (rows: readonly string[]) => rows.some((row) => covers(row, file))
+  return suiteOf(file) === 'slow' && isAmong(background) && !isAmong(foreground)
 }
 
 export function filesOf(suite: Suite | 'all'): string[] {

@@ -60,7 +60,7 @@ try {
 const isGreen = await runSuite(plan.files, {
   check: plan.needsCheck ? () => run(check) : null,
   build: () => run(build),
-  vitest: (files, workers) =>
+  vitest: (files, workers, isBackground) =>
     runFiles(
       [
         ...vitest,
@@ -70,7 +70,11 @@ const isGreen = await runSuite(plan.files, {
         ...vitestArgs,
       ],
       files,
-      { ...testEnv, QUIRE_WINE: suite === 'wine' ? '1' : undefined },
+      {
+        ...testEnv,
+        QUIRE_WINE: suite === 'wine' ? '1' : undefined,
+        QUIRE_BACKGROUND: isBackground ? '1' : undefined,
+      },
     ),
   obtainBrowser,
   playwright: (files, workers, browser) =>

@@ -48,6 +48,41 @@ test('a green run ends with the number of tests and the totals', async () => {
   expect(output).toMatch(/\n4 tests in 2 files, \d+ s in all\n4 passed, 0 failed, 0 skipped$/)
 })
 
+const simulation = 'test/sim/new.test.ts'
+const mutants = 'test/sim/mutants.test.ts'
+const mixedFiles = [simulation, mutants, 'b.spec.ts', 'c.spec.ts']
+
+test.each([
+  [2, { front: [mutants], back: [simulation] }],
+  [8, { front: [simulation, mutants] }],
+])('on %i cores, Vitest runs %o', async (cores, expected) => {
+  const runs: Record<string, readonly string[]> = {}
+  const vitest: SuitePorts['vitest'] = (files, _workers, isBackground) => {
+    runs[isBackground ? 'back' : 'front'] = files
+    return passAll(files)
+  }
+  const { lastLine } = await runWith({ cores, vitest }, mixedFiles)
+  expect(runs).toEqual(expected)
+  expect(lastLine).toBe('8 passed, 0 failed, 0 skipped')
+})
+
+test('the browser does not wait for the background, and a file that is left out there fails the run', async () => {
+  let endBackground = (): void => undefined
+  const ended = new Promise<void>((resolve) => {
+    endBackground = resolve
+  })
+  const ports: Partial<SuitePorts> = {
+    cores: 2,
+    vitest: (files, _workers, isBackground) =>
+      isBackground ? ended.then(reporting()) : passAll(files),
+    playwright: (files) => {
+      setImmediate(endBackground)
+      return passAll(files)
+    },
+  }
+  expect(await runWith(ports, mixedFiles)).toMatchObject({ isGreen: false, failed: [simulation] })
+})
+
 test('options may make a program leave files out', async () => {
   const { isGreen, lastLine } = await runWith({ isFiltered: true, vitest: reporting() })
   expect([isGreen, lastLine]).toEqual([true, '2 passed, 0 failed, 0 skipped'])

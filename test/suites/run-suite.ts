@@ -1,5 +1,5 @@
 import type { BrowserSearch } from './browser.ts'
-import { isBrowserTest } from './files.ts'
+import { isBrowserTest, mayRunInBackground } from './files.ts'
 import {
   countTests,
   type FileResult,
@@ -12,14 +12,14 @@ import {
   remedyFor,
 } from './results.ts'
 import type { ProgramRun } from './run-folder.ts'
-import { shareWorkers, takesTurns } from './workers.ts'
+import { shareWorkers, takesTurns, workersFor } from './workers.ts'
 
 type Step = () => Promise<boolean>
 
 export interface SuitePorts {
   readonly check: Step | null
   readonly build: Step
-  vitest(files: readonly string[], workers: number): Promise<ProgramRun>
+  vitest(files: readonly string[], workers: number, isBackground: boolean): Promise<ProgramRun>
   obtainBrowser(): Promise<BrowserSearch>
   playwright(files: readonly string[], workers: number, browser: string): Promise<ProgramRun>
   /** Prints the skips. False if they fail the run. */
@@ -27,6 +27,8 @@ export interface SuitePorts {
   saveResults(results: readonly FileResult[]): void
   /** Whether the programs were given arguments by which they may leave files out. */
   readonly isFiltered?: boolean
+  /** Absent: this machine's. */
+  readonly cores?: number
   readonly env: NodeJS.ProcessEnv
   print(line: string): void
 }
@@ -96,17 +98,29 @@ class Steps {
   }
 }
 
-/** Runs Vitest and Playwright side by side, if the machine has the cores for it. */
+/**
+ * Runs Vitest and Playwright side by side, if the machine has the cores for it. If they take turns, each leaves the cores idle while
+ * its tests wait, and a second Vitest fills that time.
+ */
 async function runTests(files: readonly string[], steps: Steps, ports: SuitePorts): Promise<void> {
-  const vitestFiles = files.filter((file) => !isBrowserTest(file))
+  const { cores = workersFor() } = ports
   const browserFiles = files.filter(isBrowserTest)
-  const workers = shareWorkers(vitestFiles.length, browserFiles.length)
+  const isInTurns = takesTurns(browserFiles.length, cores)
+  const backgroundFiles = isInTurns && !ports.isFiltered ? files.filter(mayRunInBackground) : []
+  const vitestFiles = files.filter(
+    (file) => !isBrowserTest(file) && !backgroundFiles.includes(file),
+  )
+  const workers = shareWorkers(vitestFiles.length, browserFiles.length, cores)
   const required = (among: readonly string[]) => (ports.isFiltered ? [] : among)
   const runVitest = async (): Promise<void> => {
     if (vitestFiles.length === 0) return
     await steps.run('Vitest', required(vitestFiles), () =>
-      ports.vitest(vitestFiles, workers.vitest),
+      ports.vitest(vitestFiles, workers.vitest, false),
     )
+  }
+  const runBackground = async (): Promise<void> => {
+    if (backgroundFiles.length === 0) return
+    await steps.run('background', backgroundFiles, () => ports.vitest(backgroundFiles, cores, true))
   }
   const runPlaywright = async (): Promise<void> => {
     if (browserFiles.length === 0) return
@@ -121,8 +135,9 @@ async function runTests(files: readonly string[], steps: Steps, ports: SuitePort
       )
   }
   const vitestRun = runVitest()
-  if (takesTurns(browserFiles.length)) await vitestRun
-  await Promise.all([vitestRun, runPlaywright()])
+  const backgroundRun = runBackground()
+  if (isInTurns) await vitestRun
+  await Promise.all([vitestRun, backgroundRun, runPlaywright()])
 }
 
 /** The file is not loaded, so it counts as one test. */

@@ -337,3 +337,23 @@ export const slow = [
   'suites/reporters.test.ts',
   'support/linearizable.test.ts',
 ]
+
+/**
+ * The slow suite's files that only compute, in memory or in virtual time. They can run at a low priority, in the time that the others
+ * spend waiting. A file that has any limit in real time must not be among them.
+ */
+export const background = [
+  'consensus/',
+  'core/notes/carrying/',
+  'features/links/composing/plans.test.ts',
+  'logic/',
+  'shared/',
+  'sim/',
+  'storage/history-files/',
+  'storage/outbox/',
+  'storage/store/',
+  'storage/wal/',
+]
+
+/** The exceptions to those rows. */
+export const foreground = ['sim/mutants.test.ts']

@@ -42,7 +42,8 @@ export default class VitestReporter implements Reporter {
     }
     const file = projectPath(module.moduleId)
     const { duration, collectDuration } = module.diagnostic()
-    const progress = `Vitest ${++this.#endedCount}/${this.#fileCount}`
+    const step = process.env.QUIRE_BACKGROUND ? 'background' : 'Vitest'
+    const progress = `${step} ${++this.#endedCount}/${this.#fileCount}`
     reportResult({ file, ms: duration + collectDuration, passed, failures, skips }, progress)
   }
 
