@@ -2,7 +2,7 @@
 import { applyEdits } from '../../markdown/edits.ts'
 import { fieldsIn, without } from '../../tasks/fields.ts'
 import { withReminder } from '../../tasks/writing.ts'
-import { mapThree, pickChanged, type Three } from '../three.ts'
+import { areAllDifferent, mapThree, pickChanged, type Three } from '../three.ts'
 
 /** The next occurrence has these with other dates. Their times are wording. */
 const datedNames = ['due', 'scheduled', 'start', 'alarm'] as const
@@ -11,7 +11,7 @@ const trailingNames = ['id', 'dependsOn', 'created', 'done', 'blockId'] as const
 const ownNames = ['snooze', ...trailingNames] as const
 const names = ['box', ...datedNames, ...ownNames] as const
 
-type LineState = { [Name in (typeof names)[number]]?: string | undefined }
+export type LineState = { [Name in (typeof names)[number]]?: string | undefined }
 
 export function stateOf(text: string): LineState {
   const fields = fieldsIn(text)
@@ -28,12 +28,24 @@ export function haveOneState(one: string, other: string): boolean {
   return one === other || JSON.stringify(stateOf(one)) === JSON.stringify(stateOf(other))
 }
 
-/** Part by part. Where both changed one, the last text wins. */
-export function mergeLineState(texts: Three<string>): LineState {
-  const states = mapThree(texts, stateOf)
-  const state: LineState = {}
-  for (const name of names) state[name] = pickChanged(mapThree(states, (each) => each[name]))
-  return state
+/** Part by part. A part that the sides have set differently stays so, and becomes a conflict in the merge by lines. */
+export function mergeLineState(states: Three<LineState>): Three<LineState> {
+  return mapThree(states, (own) => {
+    const merged: LineState = {}
+    for (const name of names) {
+      const values = mapThree(states, (each) => each[name])
+      const [, committed, ours] = values
+      if (!areAllDifferent(values)) merged[name] = pickChanged(values)
+      else merged[name] = committed && ours ? own[name] : (committed ?? ours)
+    }
+    return merged
+  })
+}
+
+/** Whether a check on another day gives other dates, and leaves no trace by which they could be told from a move by hand. */
+export function hasFloatingDates(text: string): boolean {
+  const { rule, onCompletion } = fieldsIn(text)
+  return /\bwhen\s+done$/i.test(rule?.text ?? '') || onCompletion?.text.toLowerCase() === 'delete'
 }
 
 /** Texts with one wording give one result. */

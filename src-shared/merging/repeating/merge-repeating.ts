@@ -57,11 +57,8 @@ function slotsOf(old: Occurrence, committed: Successors, ours: Successors): read
     const { open } = theirs.length === 0 ? ours : committed
     if (old.isOpen || !lines.some((line) => yieldsToRemoval(line, old, open))) return []
   } else if (lines.every(({ text }) => haveOneState(text, old.text))) return []
-  const slots = old.isOpen
-    ? slotsOfOpen(old, [theirs, mine])
-    : [slotOfDone(old, [theirs[0], mine[0]])]
-  const kept = new Set([old.text, ...slots.flatMap(({ texts }) => texts)].flatMap(idsIn))
-  return lines.flatMap(({ text }) => idsIn(text)).every((id) => kept.has(id)) ? slots : []
+  if (!old.isOpen) return [slotOfDone(old, [theirs[0], mine[0]])]
+  return slotsOfOpen(old, [theirs, mine], [...committed.reopened, ...ours.reopened])
 }
 
 /** A check can be taken back although its line has got an earlier done date, or a wording that an open line has too. */
@@ -73,12 +70,6 @@ function yieldsToRemoval(line: Occurrence, old: Occurrence, open: readonly Occur
   return [old, ...open].some(
     ({ words, text }) => words === line.words && withState(text, state) === wording,
   )
-}
-
-/** The only words in a line's state. */
-function idsIn(text: string): readonly string[] {
-  const { id, dependsOn, blockId } = stateOf(text)
-  return [id, dependsOn, blockId].filter((each) => each !== undefined)
 }
 
 /** A version's lines stay where they are. One that it lacks goes beside the next newer one, so subtasks keep their parent. */

@@ -14,6 +14,8 @@ export interface Successors {
   readonly added: readonly Occurrence[]
   /** All open lines of the side. */
   readonly open: readonly Occurrence[]
+  /** Those of them that stand for a done line of the base. */
+  readonly reopened: readonly Occurrence[]
 }
 
 /** Equal for two lines that the diff takes for one, or that stand in one hunk. */
@@ -42,6 +44,7 @@ export function successorsOf(
   }
   const done = base.filter(({ isOpen }) => !isOpen)
   pairBy(base, (line) => [line.text, line.place, positions.get(line)])
+  pairBy(done, (line) => [line.day, line.doneDay, taskKeyOf(line)])
   pairBy(done, (line) => [line.day, taskKeyOf(line)])
   pairBy(done, (line) => [line.text])
   pairBy(done, (line) => [line.day, line.doneDay, positions.get(line)])
@@ -52,7 +55,10 @@ export function successorsOf(
     of.set(old, lines)
     for (const line of run) free.delete(line)
   }
-  return { of, added: [...free], open: side.filter(({ isOpen }) => isOpen) }
+  const gone = new Set(done.flatMap((line) => (of.has(line) ? [] : line.day + taskKeyOf(line))))
+  const stillOpen = side.filter(({ isOpen }) => isOpen)
+  const reopened = stillOpen.filter((line) => gone.has(line.day + taskKeyOf(line)))
+  return { of, added: [...free], open: stillOpen, reopened }
 }
 
 function positionsOf(
@@ -86,7 +92,8 @@ function runsOf(lines: Iterable<Occurrence>): readonly Run[] {
 /** Each run with each open line that it may continue, the likeliest first. Equally likely ones keep their order. */
 function candidatesOf(open: readonly Occurrence[], runs: readonly Run[], positions: Positions) {
   if (open.length * runs.length > taskPairsMax) return []
-  const done = runs.flat().filter(({ isOpen }) => !isOpen)
+  // Without a day, a check leaves an open line of the same day.
+  const done = runs.flat().filter(({ isOpen, day, doneDay }) => !isOpen && (day || !doneDay))
   const checked = new Set(done.map((line) => line.day + taskKeyOf(line)))
   const candidates = open.flatMap((old) => {
     const isChecked = checked.has(old.day + taskKeyOf(old))

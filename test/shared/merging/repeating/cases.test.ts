@@ -29,6 +29,8 @@ const bothCheck = (text: string): Case => [text, check(text), check(text, 2), ch
 const mow = 'Mow 🔁 every week when done'
 const gym = (day: number) => open(day, 'Gym 🔁 every week')
 const undated = '- [ ] Stretch 🔁 every day\n'
+const stretched = (...days: number[]) => days.reduce((text, day) => check(text, day), undated)
+const tax = (start: number, due: number) => open(due, `Tax 🔁 every year 🛫 ${march(start)}`)
 const fleeting = open(1, `${pills} 🏁 delete`)
 const family = (anna: string, ben: string) => `# Anna\n${anna}# Ben\n${ben}`
 
@@ -39,12 +41,34 @@ const clean: Record<string, Case> = {
     withId(open(3, 'Rent 🆔 r1 🔁 every month ➕ 2027-01-01 🛫 2027-03-01')),
   ),
   'checks under an outer bullet': bothCheck(`- ${base}`),
-  'checks without a date': bothCheck(undated),
+  'checks without a date, on one day': [undated, check(undated), check(undated), check(undated)],
+  'checks without a date': [undated, check(undated), check(undated, 2), stretched(1, 2)],
   'two checks without a date, and one': [
     undated,
-    check(check(undated, 2), 3),
-    check(undated),
-    check(check(undated), 3),
+    stretched(2, 3),
+    stretched(1),
+    stretched(1, 2, 3),
+  ],
+  'two checks without a date on each side': [
+    undated,
+    stretched(1, 2),
+    stretched(3, 4),
+    stretched(1, 2, 3, 4),
+  ],
+  'checks without a date that share a day, above older ones': [
+    stretched(1),
+    stretched(1, 2, 3),
+    stretched(1, 3, 4),
+    stretched(1, 2, 3, 4),
+  ],
+  'a check without a date, and a bare tick': [undated, stretched(1), ticked(undated), stretched(1)],
+  'another due date and another start': [tax(1, 20), tax(1, 25), tax(5, 20), tax(5, 25)],
+  'an earlier due date and another start': [tax(1, 20), tax(1, 15), tax(5, 20), tax(5, 15)],
+  'a check and another start': [
+    tax(1, 20),
+    check(tax(1, 20)),
+    tax(5, 20),
+    check(tax(1, 20)).replace('🛫 2027-03-01', '🛫 2027-03-05'),
   ],
   'checks that delete the done line': [
     fleeting,
@@ -86,14 +110,7 @@ const clean: Record<string, Case> = {
     postpone(check(base, 2), '10:00'),
     postpone(once, '10:00'),
   ],
-  'two postponements': [
-    base,
-    postpone(base, '10:00'),
-    postpone(base, '11:00'),
-    postpone(base, '11:00'),
-  ],
-  'a check and a later day': [base, once, open(5), open(5) + done(1)],
-  'a check and a day before the next one': [gym(1), check(gym(1)), gym(3), check(gym(1))],
+  'a check and a move to the next day': [base, once, open(2), once],
   'an earlier day and a rewording': [open(5), base, worded(open(5)), worded(base)],
   'a check and a rewording': against(worded),
   'a check and a tag': [
@@ -162,6 +179,26 @@ const listed: Record<string, readonly [base: string, one: string, other: string,
   'a check and the end of the rule': [base, once, open(1, 'Pills ⏰ 09:00'), /\[ \].*03-02/],
   'a check and a cancellation': [base, once, base.replace('[ ]', '[-]'), /\[ \].*03-02/],
   'a block id on a day that is passed over': [gym(1), check(gym(1)), withId(gym(3)), /\^dose/],
+  'two postponements': [base, postpone(base, '10:00'), postpone(base, '11:00'), /11:00/],
+  'two postponements and a check': [
+    base,
+    check(postpone(base, '10:00')),
+    postpone(base, '11:00'),
+    /\[x\].*11:00/,
+  ],
+  'a check and a later day': [base, once, open(5), /\[ \].*03-05/],
+  'a check and a day before the next one': [gym(1), check(gym(1)), gym(3), /\[ \].*03-03/],
+  'two checks, and another next day': [
+    gym(1),
+    check(gym(1), 2),
+    gym(5) + done(1, 1, 'Gym 🔁 every week'),
+    /\[ \].*03-05/,
+  ],
+  'two checks, and the old day again': [base, check(base, 2), open(1) + done(1), /\[ \].*03-01/],
+  'further checks, and a day that is left out': [base, thrice, open(3) + done(1), /\[ \].*03-03/],
+  'two due dates': [base, open(5), open(7), /03-05/],
+  'two starts': [tax(1, 20), tax(5, 20), tax(7, 20), /03-05/],
+  'two new starts': [open(20, 'Tax 🔁 every year'), tax(5, 20), tax(7, 20), /03-05/],
   'a task that both have added': ['- Tea\n', `- Tea\n${once}`, `- Tea\n${twice}`, /\[ \].*03-03/],
 }
 
@@ -185,6 +222,12 @@ describe.each([
       expect(conflicts, text).not.toEqual([])
     }
   })
+})
+
+test('a disputed next day leaves one done line, and quotes the two open ones', () => {
+  const { text, conflicts } = merge(base, open(2) + done(1, 3), open(9) + done(1, 2), null)
+  expect(text).toBe(open(2) + open(9) + done(1, 2))
+  expect(conflicts).toMatchObject([{ merged: { from: 0, to: 2 * base.length - 1 } }])
 })
 
 test('a check wins over a deletion', () => {

@@ -5,6 +5,7 @@ import { nextDay } from '../../../../src-shared/tasks/recurrence.ts'
 import { postponeLine, rescheduleLine } from '../../../../src-shared/tasks/schedule.ts'
 import { addDays } from '../../../../src-shared/time/local-time.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
+import { lostFromTask } from './lost-from-task.ts'
 
 export const march = (day: number): string => addDays('2027-02-28', day)
 const openLine = /\[ \].*🔁.*/u
@@ -53,7 +54,9 @@ function partsOf(dice: Dice): Part[] {
     const names = ['Pills ⏰ 09:00', 'Pills ⏰ 21:00', 'Water 2 plants', 'Water 3 plants']
     for (const [at, name] of names.slice(0, 1 + dice.below(4)).entries()) {
       const rule = dice.pick(['day', 'day', 'day', 'week', 'weekday', '2 days when done'])
-      let lines = `${bullet}[ ] ${name} 🔁 every ${rule} 📅 ${march(dice.below(2))}\n`
+      const due = ` 📅 ${march(dice.below(2))}`
+      const dates = dice.pick([due, due, due, '', ` 🛫 ${march(-3)} ⏳ ${march(-1)}${due}`])
+      let lines = `${bullet}[ ] ${name} 🔁 every ${rule}${dates}\n`
       if (dice.chance(40)) lines = check(lines, 0)
       const subtask = `${bullet.replace(/[^>]/g, ' ')}- [ ] Refill\n`
       parts.push({
@@ -69,7 +72,11 @@ function partsOf(dice: Dice): Part[] {
 /** `word` is new to the note. */
 function otherEdit(dice: Dice, lines: string, word: string): string {
   const open = (change: (line: string) => string) => () => lines.replace(openLine, change)
+  const retype = (sign: string) => (line: string) =>
+    line.replace(new RegExp(`${sign} \\S+`, 'u'), `${sign} ${march(dice.below(9))}`)
   return dice.pick([
+    ...['🛫', '⏳', '📅'].map((sign) => open(retype(sign))),
+    () => lines.replace(doneLine, retype(dice.pick(['🛫', '📅', '✅']))),
     open((line) => line.replace(/Pills|plants/, `$& ${word}`)),
     open((line) => `${line} #${word}`),
     open((line) => line.replace(/\d plants/, `${4 + dice.below(5)} plants`)),
@@ -83,13 +90,20 @@ function otherEdit(dice: Dice, lines: string, word: string): string {
   ])()
 }
 
-/** One done line for each day, with the earliest done date, under the latest open line. */
+/** One done line for each day, with the earliest done date, under the latest open line. Without a day, one for each done date. */
 function expectedLines(versions: readonly string[]): string {
   const lines = versions.flatMap((each) => withoutSnoozes(each).match(/.*\n/g)).sort()
+  const dayOf = (line = '') => dayIn(line, '📅') || dayIn(line, '✅')
   const done = lines.filter((line) => doneLine.test(line))
-  const earliest = done.filter((line, at) => dayIn(line, '📅') !== dayIn(done[at - 1] ?? '', '📅'))
+  const earliest = done.filter((line, at) => dayOf(line) !== dayOf(done[at - 1]))
   const latest = lines.findLast((line) => openLine.test(line))
   return [latest, ...earliest.reverse()].join('')
+}
+
+/** Whether two devices have postponed one occurrence to different times. */
+function isPostponedTwice(versions: readonly string[]): boolean {
+  const snoozes = new Set(linesIn(versions.join(''), /💤 \S+ \S+/u))
+  return new Set([...snoozes].map((snooze) => dayIn(snooze, '💤'))).size < snoozes.size
 }
 
 const withoutSnoozes = (text: string): string => text.replace(/ 💤 \S+ \S+/gu, '')
@@ -131,7 +145,16 @@ export function routineOf(seed: number, devices = 2): Routine {
   const steps = histories.map((history) => history.map(write))
   const sides = steps.map((texts) => texts.at(-1))
   const faultIn = (text: string, conflicts: number): string | null => {
-    if (kind !== 'do anything') {
+    if (conflicts === 0) {
+      const sections = text.split(/## Anna|## Ben|At work:/)
+      let section = 0
+      for (const [at, { above, lines }] of parts.entries()) {
+        if (above !== '') section++
+        const lost = lostFromTask(lines, versions[at], sections[section])
+        if (lost !== undefined) return `${lost} is lost`
+      }
+    }
+    if (kind !== 'do anything' && !(conflicts > 0 && versions.some(isPostponedTwice))) {
       if (conflicts > 0) return 'a conflict'
       const expected = write(versions.map(expectedLines))
       return comparable(text) === comparable(expected) ? null : 'other lines'

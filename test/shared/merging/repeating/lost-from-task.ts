@@ -1,0 +1,27 @@
+/** The judge of [M7] for one repeating task. It knows the invariant and its exemptions, and nothing of the rules. */
+
+/** A date counts with its sign, so that a done date does not stand in for a due date. */
+const wordsIn = (text: string): string[] => text.match(/(?:[🛫⏳📅✅💤] )?[\w:-]+/gu) ?? []
+
+const linesOf = (text: string): string[] => text.split(/\r?\n/)
+const occurrenceOf = (line: string) => /\[x\].*?(📅 \S+)/u.exec(line)?.[1]
+
+/** The first word, number or date that a version of the task has added, and that `result` lacks. */
+export function lostFromTask(
+  base: string,
+  versions: readonly string[],
+  result: string,
+): string | undefined {
+  const known = new Set([...wordsIn(base), ...wordsIn(result)])
+  const added = versions.flatMap((version, at) => {
+    const others = [base, ...versions.toSpliced(at, 1)].flatMap(linesOf)
+    return linesOf(version).flatMap((line) => {
+      const occurrence = occurrenceOf(line)
+      if (occurrence && others.map(occurrenceOf).includes(occurrence))
+        return wordsIn(line.replace(/✅ \S+/u, ''))
+      const isFloating = /\[ \].*(?:when done|🏁 delete)/u.test(line)
+      return wordsIn(isFloating ? line.replace(/[🛫⏳📅] \S+|💤 \S+ \S+/gu, '') : line)
+    })
+  })
+  return added.find((word) => !known.has(word))
+}
