@@ -7,7 +7,9 @@ import { withBothVersions } from './check/both-versions.ts'
 import { comparedSegments } from './check/compared.ts'
 import { withDoublesListed } from './check/doubles.ts'
 import { faultsIn } from './check/faults.ts'
+import { withLossesListed } from './check/losses.ts'
 import { withDisorderListed } from './check/order.ts'
+import { withOutdatedListed } from './check/outdated.ts'
 import { mergeData } from './data-notes/merge-data.ts'
 import { isReadableData } from './data-notes/readable.ts'
 import { mergeDrawing } from './drawings/merge-drawing.ts'
@@ -53,7 +55,7 @@ export function mergeCanvas(base: string, theirs: string, ours: string): string 
 
 function mergeMarkdown(texts: Three<string>): MergedText {
   if (!areAllDifferent(texts)) return { text: pickChanged(texts), conflicts: [] }
-  return withRepeatingTasks(texts, mergeSettled)
+  return withLossesListed(texts, withRepeatingTasks(texts, mergeSettled))
 }
 
 function mergeSettled(texts: Three<string>): MergedText {
@@ -73,7 +75,8 @@ function mergeBody(texts: Three<string>): MergedText {
   if (plain !== null) return plain
   const { text, conflicts } = mergeChecked(versions, outline)
   const segments = comparedSegments(outline(text), versions)
-  return { text, conflicts: withDisorderListed(segments, withDoublesListed(segments, conflicts)) }
+  const checks = [withDoublesListed, withOutdatedListed, withDisorderListed]
+  return { text, conflicts: checks.reduce((listed, check) => check(segments, listed), conflicts) }
 }
 
 /** A plain merge cannot double or reorder anything, so only its structure is checked. */

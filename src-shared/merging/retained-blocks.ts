@@ -7,10 +7,7 @@ import type { Side } from './three.ts'
 import { comparisonKey, isWord, tokensOf } from './tokens.ts'
 
 /** Indexes of the blocks that are kept although one side deleted them. */
-export function retainedBlocks(
-  versions: TextVersions,
-  blocks: readonly Block[],
-): ReadonlySet<number> {
+export function retainedBlocks(versions: TextVersions, blocks: readonly Block[]): Set<number> {
   return new Set([
     ...findBlocksToRetain('ours', 'committed', versions, blocks),
     ...findBlocksToRetain('committed', 'ours', versions, blocks),

@@ -19,11 +19,11 @@ import { itemFor, match, type Pair } from './matching.ts'
 import { type Segment, untickedText } from './segments.ts'
 import { otherSide, type Side } from './three.ts'
 
-/** Links deleted blocks that the other side left unchanged to the new lines in their place. */
+/** Links deleted blocks that the other side left unchanged to the new lines in their place, and takes their lines out of `retained`. */
 export function withRewrittenLines(
   versions: TextVersions,
   blocks: readonly Block[],
-  retained: ReadonlySet<number>,
+  retained: Set<number>,
 ): readonly Block[] {
   const found = [...blocks]
   for (const side of ['committed', 'ours'] as const) {
@@ -48,8 +48,12 @@ export function withRewrittenLines(
       const hasRetained = deleted.some((at) => retained.has(at))
       if (!deleted.every((at) => isUndisputed(at, hasRetained)) || added.some(isAddedByBoth))
         continue
-      for (const [at, range] of rewordingsIn(replacement, versions, side, blocks))
+      for (const [at, range] of rewordingsIn(replacement, versions, side, blocks)) {
         found[at] = { ...(blocks[at] as Block), [side]: { ...range, isMoved: false } }
+        const isInLine = ({ from }: Block) => sharesLineWith(versions.base, from, from - 1)
+        for (let next = at + 1; deleted.includes(next) && isInLine(blocks[next] as Block); next++)
+          retained.delete(next)
+      }
     }
   }
   return found

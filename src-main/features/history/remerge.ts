@@ -9,6 +9,7 @@ import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { withSettledTasks } from '../../../src-shared/merging/repeating/merge-repeating.ts'
+import type { Three } from '../../../src-shared/merging/three.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../logic/edits/map-range.ts'
 import { mergeInputs } from '../../logic/edits/merge-edit.ts'
@@ -43,7 +44,7 @@ export function remerge(
   rewrites: readonly Rewrite[],
 ): Remerged {
   const given = mergeInputs([base, committedText, splice(base, changes)], { kind: null, rewrites })
-  const texts = withSettledTasks(given.texts)
+  const texts = reviewedTexts(given.texts)
   const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts, null)
   const toResult = diff(text, result)
@@ -77,6 +78,14 @@ export function remerge(
     })
   }
   return { conflicts }
+}
+
+/** With their repeating tasks settled, unless that would hide a conflict which only the originals show. */
+function reviewedTexts(given: Three<string>): Three<string> {
+  const settled = withSettledTasks(given)
+  if (settled.every((text, at) => text === given[at])) return given
+  const countIn = (texts: Three<string>) => merge(...texts, null).conflicts.length
+  return countIn(settled) < countIn(given) ? given : settled
 }
 
 /** The text that a pending version, made on `base`, will have once it is merged into `theirs`. */

@@ -1,8 +1,10 @@
-/** The segments that the checks of doubles and of order compare. */
+/** The segments and the words that the checks of losses, of doubles and of order compare. */
+import { countsOf } from '../../base/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import type { MergeConflict } from '../merged-text.ts'
 import type { Outline } from '../outline.ts'
-import { type Segment, segmentsOf } from '../segments.ts'
+import { type Segment, segmentsOf, unnumberedText } from '../segments.ts'
+import { wordsOf } from '../structures/pairing.ts'
 import { mapThree, type Three } from '../three.ts'
 
 export type Segments = Readonly<Record<keyof MergeConflict, readonly Segment[]>>
@@ -21,4 +23,27 @@ export function outside(segments: readonly Segment[], spans: readonly Span[]): r
     while ((sorted[next]?.to ?? Infinity) <= from) next++
     return (sorted[next]?.from ?? to) >= to
   })
+}
+
+/** How often each text has each word. Most segments are in all texts: they add the same to each count, and are left out. */
+export function wordCountsOf(all: readonly (readonly Segment[])[]): Map<string, number>[] {
+  const texts = all.map((segments) => countsOf(segments.map(unnumberedText)))
+  return texts.map((counts) => {
+    const words = new Map<string, number>()
+    for (const [text, count] of counts) {
+      const times = count - Math.min(...texts.map((each) => each.get(text) ?? 0))
+      if (times === 0) continue
+      for (const word of partsOf(text)) words.set(word, (words.get(word) ?? 0) + times)
+    }
+    return words
+  })
+}
+
+/** The words of a text, with those inside links and compounds: `plan.md` and `plan.txt` have one in common. */
+export function partsOf(text: string): readonly string[] {
+  return wordsOf(text).flatMap((word) =>
+    /\p{L}/u.test(word)
+      ? (word.match(/(?:[\p{L}\p{M}\p{N}]|(?<=\d)[.,:/-](?=\d))+/gu) ?? [])
+      : word,
+  )
 }

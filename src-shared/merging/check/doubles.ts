@@ -3,14 +3,13 @@
  * one place and new in another, so the other side's edit of it is kept too. The texts do not show whether the two are the same
  * segment, so both stay.
  */
-import { countsOf, pushTo } from '../../base/collections.ts'
+import { pushTo } from '../../base/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import { itemFor, match } from '../matching.ts'
 import type { MergeConflict } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'
-import { wordsOf } from '../structures/pairing.ts'
 import type { Three } from '../three.ts'
-import { outside, type Segments } from './compared.ts'
+import { outside, partsOf, type Segments, wordCountsOf } from './compared.ts'
 
 /** Fewer doubled letters than this are chance, unless they are a third of their segment. */
 const doubledLettersMin = 4
@@ -156,17 +155,7 @@ function surplusOf(
   result: readonly Segment[],
   versions: Three<readonly Segment[]>,
 ): Map<string, number> {
-  const texts = [result, ...versions].map((segments) => countsOf(segments.map(unnumberedText)))
-  // Most segments are in all four texts. They add the same to each count, so they need not be split.
-  const [after, before, ...sides] = texts.map((counts) => {
-    const words = new Map<string, number>()
-    for (const [text, count] of counts) {
-      const times = count - Math.min(...texts.map((each) => each.get(text) ?? 0))
-      if (times === 0) continue
-      for (const word of partsOf(text)) words.set(word, (words.get(word) ?? 0) + times)
-    }
-    return words
-  })
+  const [after, before, ...sides] = wordCountsOf([result, ...versions])
   const surplus = new Map<string, number>()
   for (const [word, count] of after ?? []) {
     const old = before?.get(word) ?? 0
@@ -174,15 +163,6 @@ function surplusOf(
     if (count > most) surplus.set(word, count - most)
   }
   return surplus
-}
-
-/** The words of a text, with those inside links and compounds: `plan.md` and `plan.txt` have one in common. */
-function partsOf(text: string): readonly string[] {
-  return wordsOf(text).flatMap((word) =>
-    /\p{L}/u.test(word)
-      ? (word.match(/(?:[\p{L}\p{M}\p{N}]|(?<=\d)[.,:/-](?=\d))+/gu) ?? [])
-      : word,
-  )
 }
 
 function linesOf(

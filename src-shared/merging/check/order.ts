@@ -13,7 +13,9 @@ import { outside, type Segments } from './compared.ts'
 type TextName = keyof Segments
 
 /** A segment's index in each text; -1 if the text lacks it. */
-interface Line extends Record<TextName, number> {
+export type Positions = Record<TextName, number>
+
+interface Line extends Positions {
   readonly isHeading: boolean
 }
 
@@ -59,8 +61,19 @@ export function withDisorderListed(
     ...runs.flatMap((run) => findStrayed(run, anchors, inOtherSection)),
     ...findSwapped(runs, lines, anchors),
   ]
-  if (misplaced.length === 0) return listed
-  const found = conflictsAround(misplaced, segments, anchors)
+  return withSegmentsListed(segments, listed, misplaced)
+}
+
+/** For the other checks: lists the passage that holds each of these groups of segments. */
+export function withSegmentsListed(
+  segments: Segments,
+  listed: readonly MergeConflict[],
+  faulty: readonly Partial<Positions>[],
+): readonly MergeConflict[] {
+  if (faulty.length === 0) return listed
+  const lines = uniqueLines(segments, listed)
+  const anchors = mapTexts((name) => lines[name].filter(isAnchor))
+  const found = conflictsAround(faulty, segments, anchors)
   const isCovered = ({ merged }: MergeConflict) =>
     found.some((each) => each.merged.from < merged.to && merged.from < each.merged.to)
   return [...listed.filter((each) => !isCovered(each)), ...found].sort(
@@ -180,17 +193,23 @@ function findSwapped(runs: readonly Run[], lines: Lines, anchors: Lines): readon
 
 /** A conflict spans the same passage in all four texts, so that a review can choose either side's order. */
 function conflictsAround(
-  misplaced: readonly Line[],
+  faulty: readonly Partial<Positions>[],
   segments: Segments,
   anchors: Lines,
 ): readonly MergeConflict[] {
   const isInPlace = textNames.map((name) => markUncrossed(anchors.base.map((line) => line[name])))
   const borders = anchors.base.filter((_, at) => isInPlace.every((each) => each[at]))
-  const ranges = misplaced.map((line) => {
-    const positions = textNames
-      .filter((name) => line[name] >= 0)
-      .map((name) => firstWhere(borders, (border) => border[name] > line[name]))
-    return { from: Math.min(...positions) - 1, to: Math.max(...positions) }
+  const ranges = faulty.map((line) => {
+    const positions = textNames.flatMap((name) => {
+      const at = line[name] ?? -1
+      return at < 0 ? [] : firstWhere(borders, (border) => border[name] > at)
+    })
+    const from = Math.min(...positions) - 1
+    const to = Math.max(...positions)
+    // A review needs something in the result to show.
+    const isEmpty =
+      (borders[from]?.merged ?? -1) + 1 === (borders[to]?.merged ?? segments.merged.length)
+    return isEmpty ? { from: Math.max(-1, from - 1), to: to + 1 } : { from, to }
   })
   const joined: typeof ranges = []
   for (const range of ranges.sort((a, b) => a.from - b.from)) {

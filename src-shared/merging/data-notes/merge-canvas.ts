@@ -14,6 +14,7 @@ import { kindOf } from '../../canvas/cards.ts'
 import { freePlace, overlaps } from '../../canvas/free-place.ts'
 import { boxOf } from '../../canvas/geometry.ts'
 import type { Span } from '../../markdown/span.ts'
+import { losesWords } from '../check/losses.ts'
 import type { MergeConflict, MergedText } from '../merged-text.ts'
 import { areAllDifferent, mapThree, pickChanged, type Three } from '../three.ts'
 import {
@@ -169,12 +170,7 @@ function mergeCardText(
     return { value: isSameValue(ours, base) ? theirs : (ours ?? theirs), hasConflict: false }
   const before = typeof base === 'string' ? base : ''
   const { text, conflicts } = mergeProse([before, theirs, ours])
-  const known = new Set([...wordsIn(before), ...wordsIn(text)])
-  const kept = wordsIn(text).join(' ')
-  // A word that one side had half typed lives on in the other's longer one.
-  const isKept = (word: string): boolean =>
-    known.has(word) || (conflicts.length === 0 && !/\d/.test(word) && kept.includes(word))
-  if (![...wordsIn(theirs), ...wordsIn(ours)].every(isKept))
+  if (conflicts.length > 0 && losesWords([before, theirs, ours], text))
     return { value: `${theirs}\n\n${ours}`, hasConflict: true }
   const isFilledTwice = before === '' && text !== theirs && text !== ours
   return { value: text, hasConflict: conflicts.length > 0 || isFilledTwice }
@@ -198,10 +194,6 @@ function withNewCardsApart(
     placed[at] = { ...node, x, y }
   }
   return placed
-}
-
-function wordsIn(text: string): readonly string[] {
-  return text.match(/[\p{L}\p{N}]+/gu) ?? []
 }
 
 /** Also true for a new item. */

@@ -1,5 +1,6 @@
 /** Three-way merge of a data note. The rules are in README.md. */
 import type { DataKind } from '../../base/data-kind.ts'
+import { withLossesListed } from '../check/losses.ts'
 import type { MergedText } from '../merged-text.ts'
 import type { Three } from '../three.ts'
 import { mergeBaseFile } from './merge-base-file.ts'
@@ -19,7 +20,8 @@ export function mergeData(
   if (isOursReadable !== isReadableData(kind, committed))
     return keepReadable(kind, texts, isOursReadable)
   if (!isOursReadable) return mergeProse(texts)
-  return kind === 'canvas' ? mergeCanvasFile(texts, mergeProse) : mergeBaseFile(texts)
+  if (kind === 'canvas') return mergeCanvasFile(texts, mergeProse)
+  return withLossesListed(texts, mergeBaseFile(texts))
 }
 
 function keepReadable(

@@ -7,7 +7,7 @@ import { outlineOf } from '../../../src-shared/merging/outline.ts'
 import { mapThree, type Three } from '../../../src-shared/merging/three.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { neighbors } from './neighbors.ts'
-import { editsApart, editsSideBySide } from './planned-edits.ts'
+import { editsApart, editsSideBySide, movedAndReworded } from './planned-edits.ts'
 
 const first = Number(process.env.SEED ?? 1)
 const seeds = Array.from({ length: Number(process.env.RUNS ?? 150) }, (_, at) => first + at)
@@ -51,6 +51,19 @@ test('[M4] new and reworded lines stay with their neighbors, or a conflict is li
   }
   // A merge that lists a conflict every time would pass otherwise.
   expect(listed).toBeLessThanOrEqual(2 * Math.ceil(seeds.length / 20))
+})
+
+test('a line that one side moved and the other reworded whole has only its new wording, or a conflict is listed', () => {
+  const linesOf = (text: string) => text.match(/[a-z].*/g).sort()
+  let listed = 0
+  for (const seed of seeds) {
+    const { base, one, other } = movedAndReworded(seededRandom(seed))
+    for (const { text, conflicts } of inBothOrders(base, one, other)) {
+      if (conflicts.length > 0) listed++
+      else expect(linesOf(text), `seed ${seed}`).toEqual(linesOf(other))
+    }
+  }
+  expect(listed).toBeLessThanOrEqual(seeds.length)
 })
 
 // Each word is a line, and `#` makes it a heading.

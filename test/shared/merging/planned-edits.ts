@@ -127,3 +127,21 @@ export function editsSideBySide(random: Random): PlannedCase {
     return texts.join('\n\n')
   })
 }
+
+/** `one` moves a line, and `other` rewords it whole. Some notes have that line twice. */
+export function movedAndReworded(random: Random): Omit<PlannedCase, 'expected'> {
+  const word = wordSource(random)
+  const form = pick(random, [...forms, () => `1. ${word()} ${word()}`])
+  const text = () => form(word)
+  const gap = pick(random, ['\n', '\n', '\n\n'])
+  const lead = pick(random, [() => `## ${word()}`, () => `\n${word()}:`, text])
+  const sections = several(random, 1, 3, () => [lead(), ...several(random, 2, 4, text)])
+  const lines = sections.flat()
+  const movable = sections.flatMap((section) => section.slice(1))
+  const line = pick(random, movable)
+  const from = lines.indexOf(line)
+  if (random.below(5) === 0) lines.push(`## ${word()}`, line)
+  const moved = lines.toSpliced(from, 1).toSpliced(1 + random.below(lines.length - 1), 0, line)
+  const textOf = (all: readonly string[]) => `${all.join(gap)}\n`
+  return { base: textOf(lines), one: textOf(moved), other: textOf(lines.with(from, text())) }
+}

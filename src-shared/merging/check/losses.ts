@@ -1,0 +1,104 @@
+/** Finds the words, numbers and dates that a side has added and the result lacks [M7], whichever rule has dropped them. */
+import { countsOf, firstWhere, pushTo } from '../../base/collections.ts'
+import { mayRepeat, referenceOf } from '../../tasks/fields.ts'
+import { type TaskLine, taskLineOf } from '../../tasks/line.ts'
+import { isDate } from '../../time/local-time.ts'
+import type { MergedText } from '../merged-text.ts'
+import { hasFloatingDates } from '../repeating/line-state.ts'
+import { type Segment, segmentsOf, unnumberedText } from '../segments.ts'
+import { mapThree, otherSide, type Side, type Three } from '../three.ts'
+import { outside, partsOf, type Segments, wordCountsOf } from './compared.ts'
+import { withSegmentsListed } from './order.ts'
+
+const sides = ['committed', 'ours'] as const
+
+/** `texts` are the originals, before any rule has run. */
+export function withLossesListed(
+  texts: Three<string>,
+  { text, conflicts }: MergedText,
+): MergedText {
+  const [base, committed, ours] = mapThree(texts, segmentsOf)
+  const segments = { base, committed, ours, merged: segmentsOf(text) }
+  const losses = lossesIn(segments).filter(({ side, holders }) => {
+    const listed = conflicts.map((each) => each[side])
+    return outside(holders, listed).length === holders.length
+  })
+  const faulty = losses.flatMap(({ side, holders }) =>
+    holders.map(({ from }) => ({ [side]: firstWhere(segments[side], ({ to }) => to > from) })),
+  )
+  return { text, conflicts: withSegmentsListed(segments, conflicts, faulty) }
+}
+
+/** Whether a word is lost, even one that a conflict holds. */
+export function losesWords(texts: Three<string>, text: string): boolean {
+  return withLossesListed(texts, { text, conflicts: [] }).conflicts.length > 0
+}
+
+/** For each lost word, the side's new segments that have it and are not in the result. */
+function lossesIn(segments: Segments): { side: Side; holders: readonly Segment[] }[] {
+  const { base, committed, ours, merged } = segments
+  const known = [base, merged].map((all) => countsOf(all.map(unnumberedText)))
+  const alteredIn = (all: readonly Segment[]) => {
+    const own = countsOf(all.map(unnumberedText))
+    const isExtra = (text: string) =>
+      known.every((each) => (each.get(text) ?? 0) < (own.get(text) ?? 0))
+    return all.filter((segment) => isExtra(unnumberedText(segment)))
+  }
+  const altered = { committed: alteredIn(committed), ours: alteredIn(ours) }
+  if (altered.committed.length + altered.ours.length === 0) return []
+  const [before, after, ...counts] = wordCountsOf([base, merged, committed, ours])
+  const exempt = sides.map((side) =>
+    countsOf(exemptWords(altered[side], base, segments[otherSide(side)])),
+  )
+  return sides.flatMap((side, at) => {
+    const holders = new Map<string, Segment[]>()
+    for (const segment of altered[side])
+      for (const word of partsOf(unnumberedText(segment))) pushTo(holders, word, segment)
+    return [...holders].flatMap(([word, holders]) => {
+      const countIn = (each: number) =>
+        (counts[each]?.get(word) ?? 0) - (exempt[each]?.get(word) ?? 0)
+      const old = before?.get(word) ?? 0
+      const removed = Math.max(0, old - countIn(1 - at))
+      const isLost = countIn(at) > old && (after?.get(word) ?? 0) < countIn(at) - removed
+      return isLost ? { side, holders } : []
+    })
+  })
+}
+
+/**
+ * All that a merge may drop without a conflict:
+ * - white space, list numbers, and positions and styles on a canvas, which are not counted as words;
+ * - the done date of an occurrence that has been checked elsewhere too;
+ * - the dates of an open task with `when done` or `🏁 delete`.
+ *
+ * The wording that a check has copied is no addition, and may be reworded.
+ */
+function exemptWords(
+  altered: readonly Segment[],
+  base: readonly Segment[],
+  other: readonly Segment[],
+): readonly string[] {
+  const old = tasksIn(base)
+  const wordings = new Map(old.map(({ words, text }) => [words, new Set(partsOf(text))]))
+  const done = [...old, ...tasksIn(other)].filter(({ status }) => status === 'done')
+  const checked = new Set(done.map(({ fields }) => referenceOf(fields)))
+  return tasksIn(altered).flatMap(({ status, text, words, fields }) => {
+    const copied = partsOf(text).filter((word) => wordings.get(words)?.has(word) && !isDate(word))
+    const day = referenceOf(fields)
+    if (status === 'done')
+      return day !== null && checked.has(day) ? [...copied, fields.done?.text ?? ''] : copied
+    const { due, scheduled, start, alarm, snooze } = fields
+    const dates = hasFloatingDates(text) ? [due, scheduled, start, alarm, snooze] : []
+    return [
+      ...copied,
+      ...dates.flatMap((field) => (field ? partsOf(text.slice(field.from, field.to)) : [])),
+    ]
+  })
+}
+
+function tasksIn(segments: readonly Segment[]): readonly (TaskLine & { text: string })[] {
+  return segments.flatMap(({ text }) => {
+    const task = mayRepeat(text) ? taskLineOf(text) : null
+    return task ? { ...task, text } : []
+  })
+}
