@@ -1,6 +1,8 @@
 /** Combines the insertions of both sides at one point. A common beginning is kept once; everything else is kept in full. */
 
+import { type Side, otherSide } from './three.ts'
 import { countsOf, pushTo } from '../base/collections.ts'
+import type { Pair } from './align.ts'
 import {
   type Fragment,
   hasBlankLine,
@@ -10,7 +12,7 @@ import {
   type TextVersion,
   textOfRange,
 } from './fragments.ts'
-import { type Item, match, type Pair } from './matching.ts'
+import { type Item, match } from './matching.ts'
 import { isListed, keyOf, levelOf, type Segment } from './segments.ts'
 import {
   isTicked,
@@ -47,7 +49,7 @@ export interface Addition {
 }
 
 export function additionOf(
-  side: 'committed' | 'ours',
+  side: Side,
   version: TextVersion,
   at: number,
   isVersion = false,
@@ -262,7 +264,7 @@ export interface PositionedAddition extends Addition {
   readonly position: number
 }
 
-type BySide = Readonly<Record<'committed' | 'ours', readonly PositionedAddition[]>>
+type BySide = Readonly<Record<Side, readonly PositionedAddition[]>>
 
 /**
  * Finds duplicates to drop: items that both sides added to one list, and lines that one side added before a changed line and the
@@ -281,8 +283,8 @@ export function putInTwice(
     return line === null || (isLine && list < 0) ? null : `${isLine ? list : stretch} ${line}`
   }
   const isDone = ({ fragments }: Addition) => isTicked(fragments[0]?.text ?? '')
-  const lines = function* (side: 'committed' | 'ours') {
-    const others = reworded[side === 'ours' ? 'committed' : 'ours']
+  const lines = function* (side: Side) {
+    const others = reworded[otherSide(side)]
     const standing = new Map(others.map((each) => [nameOf(each), each]))
     for (const { [side]: additions } of points) {
       for (const [at, addition] of additions.entries()) {

@@ -1,6 +1,8 @@
 /** Sequence alignment for diff.ts, over tokens encoded as numbers. */
 
-import { firstWhere } from '../base/collections.ts'
+import { ascending } from './structures/order.ts'
+
+export type Pair = readonly [number, number]
 
 /** Items [from, to) of one list are replaced by [otherFrom, otherTo) of the other. Items between hunks are equal. */
 export interface Hunk {
@@ -117,21 +119,15 @@ function add(hunks: Hunk[], before: Hunk): void {
 }
 
 /** The longest common subsequence of the items that occur exactly once in each list (as in patience diff). */
-function anchors(
-  one: readonly number[],
-  other: readonly number[],
-  range: Hunk,
-): readonly (readonly [number, number])[] {
-  const inOne = positions(one, range.from, range.to)
+function anchors(one: readonly number[], other: readonly number[], range: Hunk): readonly Pair[] {
   const inOther = positions(other, range.otherFrom, range.otherTo)
-  const pairs: [number, number][] = []
-  for (const [item, position] of inOne) {
-    const otherPosition = inOther.get(item)
-    if (position !== null && otherPosition !== null && otherPosition !== undefined) {
-      pairs.push([position, otherPosition])
-    }
+  const pairs: Pair[] = []
+  for (const [item, position] of positions(one, range.from, range.to)) {
+    const otherPosition = inOther.get(item) ?? null
+    if (position !== null && otherPosition !== null) pairs.push([position, otherPosition])
   }
-  return longestRising(pairs.sort(([a], [b]) => a - b))
+  const rising = ascending(pairs.map(([, otherPosition]) => otherPosition))
+  return pairs.filter(([, otherPosition]) => rising.has(otherPosition))
 }
 
 /** The index of each item; null if it occurs more than once. */
@@ -142,24 +138,6 @@ function positions(items: readonly number[], from: number, to: number): Map<numb
     found.set(item, found.has(item) ? null : position)
   }
   return found
-}
-
-type Pair = readonly [number, number]
-
-/** The longest increasing subsequence by second element, found by patience sorting. */
-function longestRising(pairs: readonly Pair[]): readonly Pair[] {
-  const piles: number[] = [] // Index of each pile's top pair.
-  const previous: number[] = []
-  pairs.forEach(([, second], index) => {
-    const low = firstWhere(piles, (top) => (pairs[top] as Pair)[1] >= second)
-    previous[index] = low === 0 ? -1 : (piles[low - 1] as number)
-    piles[low] = index
-  })
-  const rising: Pair[] = []
-  for (let index = piles.at(-1) ?? -1; index >= 0; index = previous[index] as number) {
-    rising.push(pairs[index] as Pair)
-  }
-  return rising.reverse()
 }
 
 /** The ranges between the anchors. */

@@ -14,7 +14,7 @@ import type { MergeConflict } from './merged-text.ts'
 import { isHeadOfTable, levelOf, type Segment } from './segments.ts'
 import { rowOf } from './structures/table-readings.ts'
 import { mergeCell } from './structures/tables.ts'
-import { mapThree, type Three } from './three.ts'
+import { mapThree, type Three, type Side, otherSide } from './three.ts'
 
 /** Consecutive fragments of the result. `conflict` is null if they are not a conflict. */
 export interface Stretch {
@@ -80,12 +80,8 @@ export function resultOf(versions: TextVersions, block: Block, isRetained: boole
 }
 
 /** One side's version of a block, without the segments that it left unchanged and the other side deleted or rewrote. */
-export function versionsIn(
-  versions: TextVersions,
-  side: 'committed' | 'ours',
-  block: Block,
-): readonly Addition[] {
-  const rival = side === 'ours' ? 'committed' : 'ours'
+export function versionsIn(versions: TextVersions, side: Side, block: Block): readonly Addition[] {
+  const rival = otherSide(side)
   const { from, to } = block[side] ?? { from: 0, to: 0 }
   const made = Array.from({ length: to - from }, (_, at) =>
     additionOf(side, versions[side], from + at, true),

@@ -1,4 +1,5 @@
 /** Groups the segments of the base text into blocks, and finds each block's counterpart on both sides. */
+import { type Side, bothSides } from './three.ts'
 import { pushTo } from '../base/collections.ts'
 import { linksBetween } from './correspondence.ts'
 import { linksByEntry, type SegmentLink } from './entries.ts'
@@ -10,7 +11,7 @@ import {
   textOfRange,
 } from './fragments.ts'
 import { type Segment, unnumberedText } from './segments.ts'
-import { isWord, tokensOf } from './tokens.ts'
+import { wordsIn } from './tokens.ts'
 
 /** The segments of one side that correspond to a block, by index. */
 export interface Became extends Range {
@@ -61,7 +62,7 @@ export function blocksOf(versions: TextVersions): readonly Block[] {
 /** For each range what the side changed it into; null if it deleted the range or left it unchanged. */
 function changedRangesIn(
   versions: TextVersions,
-  side: 'committed' | 'ours',
+  side: Side,
   ranges: readonly Range[],
   became: readonly (Became | null)[],
 ): readonly (Range | null)[] {
@@ -97,7 +98,7 @@ function isUntouched({ base, committed, ours }: TextVersions, block: Block): boo
 
 function goesOn(versions: TextVersions, last: Block, next: Block): boolean {
   const space = spaceBefore(versions.base, next.from)
-  return (['committed', 'ours'] as const).every(
+  return bothSides.every(
     (side) =>
       last[side]?.to === next[side]?.from &&
       spaceBefore(versions[side], next[side]?.from ?? 0) === space,
@@ -105,7 +106,7 @@ function goesOn(versions: TextVersions, last: Block, next: Block): boolean {
 }
 
 function together(last: Block, next: Block): Block {
-  const over = (side: 'committed' | 'ours') => {
+  const over = (side: Side) => {
     const one = last[side]
     const other = next[side]
     return one === null || other === null ? null : { ...one, to: other.to }
@@ -126,12 +127,14 @@ function withoutMovesBetween(
   if (links.every(({ from, to }) => to - from === 1)) return links
   const linkOf = new Map<number, SegmentLink>()
   for (const link of otherLinks) for (let at = link.from; at < link.to; at++) linkOf.set(at, link)
-  const deleted = new Set(base.flatMap((segment, at) => (linkOf.has(at) ? [] : [wordsIn(segment)])))
+  const deleted = new Set(
+    base.flatMap((segment, at) => (linkOf.has(at) ? [] : [wordsKeyOf(segment)])),
+  )
   deleted.delete('')
   const isMovedBetween = (one: SegmentLink | undefined, next: SegmentLink | undefined) =>
     one !== undefined &&
     next !== undefined &&
-    other.slice(one.otherTo, next.otherFrom).some((segment) => deleted.has(wordsIn(segment)))
+    other.slice(one.otherTo, next.otherFrom).some((segment) => deleted.has(wordsKeyOf(segment)))
   return links.map((link) => {
     let to = link.from + 1
     while (to < link.to && !isMovedBetween(linkOf.get(to - 1), linkOf.get(to))) to++
@@ -175,7 +178,7 @@ function withMoves(
   if (ranges.every((range, at) => range === null || became[at] !== null)) return became
   const isUsed = new Uint8Array(side.length)
   for (const range of became) if (range !== null) isUsed.fill(1, range.from, range.to)
-  const words = side.map((segment, at) => (isUsed[at] === 1 ? '' : wordsIn(segment)))
+  const words = side.map((segment, at) => (isUsed[at] === 1 ? '' : wordsKeyOf(segment)))
   const newOnes = new Map<string, number[]>()
   words.forEach((key, at) => {
     if (key !== '') pushTo(newOnes, key, at)
@@ -184,7 +187,7 @@ function withMoves(
     const known = became[at] ?? null
     if (known !== null || range === null) return known
     const { from, to } = range
-    const key = base.slice(from, to).map(wordsIn)
+    const key = base.slice(from, to).map(wordsKeyOf)
     const positions = newOnes.get(key[0] ?? '') ?? []
     while (isUsed[positions[0] ?? -1] === 1) positions.shift()
     const isUnderSame = (each: number) =>
@@ -202,7 +205,7 @@ function withMoves(
     const known = found[at] ?? null
     if (known !== null || range === null || range.to - range.from > 1) return known
     const segment = base[range.from] as Segment
-    const key = wordsIn(segment)
+    const key = wordsKeyOf(segment)
     const [position, rival] = free.filter(
       (each) =>
         isUsed[each] === 0 &&
@@ -228,9 +231,7 @@ function isWrittenInto(key: string, longer: string): boolean {
 }
 
 /** A row gets a prefix, so that it matches only other rows. */
-function wordsIn(segment: Segment): string {
-  const words = tokensOf(unnumberedText(segment)).flatMap((token) =>
-    isWord(token) ? [token.text] : [],
-  )
+function wordsKeyOf(segment: Segment): string {
+  const words = wordsIn(unnumberedText(segment))
   return words.length > 0 && segment.form === 'row' ? `| ${words.join(' ')}` : words.join(' ')
 }

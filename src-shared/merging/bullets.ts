@@ -1,4 +1,5 @@
 /** If one side changes a list's bullets to tasks or numbers, the items that the other side adds get the same bullets. */
+import { type Side, otherSide } from './three.ts'
 import type { Block } from './blocks.ts'
 import type { TextVersion, TextVersions } from './fragments.ts'
 
@@ -7,12 +8,8 @@ export function withBulletsOfList(versions: TextVersions, blocks: readonly Block
   return { ...versions, committed, ours: withBullets(versions, 'ours', blocks) }
 }
 
-function withBullets(
-  versions: TextVersions,
-  side: 'committed' | 'ours',
-  blocks: readonly Block[],
-): TextVersion {
-  const rival = side === 'ours' ? 'committed' : 'ours'
+function withBullets(versions: TextVersions, side: Side, blocks: readonly Block[]): TextVersion {
+  const rival = otherSide(side)
   const { segments } = versions[side]
   const isKnown = new Uint8Array(segments.length)
   /** The other side's new bullet, by segment index. */

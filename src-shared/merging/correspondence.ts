@@ -1,7 +1,9 @@
 /** Finds the counterpart of each segment in a later version of the text. */
+
 import { countsOf } from '../base/collections.ts'
+import type { Pair } from './align.ts'
 import { repeatedTexts, type SegmentLink } from './entries.ts'
-import { type Item, itemFor, match, type Pair } from './matching.ts'
+import { type Item, itemFor, match } from './matching.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'
 import { type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
@@ -201,10 +203,7 @@ const uniqueWeight = 3
  * Pairs equal words, ignoring case. In gaps with the same number of words on both sides, it also pairs corrected words and
  * numbers: a changed price is still the price of the same thing. Likewise a new URL behind the same label.
  */
-function pairEqualWords(
-  words: readonly Word[],
-  others: readonly Word[],
-): readonly (readonly [number, number])[] {
+function pairEqualWords(words: readonly Word[], others: readonly Word[]): readonly Pair[] {
   const names = new Map<string, number>()
   const counts = [words, others].map((all) => countsOf(all.map(({ text }) => text.toLowerCase())))
   const items = (all: readonly Word[]) =>
@@ -214,7 +213,7 @@ function pairEqualWords(
       return itemFor(names, word, isUnique ? uniqueWeight * letters : letters)
     })
   const equal = match(items(words), items(others))
-  const positions: (readonly [number, number])[] = []
+  const positions: Pair[] = []
   let at = 0
   let otherAt = 0
   for (const [next, otherNext] of [...equal, [words.length, others.length] as const]) {

@@ -1,12 +1,11 @@
 /** The fragments of the merged text, and the white space between them. */
 import { assert } from '../base/assert.ts'
+import type { Span } from '../markdown/span.ts'
 import { isListed, type Segment } from './segments.ts'
-import { otherSide, type Side } from './three.ts'
+import { otherSide, type Side, bothSides } from './three.ts'
 
-export interface Range {
-  readonly from: number
-  readonly to: number
-}
+/** Of segments or tokens, by index. */
+export type Range = Span
 
 export interface TextVersion {
   readonly text: string
@@ -140,7 +139,7 @@ function widest(versions: TextVersions, before: readonly Fragment[], next: Fragm
   // The white space after an own addition goes before the committed version, which stands between it and the own one.
   const isParted = ours !== null && committed === null && next.isVersion && next.ours === null
   let found = isParted ? spaceBefore(versions.ours, ours.to) : ''
-  for (const side of ['committed', 'ours'] as const) {
+  for (const side of bothSides) {
     const to = next[side]?.from
     if (to === undefined) continue
     // A new first line that moved with its paragraph takes the white space that the mover put before that.
@@ -193,10 +192,7 @@ function isBeforeOldEnd({ text, segments }: TextVersion, at: number): boolean {
   return text.startsWith('\r\n', segments[at]?.to)
 }
 
-function sourceRange({
-  committed,
-  ours,
-}: Fragment): Range & { readonly side: 'committed' | 'ours' } {
+function sourceRange({ committed, ours }: Fragment): Range & { readonly side: Side } {
   if (ours !== null) return { ...ours, side: 'ours' }
   assert(committed !== null, 'what stands in the merged text was in one of the two')
   return { ...committed, side: 'committed' }

@@ -3,16 +3,12 @@
  * with their own sentence, both additions stay where they are, and there is no conflict.
  */
 import type { Span } from '../markdown/span.ts'
-import { align } from './align.ts'
-import { itemFor } from './matching.ts'
+import { diffLines } from './diff.ts'
 import type { MergedText } from './merged-text.ts'
 import { applyReplacements, inOriginals } from './replacements.ts'
 import { type Segment, segmentsOf } from './segments.ts'
 import { mapThree, type Three } from './three.ts'
 import { endsSentence } from './tokens.ts'
-
-/** A stretch with more changed lines than this counts as rewritten. */
-const changedLinesMax = 500
 
 interface Insertion {
   /** In the base. */
@@ -68,33 +64,13 @@ function areSideBySide(segment: Segment, first: Insertion, second: Insertion): b
 
 /** The runs of changed lines in which the side inserted text at one place, and changed nothing else. */
 function insertionsIn(base: string, side: string): readonly Insertion[] {
-  const names = new Map<string, number>()
-  const old = linesOf(base, names)
-  const now = linesOf(side, names)
-  return align(old.lines, now.lines, changedLinesMax).flatMap((hunk) => {
-    if (hunk.to - hunk.from !== 1 || hunk.otherFrom === hunk.otherTo) return []
-    const oldLines = old.spanOf(hunk.from, hunk.to)
-    const lines = now.spanOf(hunk.otherFrom, hunk.otherTo)
-    const found = insertionOf(
-      base.slice(oldLines.from, oldLines.to),
-      side.slice(lines.from, lines.to),
-    )
-    return found === null ? [] : { at: oldLines.from + found.at, text: found.text, lines, oldLines }
+  return diffLines(`${base}\n`, `${side}\n`).flatMap(({ from, to, otherFrom, otherTo }) => {
+    if (base.slice(from, to - 1).includes('\n') || from === to || otherFrom === otherTo) return []
+    const oldLines = { from, to: to - 1 }
+    const lines = { from: otherFrom, to: otherTo - 1 }
+    const found = insertionOf(base.slice(from, oldLines.to), side.slice(otherFrom, lines.to))
+    return found === null ? [] : { at: from + found.at, text: found.text, lines, oldLines }
   })
-}
-
-/** Equal lines get the same number from `names`. */
-function linesOf(text: string, names: Map<string, number>) {
-  const starts = [0]
-  const lines = text.split('\n').map((line) => {
-    starts.push((starts.at(-1) as number) + line.length + 1)
-    return itemFor(names, line, 1).name
-  })
-  const spanOf = (from: number, to: number): Span => ({
-    from: starts[from] as number,
-    to: (starts[to] as number) - 1,
-  })
-  return { lines, spanOf }
 }
 
 /** Where several places give the same text, the last one before a space counts: people go on at the end of a word. */

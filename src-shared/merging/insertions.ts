@@ -1,5 +1,6 @@
 /** What each side inserted or moved between the blocks of the base. */
 
+import { type Side, bothSides, otherSide } from './three.ts'
 import { pushTo } from '../base/collections.ts'
 import { type Addition, additionOf, closesAll } from './additions.ts'
 import { isHeading, type Result, versionsIn } from './block-result.ts'
@@ -16,7 +17,7 @@ import {
 /** The block index of each segment of a side; -1 for a new segment. */
 export function blocksBySide(
   { segments }: TextVersion,
-  side: 'committed' | 'ours',
+  side: Side,
   blocks: readonly Block[],
 ): Int32Array {
   const blockOf = new Int32Array(segments.length).fill(-1)
@@ -30,11 +31,11 @@ export function blocksBySide(
 /** Segments that one side added to a section, paragraph or line that the other side moved, by the block that they move with. */
 export function followersOf(
   versions: TextVersions,
-  side: 'committed' | 'ours',
+  side: Side,
   blocks: readonly Block[],
 ): ReadonlyMap<number, readonly Addition[]> {
   const followers = new Map<number, Addition[]>()
-  const mover = side === 'ours' ? 'committed' : 'ours'
+  const mover = otherSide(side)
   if (!blocks.some((block) => block[mover]?.isMoved)) return followers
   const version = versions[side]
   const blockOf = blocksBySide(version, side, blocks)
@@ -99,7 +100,7 @@ interface Settled {
 /** One side's insertions before each block, and after the last: new segments and moved blocks. */
 export function additionsOf(
   versions: TextVersions,
-  side: 'committed' | 'ours',
+  side: Side,
   { blocks, results, followers }: Settled,
 ): readonly (readonly Addition[])[] {
   const found: Addition[][] = Array.from({ length: blocks.length + 1 }, () => [])
@@ -130,7 +131,7 @@ export function additionsOf(
     else if (block[side].from === at && (side === 'committed' || !block.committed?.isMoved)) {
       const moved = placeMovedBlock(versions, addition(), block, results[index] as Result)
       const along = (followers.get(index) ?? []).flatMap(({ fragments }) => fragments)
-      const other = side === 'ours' ? 'committed' : 'ours'
+      const other = otherSide(side)
       const before = along.filter((each) => (each[other]?.from ?? 0) < (block[other]?.from ?? 0))
       const fragments = [...before, ...moved.fragments, ...along.slice(before.length)]
       found[point]?.push({ ...moved, line: null, fragments })
@@ -169,8 +170,7 @@ function placeMovedBlock(
     case 'stands':
       return { ...position, fragments: result.fragments, isShared: result.conflict !== null }
     case 'versions': {
-      const sides = ['committed', 'ours'] as const
-      const both = sides.flatMap((side) => versionsIn(versions, side, block))
+      const both = bothSides.flatMap((side) => versionsIn(versions, side, block))
       return { ...position, fragments: both.flatMap(({ fragments }) => fragments), isShared: true }
     }
   }

@@ -1,5 +1,5 @@
 /** The maximum-weight common subsequence of two lists. */
-import { align } from './align.ts'
+import { align, type Pair } from './align.ts'
 
 export interface Item {
   /** Equal items have equal names. */
@@ -20,8 +20,6 @@ const effortMax = 500
 /** Scales weights above the sum of all substitution bonuses, so that those only break ties. */
 const segment = 2 * cellsMax
 
-export type Pair = readonly [number, number]
-
 /** Pairs of equal items. Ties prefer the matching whose gaps have the same length on both sides. */
 export function match(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
   let start = 0
@@ -41,38 +39,43 @@ export function match(one: readonly Item[], other: readonly Item[]): readonly Pa
 }
 
 function heaviest(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
-  const width = other.length + 1
+  const isSame = (at: number, otherAt: number) => one[at]?.name === other[otherAt]?.name
+  const gainOf = (at: number, otherAt: number) =>
+    isSame(at, otherAt) ? (one[at] as Item).weight * segment : 1
+  return bestPairs(one.length, other.length, gainOf).filter((pair) => isSame(...pair))
+}
+
+/** The pairs of positions in two lists, in order, with the highest sum of gains. */
+export function bestPairs(
+  length: number,
+  otherLength: number,
+  gainOf: (at: number, otherAt: number) => number,
+): readonly Pair[] {
+  const width = otherLength + 1
   // The best score for each pair of suffixes.
-  const best = new Float64Array((one.length + 1) * width)
-  for (let at = one.length - 1; at >= 0; at--) {
-    for (let otherAt = other.length - 1; otherAt >= 0; otherAt--) {
+  const best = new Float64Array((length + 1) * width)
+  for (let at = length - 1; at >= 0; at--) {
+    for (let otherAt = otherLength - 1; otherAt >= 0; otherAt--) {
       const cell = at * width + otherAt
       best[cell] = Math.max(
         best[cell + width] as number,
         best[cell + 1] as number,
-        (best[cell + width + 1] as number) + gain(one[at] as Item, other[otherAt] as Item),
+        (best[cell + width + 1] as number) + gainOf(at, otherAt),
       )
     }
   }
   const pairs: Pair[] = []
   let at = 0
   let otherAt = 0
-  while (at < one.length && otherAt < other.length) {
-    const item = one[at] as Item
-    const otherItem = other[otherAt] as Item
+  while (at < length && otherAt < otherLength) {
     const cell = at * width + otherAt
-    if (best[cell] === (best[cell + width + 1] as number) + gain(item, otherItem)) {
-      if (item.name === otherItem.name) pairs.push([at, otherAt])
-      at++
-      otherAt++
-    } else if (best[cell] === best[cell + width]) at++
+    const gain = gainOf(at, otherAt)
+    if (gain > 0 && best[cell] === (best[cell + width + 1] as number) + gain)
+      pairs.push([at++, otherAt++])
+    else if (best[cell] === best[cell + width]) at++
     else otherAt++
   }
   return pairs
-}
-
-function gain(one: Item, other: Item): number {
-  return one.name === other.name ? one.weight * segment : 1
 }
 
 function longest(one: readonly Item[], other: readonly Item[]): readonly Pair[] {

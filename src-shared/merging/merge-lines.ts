@@ -28,7 +28,7 @@ import { findRewordedBy, listsOf } from './repeated-lines.ts'
 import { retainedBlocks } from './retained-blocks.ts'
 import { withRewrittenLines } from './rewritten-lines.ts'
 import { segmentsOf } from './segments.ts'
-import type { Three } from './three.ts'
+import { type Three, bothSides } from './three.ts'
 import { writeText } from './write-text.ts'
 
 export function mergeLines([base, committed, ours]: Three<string>): MergedText {
@@ -85,7 +85,7 @@ function settle(given: TextVersions): readonly Stretch[] {
     }
     const rival = rivalTo(point, block)
     if (result.kind === 'versions' || (result.kind === 'stands' && rival !== null)) {
-      const sides = rival === null ? (['committed', 'ours'] as const) : [rival]
+      const sides = rival === null ? bothSides : [rival]
       for (const side of sides) {
         for (const addition of versionsIn(versions, side, block))
           point[side].push({ ...addition, position: 2 * at + 1 })

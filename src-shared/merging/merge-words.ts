@@ -1,4 +1,5 @@
 /** Merges two edits of the same segments word by word. */
+import type { Side } from './three.ts'
 import { countsOf } from '../base/collections.ts'
 import { isCorrection, isNumber } from './correspondence.ts'
 import { type Item, itemFor, match } from './matching.ts'
@@ -47,7 +48,7 @@ export function mergeWords(base: string, committed: string, ours: string): strin
 /** Whether the merge duplicated a word. That happens when one side moves a word and the other edits next to it. */
 function isDoubled(
   merged: readonly Token[],
-  { base, committed, ours }: Readonly<Record<'base' | 'committed' | 'ours', readonly Token[]>>,
+  { base, committed, ours }: Readonly<Record<'base' | Side, readonly Token[]>>,
 ): boolean {
   const [all, before, there, here] = [merged, base, committed, ours].map(wordCounts)
   return [...(all as Counts)].some(([word, count]) => {

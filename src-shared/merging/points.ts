@@ -1,14 +1,11 @@
 /** Groups the insertions and conflicting versions that stand at one position of the base. */
+
+import { type Side, bothSides } from './three.ts'
 import { type Addition, type PositionedAddition, together } from './additions.ts'
 import { type Stretch, spanOf } from './block-result.ts'
 import type { Block } from './blocks.ts'
-import {
-  type Fragment,
-  type Range,
-  structureOf,
-  type TextVersion,
-  type TextVersions,
-} from './fragments.ts'
+import { type Fragment, structureOf, type TextVersion, type TextVersions } from './fragments.ts'
+import { spanOver } from './merged-text.ts'
 import type { Segment } from './segments.ts'
 
 /** The insertions and conflicting versions at one position of the base. */
@@ -61,7 +58,7 @@ export function beginsStructure({ segments }: TextVersion, at: number): boolean 
 
 /** Whether a paragraph ends among the new segments at the end of the point. */
 export function hasBreakAfterNew(point: Point): boolean {
-  return (['committed', 'ours'] as const).some((side) =>
+  return bothSides.some((side) =>
     point[side]
       .slice(point[side].findLastIndex(({ fragments }) => fragments[0]?.isVersion) + 1)
       .some(({ isLast }) => isLast),
@@ -69,7 +66,7 @@ export function hasBreakAfterNew(point: Point): boolean {
 }
 
 /** The side that kept a block which the other side replaced. Both texts then count as versions of the block. */
-export function rivalTo(point: Point, { committed, ours }: Block): 'committed' | 'ours' | null {
+export function rivalTo(point: Point, { committed, ours }: Block): Side | null {
   if (committed === null && ours !== null && point.committed.length > 0) return 'ours'
   return ours === null && committed !== null && point.ours.length > 0 ? 'committed' : null
 }
@@ -87,26 +84,18 @@ function conflictAt(
 ): Stretch['conflict'] {
   const isMoved = [...point.committed, ...point.ours].some(({ isShared }) => isShared)
   const isShared = point.blocks.length > 0 || versions.base.segments.length === 0
-  const areAllOf = (side: 'committed' | 'ours') =>
-    fragments.every((fragment) => fragment[side] !== null)
+  const areAllOf = (side: Side) => fragments.every((fragment) => fragment[side] !== null)
   const isMixed = isMoved || (isShared && !areAllOf('committed') && !areAllOf('ours'))
   if (!isMixed && !point.isShortened) return null
-  const within = (side: 'committed' | 'ours') => {
+  const within = (side: Side) => {
     const ranges = point[side].flatMap((addition) =>
       addition.fragments.flatMap((fragment) => fragment[side] ?? []),
     )
-    return spanOf(versions[side], rangeOver(ranges))
+    return spanOf(versions[side], spanOver(ranges))
   }
   return {
-    base: spanOf(versions.base, rangeOver(point.blocks)),
+    base: spanOf(versions.base, spanOver(point.blocks)),
     committed: within('committed'),
     ours: within('ours'),
   }
-}
-
-function rangeOver(ranges: readonly Range[]): Range {
-  const first = ranges[0]
-  const last = ranges.at(-1)
-  if (first === undefined || last === undefined) return { from: 0, to: 0 }
-  return { from: first.from, to: Math.max(first.from, last.to) }
 }

@@ -2,7 +2,7 @@
 import { frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
 import { readFields } from '../markdown/yaml/fields.ts'
-import type { MergeConflict, MergedText } from './merged-text.ts'
+import { type MergeConflict, type MergedText, shiftConflict } from './merged-text.ts'
 import { mergeLists, namesIn } from './property-lists.ts'
 import { orderOf } from './structures/order.ts'
 import { sharedCount } from './structures/pairing.ts'
@@ -43,14 +43,10 @@ export function withProperties(
   const isRemoved = keys.text === '' && (committed.end === 0 || ours.end === 0)
   let matter = isRemoved ? '' : open + keys.text + fence('close')
   if (body.text !== '' && /[^\r\n]$/.test(matter)) matter += open.replace(/^[^\r\n]*/, '')
+  const ends = mapThree(parts, ({ end }) => end)
   const conflicts = [
-    ...keys.conflicts.map((each) => ({ ...each, merged: shiftSpan(each.merged, open.length) })),
-    ...body.conflicts.map((each) => ({
-      base: shiftSpan(each.base, base.end),
-      committed: shiftSpan(each.committed, committed.end),
-      ours: shiftSpan(each.ours, ours.end),
-      merged: shiftSpan(each.merged, matter.length),
-    })),
+    ...keys.conflicts.map((each) => shiftConflict(each, [0, 0, 0], open.length)),
+    ...body.conflicts.map((each) => shiftConflict(each, ends, matter.length)),
   ]
   return { text: matter + body.text, conflicts }
 }
@@ -68,10 +64,6 @@ function mergeAndValidate(entries: Three<readonly Entry[]>): MergedText {
   )
   const text = texts[2].join('')
   return { text, conflicts: [{ base, committed, ours, merged: spanOf(0, text) }] }
-}
-
-function shiftSpan({ from, to }: Span, by: number): Span {
-  return { from: from + by, to: to + by }
 }
 
 function entriesOf(lines: readonly string[], start: number): readonly Entry[] {

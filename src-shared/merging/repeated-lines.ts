@@ -1,4 +1,5 @@
 /** Finds inserted lines that would be duplicates, because the result contains them already. */
+import { type Side, otherSide } from './three.ts'
 import { type Lists, lineOf, type PositionedAddition } from './additions.ts'
 import { isHeading, isMoved, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'
@@ -8,10 +9,10 @@ import { isListed } from './segments.ts'
 /** The lines that one side reworded and the other side left unchanged. Ticking a checkbox is no rewording. */
 export function findRewordedBy(
   versions: TextVersions,
-  side: 'committed' | 'ours',
+  side: Side,
   blocks: readonly Block[],
 ): readonly PositionedAddition[] {
-  const rival = side === 'ours' ? 'committed' : 'ours'
+  const rival = otherSide(side)
   return blocks.flatMap((block, at) => {
     const changed = block[side]
     const left = block[rival]

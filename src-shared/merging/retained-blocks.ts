@@ -4,7 +4,7 @@ import type { Became, Block } from './blocks.ts'
 import { isBreakBefore, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
 import { isListed, levelOf, type Segment } from './segments.ts'
 import type { Side } from './three.ts'
-import { comparisonKey, isWord, tokensOf } from './tokens.ts'
+import { comparisonKey, tokensOf, wordsIn } from './tokens.ts'
 
 /** Indexes of the blocks that are kept although one side deleted them. */
 export function retainedBlocks(versions: TextVersions, blocks: readonly Block[]): Set<number> {
@@ -116,8 +116,6 @@ function isLabel(version: TextVersion, at: number): boolean {
 
 /** Of the words that occur only in this part of `base`, the share that `later` still has: 0 to 1. */
 function rewritesOf(base: string, later: string): (part: string) => number {
-  const wordsIn = (text: string) =>
-    tokensOf(text).flatMap((each) => (isWord(each) ? [each.text] : []))
   let all: { readonly counts: ReadonlyMap<string, number>; readonly left: Set<string> } | undefined
   return (part) => {
     all ??= { counts: countsOf(wordsIn(base)), left: new Set(wordsIn(later)) }

@@ -2,6 +2,7 @@
  * A line that one side reworded whole has no word to be recognized by. It is known by its place and its form instead, so that it
  * stays there, and moves when the other side moves its neighbors [M4].
  */
+import type { Pair } from './align.ts'
 import { isHeading } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import {
@@ -15,9 +16,9 @@ import {
   textOfRange,
 } from './fragments.ts'
 import { blocksBySide } from './insertions.ts'
-import { itemFor, match, type Pair } from './matching.ts'
+import { itemFor, match } from './matching.ts'
 import { type Segment, untickedText } from './segments.ts'
-import { otherSide, type Side } from './three.ts'
+import { otherSide, type Side, bothSides } from './three.ts'
 
 /** Links deleted blocks that the other side left unchanged to the new lines in their place, and takes their lines out of `retained`. */
 export function withRewrittenLines(
@@ -26,7 +27,7 @@ export function withRewrittenLines(
   retained: Set<number>,
 ): readonly Block[] {
   const found = [...blocks]
-  for (const side of ['committed', 'ours'] as const) {
+  for (const side of bothSides) {
     const other = otherSide(side)
     const otherBlocks = blocksBySide(versions[other], other, blocks)
     const isUndisputed = (at: number, hasRetained: boolean) => {

@@ -1,7 +1,8 @@
 /** One value for each of the three texts of a merge. */
 export type Three<T> = readonly [base: T, committed: T, ours: T]
 
-export type Side = 'committed' | 'ours'
+export const bothSides = ['committed', 'ours'] as const
+export type Side = (typeof bothSides)[number]
 
 export function otherSide(side: Side): Side {
   return side === 'ours' ? 'committed' : 'ours'

@@ -73,6 +73,10 @@ export function isWord({ kind }: Token): boolean {
   return kind === 'word' || kind === 'address' || kind === 'picture'
 }
 
+export function wordsIn(text: string): readonly string[] {
+  return tokensOf(text).flatMap((token) => (isWord(token) ? token.text : []))
+}
+
 /** A comparison key that ignores white space and the case of the x in a checkbox. */
 export function comparisonKey(tokens: readonly Token[]): string {
   return tokens

@@ -1,7 +1,13 @@
 /** Replaces the faulty blocks of a merged text by both sides' versions of them, and lists each such place as a conflict. */
 import { lineBreakOf } from '../../base/line-break.ts'
 import type { Span } from '../../markdown/span.ts'
-import type { MergeConflict, MergedText } from '../merged-text.ts'
+import {
+  type MergeConflict,
+  type MergedText,
+  overlap,
+  shiftConflict,
+  spanOver,
+} from '../merged-text.ts'
 import type { Outline } from '../outline.ts'
 import { ascending } from '../structures/order.ts'
 import { likeness, pairsOf, wordsOf } from '../structures/pairing.ts'
@@ -13,7 +19,6 @@ interface Anchor {
   readonly positions: Three<number | undefined>
 }
 
-const overlap = (one: Span, other: Span) => one.from < other.to && other.from < one.to
 const textsOf = ({ text, blocks }: Outline) => blocks.map(({ from, to }) => text.slice(from, to))
 
 export function withBothVersions(
@@ -80,10 +85,6 @@ function anchorsOf(
   return [{ at: -1, positions: [-1, -1, -1] }, ...found, end]
 }
 
-function spanOf(blocks: readonly Span[]): Span {
-  return { from: blocks[0]?.from ?? 0, to: blocks.at(-1)?.to ?? 0 }
-}
-
 function blocksBetween(
   versions: Three<Outline>,
   first: Anchor,
@@ -106,14 +107,14 @@ function losesText(
   last: Anchor,
 ): boolean {
   const [, ...sides] = mapThree(blocksBetween(versions, first, last), (blocks, side) =>
-    slice(versions[side].text, spanOf(blocks)),
+    slice(versions[side].text, spanOver(blocks)),
   )
   const linesOf = (texts: readonly string[]) =>
     new Set(texts.flatMap((text) => text.split('\n').map((line) => line.trim())))
   const kept = linesOf(sides)
   const all = linesOf([versions[1].text, versions[2].text])
   const words = new Set(sides.flatMap(wordsOf))
-  const stretch = slice(merged.text, spanOf(merged.blocks.slice(first.at + 1, last.at)))
+  const stretch = slice(merged.text, spanOver(merged.blocks.slice(first.at + 1, last.at)))
   return [...linesOf([stretch])].some(
     (line) =>
       line !== '' &&
@@ -140,19 +141,19 @@ function replaceWithBoth(
   while (start < shorter && isSame(start)) start++
   while (start + end < shorter && isSame(-1 - end)) end++
   const [one, other] = [there, here].map((blocks) =>
-    spanOf(blocks.slice(start, blocks.length - end)),
+    spanOver(blocks.slice(start, blocks.length - end)),
   ) as [Span, Span]
   const blank = lineBreakOf(merged.text).repeat(2)
   const joinBlocks = (...parts: readonly string[]) =>
     parts.filter((part) => part !== '').join(blank)
-  const before = slice(committed, spanOf(there.slice(0, start)))
+  const before = slice(committed, spanOver(there.slice(0, start)))
   const both = joinBlocks(slice(committed, one), slice(ours, other))
-  const put = joinBlocks(before, both, slice(committed, spanOf(there.slice(there.length - end))))
-  const old = spanOf(merged.blocks.slice(first.at + 1, last.at))
+  const put = joinBlocks(before, both, slice(committed, spanOver(there.slice(there.length - end))))
+  const old = spanOver(merged.blocks.slice(first.at + 1, last.at))
   const growth = put.length - (old.to - old.from)
   const to = old.from + joinBlocks(before, both).length
   const conflict = {
-    base: spanOf(base),
+    base: spanOver(base),
     committed: one,
     ours: other,
     merged: { from: to - both.length, to },
@@ -163,10 +164,7 @@ function replaceWithBoth(
     conflicts: [
       ...result.conflicts.filter((each) => each.merged.to <= old.from),
       ...(both === '' ? [] : [conflict]),
-      ...later.map((each) => ({
-        ...each,
-        merged: { from: each.merged.from + growth, to: each.merged.to + growth },
-      })),
+      ...later.map((each) => shiftConflict(each, [0, 0, 0], growth)),
     ],
   }
 }

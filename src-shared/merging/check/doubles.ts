@@ -6,7 +6,7 @@
 import { pushTo } from '../../base/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import { itemFor, match } from '../matching.ts'
-import type { MergeConflict } from '../merged-text.ts'
+import { type MergeConflict, spanOver } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'
 import type { Three } from '../three.ts'
 import { outside, partsOf, type Segments, wordCountsOf } from './compared.ts'
@@ -67,9 +67,9 @@ function findAddedTwice({ base, committed, ours, merged }: Segments): readonly M
     const extra = copies.findLast(({ place }) => place !== one.place) ?? copies[1]
     return {
       base: { from: 0, to: 0 },
-      committed: spanOf(one.segment),
-      ours: spanOf(other.segment),
-      merged: spanOf(extra?.segment as Segment),
+      committed: spanOver([one.segment]),
+      ours: spanOver([other.segment]),
+      merged: spanOver([extra?.segment as Segment]),
     }
   })
 }
@@ -124,7 +124,7 @@ function takeConflict(
   }
   const take = (name: keyof Lines, line: Line): Span => {
     lines[name].delete(line)
-    return spanOf(line)
+    return spanOver([line])
   }
   return {
     base: take('base', base),
@@ -144,10 +144,6 @@ function closestTo(
     .filter((line) => line.words.has(word))
     .map((line) => ({ line, shared: [...line.words].filter((each) => words.has(each)).length }))
   return candidates.sort((a, b) => b.line.changes - a.line.changes || b.shared - a.shared)[0]?.line
-}
-
-function spanOf({ from, to }: Span): Span {
-  return { from, to }
 }
 
 /** The words that the result has more often than the base and both sides' additions together, and by how much. */
@@ -176,7 +172,7 @@ function linesOf(
   const items = itemsOf(segments)
   const unchanged = others.map((other) => new Set(match(items, itemsOf(other)).map(([at]) => at)))
   const lines = segments.map((segment, at) => ({
-    ...spanOf(segment),
+    ...spanOver([segment]),
     words: wordsIn(unnumberedText(segment)),
     changes: unchanged.filter((positions) => !positions.has(at)).length,
   }))

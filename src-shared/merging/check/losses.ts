@@ -6,11 +6,9 @@ import { isDate } from '../../time/local-time.ts'
 import type { MergedText } from '../merged-text.ts'
 import { hasFloatingDates } from '../repeating/line-state.ts'
 import { type Segment, segmentsOf, unnumberedText } from '../segments.ts'
-import { mapThree, otherSide, type Side, type Three } from '../three.ts'
+import { mapThree, otherSide, type Side, type Three, bothSides } from '../three.ts'
 import { outside, partsOf, type Segments, wordCountsOf } from './compared.ts'
 import { withSegmentsListed } from './order.ts'
-
-const sides = ['committed', 'ours'] as const
 
 /** `texts` are the originals, before any rule has run. */
 export function withLossesListed(
@@ -47,10 +45,10 @@ function lossesIn(segments: Segments): { side: Side; holders: readonly Segment[]
   const altered = { committed: alteredIn(committed), ours: alteredIn(ours) }
   if (altered.committed.length + altered.ours.length === 0) return []
   const [before, after, ...counts] = wordCountsOf([base, merged, committed, ours])
-  const exempt = sides.map((side) =>
+  const exempt = bothSides.map((side) =>
     countsOf(exemptWords(altered[side], base, segments[otherSide(side)])),
   )
-  return sides.flatMap((side, at) => {
+  return bothSides.flatMap((side, at) => {
     const holders = new Map<string, Segment[]>()
     for (const segment of altered[side])
       for (const word of partsOf(unnumberedText(segment))) pushTo(holders, word, segment)

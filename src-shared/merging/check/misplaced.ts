@@ -60,10 +60,7 @@ function cellsOf({ lines, from, to }: Structure, nameAt?: (column: number) => st
 export function misplacedCells(merged: Outline, versions: Three<Outline>): readonly Span[] {
   const factsOf = ({ tables }: Outline) => tables.flatMap((table) => cellsOf(table))
   const inferFacts = () =>
-    counterpartsOf(
-      mapThree(versions, ({ text }) => text),
-      mapThree(versions, ({ tables }) => tables),
-    ).flatMap((each) => {
+    counterpartsOf(versions, 'tables').flatMap((each) => {
       const [base, committed, ours] = mapThree(each, ({ lines }) => tableOf(lines))
       if ([base, committed, ours].some(({ head }) => head.cells.length > columnsMax)) return []
       const one = tableReadings(base, committed)[0].columns
@@ -122,10 +119,7 @@ export function misplacedItems(merged: Outline, versions: Three<Outline>): reado
     itemsOf(treeOf([list])).map((fact) => ({ ...fact, from: list.from, to: list.to })),
   )
   const inferFacts = () => {
-    const lists = counterpartsOf(
-      mapThree(versions, ({ text }) => text),
-      mapThree(versions, (each) => each.lists),
-    )
+    const lists = counterpartsOf(versions, 'lists')
     const single = lists.map((each) => mapThree(each, (list) => treeOf([list])))
     return [trees, ...single].flatMap(inferItemFacts)
   }

@@ -3,8 +3,7 @@
  * alone, so only those that no text repeats are checked.
  */
 import { firstWhere, pushTo } from '../../base/collections.ts'
-import type { Span } from '../../markdown/span.ts'
-import type { MergeConflict } from '../merged-text.ts'
+import { joinConflicts, type MergeConflict, spanOver } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'
 import { findMoved, markUncrossed } from '../structures/order.ts'
 import { otherSide, type Side } from '../three.ts'
@@ -73,12 +72,7 @@ export function withSegmentsListed(
   if (faulty.length === 0) return listed
   const lines = uniqueLines(segments, listed)
   const anchors = mapTexts((name) => lines[name].filter(isAnchor))
-  const found = conflictsAround(faulty, segments, anchors)
-  const isCovered = ({ merged }: MergeConflict) =>
-    found.some((each) => each.merged.from < merged.to && merged.from < each.merged.to)
-  return [...listed.filter((each) => !isCovered(each)), ...found].sort(
-    (a, b) => a.merged.from - b.merged.from,
-  )
+  return joinConflicts(conflictsAround(faulty, segments, anchors), listed)
 }
 
 /** In the order of each text. What stands in a listed conflict counts as missing from the merged text. */
@@ -218,9 +212,8 @@ function conflictsAround(
     else joined.push(range)
   }
   return joined.map(({ from, to }) =>
-    mapTexts((name): Span => {
-      const between = segments[name].slice((borders[from]?.[name] ?? -1) + 1, borders[to]?.[name])
-      return { from: between[0]?.from ?? 0, to: between.at(-1)?.to ?? 0 }
-    }),
+    mapTexts((name) =>
+      spanOver(segments[name].slice((borders[from]?.[name] ?? -1) + 1, borders[to]?.[name])),
+    ),
   )
 }

@@ -6,8 +6,7 @@ import { fileIdsIn } from '../../drawings/element.ts'
 import { layoutOf } from '../../drawings/layout.ts'
 import type { Section } from '../../drawings/sections.ts'
 import { type Fields, parseDrawing, printData, type StoredDrawing } from '../../drawings/stored.ts'
-import type { Span } from '../../markdown/span.ts'
-import type { MergedText } from '../merged-text.ts'
+import { type MergedText, shiftConflict } from '../merged-text.ts'
 import { orderOf } from '../structures/order.ts'
 import { areAllDifferent, mapThree, pickChanged, type Three } from '../three.ts'
 import { mergeElements } from './merge-elements.ts'
@@ -38,13 +37,10 @@ export function mergeDrawing(texts: Three<string>, mergeMarkdown: MergeMarkdown)
   const joinLines = (one: string, other: string) =>
     /[^\r\n]$/.test(one) && /^[^\r\n]/.test(other) ? one + lineEnd + other : one + other
   const text = joinLines(joinLines(head.text, data), tail.text)
-  const shiftSpan = ({ from, to }: Span, by: number): Span => ({ from: from + by, to: to + by })
-  const inTail = tail.conflicts.map((each) => ({
-    base: shiftSpan(each.base, parts[0].tailAt),
-    committed: shiftSpan(each.committed, parts[1].tailAt),
-    ours: shiftSpan(each.ours, parts[2].tailAt),
-    merged: shiftSpan(each.merged, text.length - tail.text.length),
-  }))
+  const starts = mapThree(parts, ({ tailAt }) => tailAt)
+  const inTail = tail.conflicts.map((each) =>
+    shiftConflict(each, starts, text.length - tail.text.length),
+  )
   return {
     text: joinLines(text, toBlockQuote(damaged, lineEnd)),
     conflicts: [...head.conflicts, ...inTail],

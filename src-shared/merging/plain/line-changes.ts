@@ -1,7 +1,6 @@
 /** One side's changes by lines. Where lines moved, or repeated lines can be aligned in several ways, one change spans all of them. */
 import { pushTo } from '../../base/collections.ts'
-import type { Hunk } from '../align.ts'
-import type { Pair } from '../matching.ts'
+import type { Hunk, Pair } from '../align.ts'
 import { markUncrossed } from '../structures/order.ts'
 
 export interface LineChange extends Hunk {

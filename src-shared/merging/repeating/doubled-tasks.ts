@@ -1,15 +1,13 @@
 /** The last check of [M6], for tasks that were left to the merge by lines. */
 import { pushTo } from '../../base/collections.ts'
-import type { Span } from '../../markdown/span.ts'
-import type { MergeConflict, MergedText } from '../merged-text.ts'
+import { type MergeConflict, type MergedText, overlap } from '../merged-text.ts'
 import { areAllDifferent, type Three } from '../three.ts'
 import { type Occurrence, occurrencesIn, taskKeyOf, wholeLine } from './occurrences.ts'
 
 /** Lists each task that is open more often than on either side, unless one of its lines is in a conflict already. */
 export function doubledTasks(merged: MergedText, texts: Three<string>): readonly MergeConflict[] {
   if (!areAllDifferent(texts)) return []
-  const isListed = ({ from, to }: Span) =>
-    merged.conflicts.some((each) => each.merged.from < to && from < each.merged.to)
+  const isListed = (line: Occurrence) => merged.conflicts.some((each) => overlap(each.merged, line))
   const doubled = [...openByTask(merged.text)].filter(
     ([, lines]) => lines.length > 1 && !lines.some(isListed),
   )

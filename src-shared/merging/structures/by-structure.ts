@@ -5,7 +5,7 @@
 import { lineBreakOf } from '../../base/line-break.ts'
 import type { Span } from '../../markdown/span.ts'
 import { fenceLengthMax, mergeBase } from '../bases/merge-base.ts'
-import type { MergeConflict, MergedText } from '../merged-text.ts'
+import { joinConflicts, type MergeConflict, type MergedText } from '../merged-text.ts'
 import { type Outline, prefixAt, type Structure } from '../outline.ts'
 import { applyReplacements, inOriginals, type Replacement } from '../replacements.ts'
 import { mapThree, pickChanged, type Three } from '../three.ts'
@@ -28,10 +28,7 @@ export const basesLengthMax = 3 * fenceLengthMax
 
 export function withBases(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
   const texts = mapThree(outlines, ({ text }) => text)
-  const all = counterpartsOf(
-    texts,
-    mapThree(outlines, ({ bases }) => bases),
-  )
+  const all = counterpartsOf(outlines, 'bases')
   let length = 0
   const merged = all.flatMap((versions, at) => {
     if (!versions.every(({ isRegular }) => isRegular)) return []
@@ -45,10 +42,7 @@ export function withBases(outlines: Three<Outline>, mergeRest: MergeRest): Merge
 
 export function withTables(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
   const texts = mapThree(outlines, ({ text }) => text)
-  const all = counterpartsOf(
-    texts,
-    mapThree(outlines, ({ tables }) => tables),
-  )
+  const all = counterpartsOf(outlines, 'tables')
   if (all.length === 0) return mergeRest(texts)
   const crossings = crossingsIn(texts)
   const merged = all.flatMap((versions, at) => {
@@ -65,10 +59,7 @@ export function withTables(outlines: Three<Outline>, mergeRest: MergeRest): Merg
 /** A flat list without equal items is left to the merge of lines, which also follows items that are split or joined. */
 export function withLists(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
   const texts = mapThree(outlines, ({ text }) => text)
-  const all = counterpartsOf(
-    texts,
-    mapThree(outlines, ({ lists }) => lists),
-  )
+  const all = counterpartsOf(outlines, 'lists')
   if (all.length === 0) return mergeRest(texts)
   const crossings = crossingsIn(texts)
   const readable = all.flatMap((versions, at) => {
@@ -141,16 +132,8 @@ function withPlaceholders(
     ...inOriginals(each, short),
     merged: whole.forwards(each.merged),
   }))
-  const inner = placed
-    .flatMap((each) => conflictsOf(each, whole.forwards(each).from))
-    .filter(
-      ({ merged }) =>
-        !outer.some((each) => each.merged.from < merged.to && merged.from < each.merged.to),
-    )
-  return {
-    text: whole.text,
-    conflicts: [...outer, ...inner].sort((a, b) => a.merged.from - b.merged.from),
-  }
+  const inner = placed.flatMap((each) => conflictsOf(each, whole.forwards(each).from))
+  return { text: whole.text, conflicts: joinConflicts(outer, inner) }
 }
 
 interface MergedReplacement extends Merged, Replacement {

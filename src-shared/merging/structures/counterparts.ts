@@ -1,7 +1,7 @@
 /** Finds the three versions of each table or list that a side changed. */
 import { countsOf } from '../../base/collections.ts'
 import { cellsMax } from '../matching.ts'
-import { lineStart, type Structure } from '../outline.ts'
+import { lineStart, type Outline, type Structure } from '../outline.ts'
 import { mapThree, type Three } from '../three.ts'
 import { sharedCount, uniquePairs, wordsOf } from './pairing.ts'
 
@@ -13,12 +13,12 @@ interface Known {
 }
 
 export function counterpartsOf(
-  texts: Three<string>,
-  structures: Three<readonly Structure[]>,
+  outlines: Three<Outline>,
+  kind: 'bases' | 'tables' | 'lists',
 ): readonly Three<Structure>[] {
-  const [base, committed, ours] = mapThree(structures, (all, side) =>
-    all.map((structure) => {
-      const label = labelOf(texts[side], structure.from)
+  const [base, committed, ours] = mapThree(outlines, (outline) =>
+    outline[kind].map((structure) => {
+      const label = labelOf(outline.text, structure.from)
       return { structure, content: structure.lines.join('\n'), label }
     }),
   )

@@ -2,10 +2,12 @@
  * Matches the rows, columns or items of a side to those of the base. Their texts may repeat, so there can be several interpretations
  * ("readings").
  */
+
 import { countsOf } from '../../base/collections.ts'
+import type { Pair } from '../align.ts'
 import { isCorrection } from '../correspondence.ts'
-import { cellsMax } from '../matching.ts'
-import { isWord, tokensOf } from '../tokens.ts'
+import { bestPairs, cellsMax } from '../matching.ts'
+import { wordsIn } from '../tokens.ts'
 import { ascending } from './order.ts'
 
 /** From a position in the base to one in the side. */
@@ -62,8 +64,6 @@ export function uniquePairs(
   return pairs
 }
 
-type Pair = readonly [old: number, now: number]
-
 /** The pairs in order with the highest sum of scores. Too many parts are compared by position only. */
 function alignByScore(
   olds: readonly number[],
@@ -74,34 +74,12 @@ function alignByScore(
     const pairs = olds.slice(0, news.length).map((old, at): Pair => [old, news[at] as number])
     return pairs.filter((pair) => score(...pair) > 0)
   }
-  const width = news.length + 1
-  const best = new Float64Array((olds.length + 1) * width)
-  const bestAt = (row: number, column: number) => best[row * width + column] as number
-  for (let row = olds.length - 1; row >= 0; row--) {
-    for (let column = news.length - 1; column >= 0; column--) {
-      const paired =
-        bestAt(row + 1, column + 1) + score(olds[row] as number, news[column] as number)
-      best[row * width + column] = Math.max(
-        paired,
-        bestAt(row + 1, column),
-        bestAt(row, column + 1),
-      )
-    }
-  }
-  const pairs: Pair[] = []
-  let row = 0
-  let column = 0
-  while (row < olds.length && column < news.length) {
-    const pair = [olds[row] as number, news[column] as number] as const
-    const gain = score(...pair)
-    if (gain > 0 && bestAt(row, column) === bestAt(row + 1, column + 1) + gain) {
-      pairs.push(pair)
-      row++
-      column++
-    } else if (bestAt(row, column) === bestAt(row + 1, column)) row++
-    else column++
-  }
-  return pairs
+  const pairAt = (row: number, column: number): Pair => [
+    olds[row] as number,
+    news[column] as number,
+  ]
+  const gainOf = (row: number, column: number) => score(...pairAt(row, column))
+  return bestPairs(olds.length, news.length, gainOf).map((pair) => pairAt(...pair))
 }
 
 /** All possible pairs, the most alike first; none if there are too many. */
@@ -164,7 +142,7 @@ export function byReadings<R, M extends { readonly lines: readonly string[] }>(
 
 /** In lower case. */
 export function wordsOf(text: string): readonly string[] {
-  return tokensOf(text).flatMap((token) => (isWord(token) ? token.text.toLowerCase() : []))
+  return wordsIn(text).map((word) => word.toLowerCase())
 }
 
 /** The number of things that both lists have. */
