@@ -205,7 +205,7 @@ test('[M6] choosing a wording of a repeating task keeps its check and its next d
 test('[M6] choosing a next date of a repeating task keeps the check', async () => {
   const open = (day: number) => `- [ ] Rent 🔁 every week 📅 2027-03-0${day}\n`
   const done = (on: number) => `- [x] Rent 🔁 every week 📅 2027-03-01 ✅ 2027-03-0${on}\n`
-  expect(await outcomes([open(1), open(8) + done(2), open(5) + done(1)])).toMatchObject({
+  expect(await outcomes([open(1), open(5) + done(1), open(8) + done(2)])).toMatchObject({
     mine: open(5) + done(1),
     theirs: open(8) + done(1),
   })
@@ -214,7 +214,7 @@ test('[M6] choosing a next date of a repeating task keeps the check', async () =
 test('either choice leaves one wording of a line that was moved and reworded whole', async () => {
   const note = (today: string, later: string) =>
     `## Today\n${today}- water plants\n## Later\n- pay rent\n${later}- book train\n`
-  const texts = [note('- call Anna\n', ''), note('', '- call Anna\n'), note('- write to Ben\n', '')]
+  const texts = [note('- call Anna\n', ''), note('- write to Ben\n', ''), note('', '- call Anna\n')]
   expect(await outcomes(texts)).toMatchObject({
     mine: note('- write to Ben\n', ''),
     theirs: note('', '- write to Ben\n'),

@@ -15,7 +15,7 @@ test.each(kinds)('[M6] two or three devices %s apart', (kind) => {
       text = merged.text
       conflicts += merged.conflicts.length
     }
-    const fault = faultIn(text, conflicts)
+    const fault = faultIn(text, conflicts, false)
     if (fault !== null) faults.push({ seed, fault, base, sides, text })
     if (conflicts > 0) listed++
   }

@@ -6,13 +6,20 @@ const wordsIn = (text: string): string[] => text.match(/(?:[🛫⏳📅✅💤] 
 const linesOf = (text: string): string[] => text.split(/\r?\n/)
 const occurrenceOf = (line: string) => /\[x\].*?(📅 \S+)/u.exec(line)?.[1]
 
-/** The first word, number or date that a version of the task has added, and that `result` lacks. */
+/**
+ * The first word, number or date that a device has added to the task, and that `result` lacks. `histories` has each device's versions
+ * of the task that the others get to see. What two devices add counts once, so either can take it out again.
+ */
 export function lostFromTask(
   base: string,
-  versions: readonly string[],
+  histories: readonly (readonly string[])[],
   result: string,
 ): string | undefined {
-  const known = new Set([...wordsIn(base), ...wordsIn(result)])
+  const versions = histories.map((history) => history.at(-1))
+  const withdrawn = histories.flatMap((history, at) =>
+    history.flatMap(wordsIn).filter((word) => !wordsIn(versions[at]).includes(word)),
+  )
+  const known = new Set([...wordsIn(base), ...wordsIn(result), ...withdrawn])
   const added = versions.flatMap((version, at) => {
     const others = [base, ...versions.toSpliced(at, 1)].flatMap(linesOf)
     return linesOf(version).flatMap((line) => {

@@ -36,8 +36,8 @@ export interface Routine {
   /** For each device, its text after each of its edits. */
   readonly steps: readonly (readonly string[])[]
   readonly sides: readonly string[]
-  /** Null if the text and the number of listed conflicts are right. */
-  faultIn(text: string, conflicts: number): string | null
+  /** Null if the text and the number of listed conflicts are right. `isByStep`: the edits may have been merged one by one. */
+  faultIn(text: string, conflicts: number, isByStep?: boolean): string | null
 }
 
 /** A task's lines, and what stands around them. */
@@ -144,13 +144,18 @@ export function routineOf(seed: number, devices = 2): Routine {
   const versions = parts.map((_, at) => histories.map((history) => history.at(-1)[at]))
   const steps = histories.map((history) => history.map(write))
   const sides = steps.map((texts) => texts.at(-1))
-  const faultIn = (text: string, conflicts: number): string | null => {
+  const faultIn = (text: string, conflicts: number, isByStep = true): string | null => {
     if (conflicts === 0) {
       const sections = text.split(/## Anna|## Ben|At work:/)
+      const seen = histories.map((history) => (isByStep ? history : history.slice(-1)))
       let section = 0
       for (const [at, { above, lines }] of parts.entries()) {
         if (above !== '') section++
-        const lost = lostFromTask(lines, versions[at], sections[section])
+        const lost = lostFromTask(
+          lines,
+          seen.map((history) => history.map((tasks) => tasks[at])),
+          sections[section],
+        )
         if (lost !== undefined) return `${lost} is lost`
       }
     }
