@@ -1,6 +1,5 @@
 /** Combines the insertions of both sides at one point. A common beginning is kept once; everything else is kept in full. */
 
-import { type Side, otherSide } from './three.ts'
 import { countsOf, pushTo } from '../base/collections.ts'
 import type { Pair } from './align.ts'
 import {
@@ -14,6 +13,7 @@ import {
 } from './fragments.ts'
 import { type Item, match } from './matching.ts'
 import { isListed, keyOf, levelOf, type Segment } from './segments.ts'
+import { otherSide, type Side } from './three.ts'
 import {
   isTicked,
   itemComparisonKey,

@@ -14,7 +14,7 @@ import type { MergeConflict } from './merged-text.ts'
 import { isHeadOfTable, levelOf, type Segment } from './segments.ts'
 import { rowOf } from './structures/table-readings.ts'
 import { mergeCell } from './structures/tables.ts'
-import { mapThree, type Three, type Side, otherSide } from './three.ts'
+import { mapThree, otherSide, type Side, type Three } from './three.ts'
 
 /** Consecutive fragments of the result. `conflict` is null if they are not a conflict. */
 export interface Stretch {

@@ -1,5 +1,5 @@
 /** Groups the segments of the base text into blocks, and finds each block's counterpart on both sides. */
-import { type Side, bothSides } from './three.ts'
+
 import { pushTo } from '../base/collections.ts'
 import { linksBetween } from './correspondence.ts'
 import { linksByEntry, type SegmentLink } from './entries.ts'
@@ -11,6 +11,7 @@ import {
   textOfRange,
 } from './fragments.ts'
 import { type Segment, unnumberedText } from './segments.ts'
+import { bothSides, type Side } from './three.ts'
 import { wordsIn } from './tokens.ts'
 
 /** The segments of one side that correspond to a block, by index. */

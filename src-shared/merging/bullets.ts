@@ -1,7 +1,8 @@
 /** If one side changes a list's bullets to tasks or numbers, the items that the other side adds get the same bullets. */
-import { type Side, otherSide } from './three.ts'
+
 import type { Block } from './blocks.ts'
 import type { TextVersion, TextVersions } from './fragments.ts'
+import { otherSide, type Side } from './three.ts'
 
 export function withBulletsOfList(versions: TextVersions, blocks: readonly Block[]): TextVersions {
   const committed = withBullets(versions, 'committed', blocks)

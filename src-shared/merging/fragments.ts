@@ -2,7 +2,7 @@
 import { assert } from '../base/assert.ts'
 import type { Span } from '../markdown/span.ts'
 import { isListed, type Segment } from './segments.ts'
-import { otherSide, type Side, bothSides } from './three.ts'
+import { bothSides, otherSide, type Side } from './three.ts'
 
 /** Of segments or tokens, by index. */
 export type Range = Span

@@ -1,6 +1,5 @@
 /** What each side inserted or moved between the blocks of the base. */
 
-import { type Side, bothSides, otherSide } from './three.ts'
 import { pushTo } from '../base/collections.ts'
 import { type Addition, additionOf, closesAll } from './additions.ts'
 import { isHeading, type Result, versionsIn } from './block-result.ts'
@@ -13,6 +12,7 @@ import {
   type TextVersion,
   type TextVersions,
 } from './fragments.ts'
+import { bothSides, otherSide, type Side } from './three.ts'
 
 /** The block index of each segment of a side; -1 for a new segment. */
 export function blocksBySide(

@@ -28,7 +28,7 @@ import { findRewordedBy, listsOf } from './repeated-lines.ts'
 import { retainedBlocks } from './retained-blocks.ts'
 import { withRewrittenLines } from './rewritten-lines.ts'
 import { segmentsOf } from './segments.ts'
-import { type Three, bothSides } from './three.ts'
+import { bothSides, type Three } from './three.ts'
 import { writeText } from './write-text.ts'
 
 export function mergeLines([base, committed, ours]: Three<string>): MergedText {

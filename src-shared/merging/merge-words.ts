@@ -1,8 +1,9 @@
 /** Merges two edits of the same segments word by word. */
-import type { Side } from './three.ts'
+
 import { countsOf } from '../base/collections.ts'
 import { isCorrection, isNumber } from './correspondence.ts'
 import { type Item, itemFor, match } from './matching.ts'
+import type { Side } from './three.ts'
 import {
   begins,
   comparisonKey,

@@ -1,12 +1,12 @@
 /** Groups the insertions and conflicting versions that stand at one position of the base. */
 
-import { type Side, bothSides } from './three.ts'
 import { type Addition, type PositionedAddition, together } from './additions.ts'
 import { type Stretch, spanOf } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import { type Fragment, structureOf, type TextVersion, type TextVersions } from './fragments.ts'
 import { spanOver } from './merged-text.ts'
 import type { Segment } from './segments.ts'
+import { bothSides, type Side } from './three.ts'
 
 /** The insertions and conflicting versions at one position of the base. */
 export interface Point {

@@ -1,10 +1,11 @@
 /** Finds inserted lines that would be duplicates, because the result contains them already. */
-import { type Side, otherSide } from './three.ts'
+
 import { type Lists, lineOf, type PositionedAddition } from './additions.ts'
 import { isHeading, isMoved, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import { type TextVersions, textOfRange } from './fragments.ts'
 import { isListed } from './segments.ts'
+import { otherSide, type Side } from './three.ts'
 
 /** The lines that one side reworded and the other side left unchanged. Ticking a checkbox is no rewording. */
 export function findRewordedBy(

@@ -18,7 +18,7 @@ import {
 import { blocksBySide } from './insertions.ts'
 import { itemFor, match } from './matching.ts'
 import { type Segment, untickedText } from './segments.ts'
-import { otherSide, type Side, bothSides } from './three.ts'
+import { bothSides, otherSide, type Side } from './three.ts'
 
 /** Links deleted blocks that the other side left unchanged to the new lines in their place, and takes their lines out of `retained`. */
 export function withRewrittenLines(

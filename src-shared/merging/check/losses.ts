@@ -6,7 +6,7 @@ import { isDate } from '../../time/local-time.ts'
 import type { MergedText } from '../merged-text.ts'
 import { hasFloatingDates } from '../repeating/line-state.ts'
 import { type Segment, segmentsOf, unnumberedText } from '../segments.ts'
-import { mapThree, otherSide, type Side, type Three, bothSides } from '../three.ts'
+import { bothSides, mapThree, otherSide, type Side, type Three } from '../three.ts'
 import { outside, partsOf, type Segments, wordCountsOf } from './compared.ts'
 import { withSegmentsListed } from './order.ts'
 
