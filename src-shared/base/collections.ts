@@ -23,3 +23,12 @@ export function firstWhere<T>(items: readonly T[], holds: (item: T) => boolean):
   }
   return low
 }
+
+/** Computes once for each key, and keeps the results as long as the returned function lives. */
+export function memoize<K, V>(compute: (key: K) => V): (key: K) => V {
+  const known = new Map<K, V>()
+  return (key) => {
+    if (!known.has(key)) known.set(key, compute(key))
+    return known.get(key) as V
+  }
+}

@@ -40,18 +40,10 @@ export function blocksOf(versions: TextVersions): readonly Block[] {
   const moved = withMoves(base, committed, ranges, becameIn(ranges, links))
   const ourMoved = withMoves(base, ours, ranges, becameIn(ranges, ourLinks))
   // A side that made the other's change and moved the line has it in the other's words.
-  const became = withMoves(
-    ours,
-    committed,
-    changedRangesIn(versions, 'ours', ranges, ourMoved),
-    moved,
-  )
-  const ourBecame = withMoves(
-    committed,
-    ours,
-    changedRangesIn(versions, 'committed', ranges, moved),
-    ourMoved,
-  )
+  const changed = changedRangesIn(versions, 'committed', ranges, moved)
+  const ourChanged = changedRangesIn(versions, 'ours', ranges, ourMoved)
+  const became = withMoves(ours, committed, ourChanged, moved)
+  const ourBecame = withMoves(committed, ours, changed, ourMoved)
   const blocks = ranges.map((range, at) => ({
     ...range,
     committed: became[at] ?? null,

@@ -106,8 +106,7 @@ function linkReworded(
   )
   // A segment may be split and each part extended. Then only the parts together are similar to it.
   const known = new Set([...alike].map(({ segment }) => segment))
-  const parts = new Map<number, number>()
-  for (const { segment, letters } of pairs) parts.set(segment, (parts.get(segment) ?? 0) + letters)
+  const parts = lettersIn(pairs)
   const linked = pairs.filter((both) => {
     const { segment } = both
     const isPart =
@@ -188,7 +187,9 @@ function wordsOf(segments: readonly Segment[], from: number, to: number): readon
   return words
 }
 
-function lettersIn(words: readonly Word[]): ReadonlyMap<number, number> {
+function lettersIn(
+  words: readonly Pick<Word, 'segment' | 'letters'>[],
+): ReadonlyMap<number, number> {
   const letters = new Map<number, number>()
   for (const word of words) {
     letters.set(word.segment, (letters.get(word.segment) ?? 0) + word.letters)

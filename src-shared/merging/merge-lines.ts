@@ -49,10 +49,7 @@ function settle(given: TextVersions): readonly Stretch[] {
   const retained = retainedBlocks(versions, linked)
   const blocks = withRewrittenLines(versions, linked, retained)
   const results = blocks.map((block, at) => resultOf(versions, block, retained.has(at)))
-  const followers = new Map([
-    ...followersOf(versions, 'committed', blocks),
-    ...followersOf(versions, 'ours', blocks),
-  ])
+  const followers = new Map(bothSides.flatMap((side) => [...followersOf(versions, side, blocks)]))
   const committed = additionsOf(versions, 'committed', { blocks, results, followers })
   const ours = additionsOf(versions, 'ours', { blocks, results, followers })
   const outdated = outdatedFields(committed.flat(), ours.flat())

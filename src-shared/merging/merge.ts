@@ -1,5 +1,6 @@
 /** Three-way merge of a note's text. The rules are in README.md. */
 
+import { memoize } from '../base/collections.ts'
 import type { DataKind } from '../base/data-kind.ts'
 import { canvasLengthMax } from '../canvas/canvas.ts'
 import { isDrawing } from '../drawings/layout.ts'
@@ -65,11 +66,7 @@ function mergeSettled(texts: Three<string>): MergedText {
 
 function mergeBody(texts: Three<string>): MergedText {
   if (!areAllDifferent(texts)) return { text: pickChanged(texts), conflicts: [] }
-  const known = new Map<string, Outline>()
-  const outline = (text: string) => {
-    if (!known.has(text)) known.set(text, outlineOf(text))
-    return known.get(text) as Outline
-  }
+  const outline = memoize(outlineOf)
   const versions = mapThree(texts, outline)
   const plain = mergePlainAndCheck(versions, outline)
   if (plain !== null) return plain

@@ -3,24 +3,21 @@ import { countsOf } from '../base/collections.ts'
 import type { Became, Block } from './blocks.ts'
 import { isBreakBefore, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
 import { isListed, levelOf, type Segment } from './segments.ts'
-import type { Side } from './three.ts'
+import { bothSides, otherSide, type Side } from './three.ts'
 import { comparisonKey, tokensOf, wordsIn } from './tokens.ts'
 
 /** Indexes of the blocks that are kept although one side deleted them. */
 export function retainedBlocks(versions: TextVersions, blocks: readonly Block[]): Set<number> {
-  return new Set([
-    ...findBlocksToRetain('ours', 'committed', versions, blocks),
-    ...findBlocksToRetain('committed', 'ours', versions, blocks),
-  ])
+  return new Set(bothSides.flatMap((editor) => findBlocksToRetain(editor, versions, blocks)))
 }
 
-/** The blocks that `deleter` deleted and that the edits of `editor` need. */
+/** The blocks that the other side deleted and that the edits of `editor` need. */
 function findBlocksToRetain(
   editor: Side,
-  deleter: Side,
   versions: TextVersions,
   blocks: readonly Block[],
 ): readonly number[] {
+  const deleter = otherSide(editor)
   if (blocks.every((block) => block[deleter] !== null)) return []
   const base = versions.base.segments
   const outline = outlineOf(base)

@@ -3,7 +3,7 @@
  * one place and new in another, so the other side's edit of it is kept too. The texts do not show whether the two are the same
  * segment, so both stay.
  */
-import { pushTo } from '../../base/collections.ts'
+import { memoize, pushTo } from '../../base/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import { itemFor, match } from '../matching.ts'
 import { type MergeConflict, spanOver } from '../merged-text.ts'
@@ -78,11 +78,7 @@ function findAddedTwice({ base, committed, ours, merged }: Segments): readonly M
 function findEditedTwice({ base, committed, ours, merged }: Segments): readonly MergeConflict[] {
   const surplus = surplusOf(merged, [base, committed, ours])
   if (surplus.size === 0) return []
-  const known = new Map<string, ReadonlySet<string>>()
-  const wordsIn = (text: string) => {
-    if (!known.has(text)) known.set(text, new Set(partsOf(text)))
-    return known.get(text) as ReadonlySet<string>
-  }
+  const wordsIn = memoize((text: string) => new Set(partsOf(text)))
   const lines = {
     base: linesOf(base, [committed, ours], wordsIn),
     committed: linesOf(committed, [base], wordsIn),

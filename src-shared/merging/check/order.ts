@@ -6,7 +6,7 @@ import { firstWhere, pushTo } from '../../base/collections.ts'
 import { joinConflicts, type MergeConflict, spanOver } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'
 import { findMoved, markUncrossed } from '../structures/order.ts'
-import { otherSide, type Side } from '../three.ts'
+import { bothSides, otherSide, type Side } from '../three.ts'
 import { outside, type Segments } from './compared.ts'
 
 type TextName = keyof Segments
@@ -48,13 +48,9 @@ export function withDisorderListed(
 ): readonly MergeConflict[] {
   const lines = uniqueLines(segments, listed)
   const anchors = mapTexts((name) => lines[name].filter(isAnchor))
-  const findMovedBy = (side: Side) => [...findMoved(lines.base, lines[side])]
-  const moved = new Set([...findMovedBy('committed'), ...findMovedBy('ours')])
-  const runs = [...runsOf(lines, 'committed'), ...runsOf(lines, 'ours')]
-  const inOtherSection = new Set([
-    ...underOtherHeading(lines, 'committed'),
-    ...underOtherHeading(lines, 'ours'),
-  ])
+  const moved = new Set(bothSides.flatMap((side) => [...findMoved(lines.base, lines[side])]))
+  const runs = bothSides.flatMap((side) => runsOf(lines, side))
+  const inOtherSection = new Set(bothSides.flatMap((side) => underOtherHeading(lines, side)))
   const misplaced = [
     ...outOfOrder(anchors.base.filter((line) => !moved.has(line))),
     ...runs.flatMap((run) => findStrayed(run, anchors, inOtherSection)),

@@ -1,5 +1,5 @@
 /** Reads a table's lines, and finds the base's columns and rows in a side's table. */
-import { countsOf } from '../../base/collections.ts'
+import { countsOf, memoize } from '../../base/collections.ts'
 import { ascending } from './order.ts'
 import {
   likeness,
@@ -46,11 +46,7 @@ export function tableReadings(
   base: Table,
   side: Table,
 ): readonly [TableReading, ...TableReading[]] {
-  const known = new Map<string, readonly string[]>()
-  const words = (cell: string) => {
-    if (!known.has(cell)) known.set(cell, wordsOf(cell))
-    return known.get(cell) as readonly string[]
-  }
+  const words = memoize(wordsOf)
   const alike = (one: string, other: string) => {
     if (one === other) return 1
     return isDigits(one) && isDigits(other) ? 0 : 0.9 * likeness(words(one), words(other))
