@@ -3,6 +3,7 @@
 import type { DataKind } from '../base/data-kind.ts'
 import { drawingStartLengthMax, isDrawing, layoutOf } from '../drawings/layout.ts'
 import type { Edit } from '../markdown/edits.ts'
+import { frontMatterLengthMax, frontMatterOf } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
 import { fenceLengthMax } from '../merging/bases/merge-base.ts'
 import { parseYaml } from '../merging/bases/yaml-parts.ts'
@@ -63,6 +64,10 @@ const kindsOfText: Readonly<Record<string, Row>> = {
   'a `base` fence': {
     mayApply: (_, near) => near.search(fenceOpening) >= 0,
     isGarbled: garblesFence,
+  },
+  'front matter': {
+    mayApply: ({ text, ours }) => touches(ours, frontMatterSpan(text)),
+    isGarbled: garblesFrontMatter,
   },
   'words that a program replaces': {
     mayApply: ({ source, ours }) => source !== 'typing' && editsOf(ours).some(isReplacement),
@@ -148,6 +153,25 @@ function garblesFence(changes: Texted): boolean {
   const isValid = (whole: string) => brokenIn(whole).length <= before.length
   if (!isValid(splice(text, ours)) || !isValid(splice(text, theirs))) return false
   return overlaps(changes).length > 0 || !isValid(mixEdits(text, interleave(changes)))
+}
+
+/** Without front matter, the place where it would begin. */
+function frontMatterSpan(text: Sliceable): Span {
+  const start = text.slice(0, Math.min(text.length, 2 * frontMatterLengthMax))
+  return { from: 0, to: frontMatterOf(start)?.end ?? 0 }
+}
+
+/** Both changes leave valid front matter, and mapping would give two blocks or break its YAML. */
+function garblesFrontMatter(changes: Texted): boolean {
+  const { text, ours, theirs } = changes
+  const span = frontMatterSpan(text)
+  const isValid = (whole: string) => {
+    const content = frontMatterOf(whole)?.content
+    return content !== undefined && parseYaml([whole.slice(content.from, content.to)]) !== null
+  }
+  if (!touches(theirs, span)) return false
+  if (!isValid(splice(text, ours)) || !isValid(splice(text, theirs))) return false
+  return span.to === 0 || !isValid(mixEdits(text, interleave(changes)))
 }
 
 function isReplacement({ from, to, insert }: Edit): boolean {

@@ -50,6 +50,19 @@ const kinds: Record<string, Case> = {
     result: fence('limit: 50'),
     hasConflict: true,
   },
+  'a new key of the front matter': {
+    base: '---\na: 1\n---\nDune\n',
+    first: '---\na: 1\nstatus: done\n---\nDune\n',
+    second: '---\na: 1\nstatus: doing\n---\nDune\n',
+    result: '---\na: 1\nstatus: doing\n---\nDune\n',
+    hasConflict: true,
+  },
+  'new front matter': {
+    base: 'Dune\n',
+    first: '---\na: 1\n---\nDune\n',
+    second: '---\nb: 2\n---\nDune\n',
+    result: '---\na: 1\nb: 2\n---\nDune\n',
+  },
   'a repeating task': {
     base: pills(1),
     first: checked(1),
