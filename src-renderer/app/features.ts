@@ -1,3 +1,5 @@
+import type { Text } from '@codemirror/state'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandTable } from '../commands/commands.ts'
 import { usesVimKeys } from '../editor/view-settings.ts'
 import { writingTools } from '../editor/writing-tools.ts'
@@ -14,6 +16,7 @@ import { drawingsFeature, sceneFileViewer } from '../features/drawings/feature.t
 import { graphFeature } from '../features/graph/feature.tsx'
 import { historyFeature } from '../features/history/feature.ts'
 import { originsButton } from '../features/history/open-origins.tsx'
+import { undoTextAction } from '../features/history/undo-text-action.ts'
 import { importFeature } from '../features/import/feature.tsx'
 import { linksFeature } from '../features/links/feature.tsx'
 import { confirmAddress } from '../features/links/link-dialog.tsx'
@@ -35,6 +38,19 @@ const commandFiles = import.meta.glob<(services: Services) => CommandTable>(
   '../**/*.commands.{ts,tsx}',
   { eager: true, import: 'commands' },
 )
+
+function announceReplacedCells(
+  { notices, sessions, workspace }: Services,
+  count: number,
+  before: Text,
+  after: Text,
+): void {
+  const session = workspace.editors.session.get()
+  notices.notify(
+    t('Pasted over {count, plural, one {# cell} other {# cells}}.', { count }),
+    session?.state.doc === after ? undoTextAction(sessions, session, before, after) : null,
+  )
+}
 
 /** Their order is that of their editor extensions, and of their parts in a slot. */
 export function createFeatures(services: Services): readonly Feature[] {
@@ -65,6 +81,8 @@ export function createFeatures(services: Services): readonly Feature[] {
       editor: writingTools({
         usesVimKeys,
         attach: (files, at) => void attach(files, at),
+        onCellsReplaced: (count, before, after) =>
+          announceReplacedCells(services, count, before, after),
         notify: (text) => services.notices.notify(text),
       }),
     },

@@ -24,7 +24,12 @@ export interface WritingPorts extends PastePorts {
 }
 
 /** Everything around the live preview. It must follow the extension for files, which takes a pasted picture first. */
-export function writingTools({ usesVimKeys, attach, notify }: WritingPorts): Extension {
+export function writingTools({
+  usesVimKeys,
+  attach,
+  onCellsReplaced,
+  notify,
+}: WritingPorts): Extension {
   const chooseFiles = (): void => {
     const input = Object.assign(document.createElement('input'), { type: 'file', multiple: true })
     input.addEventListener('change', () => attach([...(input.files ?? [])]))
@@ -40,7 +45,7 @@ export function writingTools({ usesVimKeys, attach, notify }: WritingPorts): Ext
     pairs(leavesBracketsOpen),
     longSelection,
     freshLine,
-    pasting({ attach }),
+    pasting({ attach, onCellsReplaced }),
     copying,
     folding,
     slashMenu({ chooseFiles, notify }),

@@ -89,6 +89,29 @@ test('pasted cells make or fill a table, and a URL pasted over text makes a link
   )
 })
 
+test('plain lines go into one cell, and cells that replace words offer Undo', async ({
+  page,
+  note,
+}) => {
+  const table = (ann: string, ben: string) =>
+    `People\n\n| Name | Address |\n| --- | --- |\n| Ann | ${ann} |\n| Ben | ${ben} |\n`
+  await note.open(table('Home:', 'Lake Road'))
+  await page.getByRole('cell', { name: 'Home:' }).click()
+  await press(page, 'End')
+  await paste(page, { 'text/plain': 'Main Street 1|2\r\n12345 Town\r\n' })
+  const pasted = table('Home:Main Street 1\\|2<br>12345 Town', 'Lake Road')
+  await note.becomes(pasted)
+  await expect(page.locator('.notice')).toHaveCount(0)
+  await paste(page, {
+    'text/html': '<table><tr><td>Rome</td></tr><tr><td>Oslo</td></tr></table>',
+    'text/plain': 'Rome\r\nOslo\r\n',
+  })
+  await note.becomes(table('Rome', 'Oslo'))
+  await expect(page.locator('.notice')).toContainText('Pasted over 2 cells.')
+  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+  await note.becomes(pasted)
+})
+
 test('a copy has Markdown and HTML, and is pasted back unchanged', async ({ page, note }) => {
   const source = '# Plan\n\n* __bold__ [[Note|words]] %%secret%%\n* <script>alert(1)</script>\n'
   await note.open(source)

@@ -1,23 +1,25 @@
 /** Pasting: formatted text becomes Markdown, cells a table, and an address over words a link. With Shift, text stays as it is. */
 import { isolateHistory } from '@codemirror/commands'
-import type { Extension, SelectionRange } from '@codemirror/state'
+import type { EditorState, Extension, SelectionRange, Text } from '@codemirror/state'
 import { type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { escapeMarkdown, linkDestination, markdownTable } from '../../../src-shared/html/escape.ts'
 import { withoutInlineStyles } from '../../markdown/sanitize.ts'
 import { around, isWithin, literalNodes } from '../formatting/context.ts'
 import { activeCell } from '../tables/find-table.ts'
 import { tableCommand } from '../tables/table-commands.ts'
-import { fillCells } from '../tables/table-edits.ts'
+import { countReplaced, fillCells } from '../tables/table-edits.ts'
 import { addressAt } from '../tables/table-model.ts'
 import { markdownType } from './copy.ts'
 import { pastedItems } from './pasted-items.ts'
 import {
   addressIn,
   cellsIn,
-  columnIn,
+  cellsToFill,
+  countCells,
   fitMarkdown,
   type InlinePicture,
   isWorthConverting,
+  linesForCell,
   markdownCellsIn,
   withoutInlinePictures,
 } from './pasted-text.ts'
@@ -25,6 +27,8 @@ import {
 export interface PastePorts {
   /** Adds files to the open note at a position, or else at the cursor. */
   attach(files: readonly File[], at?: number): void
+  /** Says that this many cells of a table lost their words, and offers to undo that. */
+  onCellsReplaced(count: number, before: Text, after: Text): void
 }
 
 const loadConverter = () => import('../../../src-shared/html/to-markdown.ts')
@@ -57,14 +61,16 @@ class Pasting {
     const { main, ranges } = state.selection
     if (this.isPlain || state.readOnly || ranges.length > 1) return false
     if (isWithin(state, main.from, literalNodes)) return false
-    const text = data.getData('text/plain').replaceAll('\r\n', '\n')
+    const text = data.getData('text/plain').replace(/\r\n?/g, '\n')
     if (linkSelection(view, text)) return true
     const isSource = data.types.includes(markdownType) || isFromTextEditor(data, text)
     const html = isSource ? '' : data.getData('text/html')
     const cells = isSource ? null : cellsIn(text)
-    const hasTable = /<t[dh][\s>]/i.test(html) && isWorthConverting(html)
-    if (!hasTable && this.#fill(main, plainCellsIn(text, isSource))) return true
+    const hasTable = countCells(html) > 0 && isWorthConverting(html)
+    const values = isSource ? markdownCellsIn(text) : plainCellsIn(text, html)
+    if (!hasTable && this.#fill(main, values)) return true
     if (isWorthConverting(html) && addressIn(text) === null) void this.#convert(html, text)
+    else if (isLinesInCell(state, text)) this.#insert(main, linesForCell(text, html))
     else if (pastedItems(state, main, text) !== null) this.#insert(main, text)
     else if (cells === null || cells.length < 2) return false
     else this.#insert(main, markdownTable(cells.map((row) => row.map(escapeCellText))))
@@ -79,7 +85,7 @@ class Pasting {
     if (!this.#waiting.delete(position) || this.#view.state.readOnly) return
     const inert = withoutInlineStyles(html)
     if (activeCell(this.#view.state) !== null) {
-      const values = converter?.htmlToCells(inert) ?? plainCellsIn(text, false)
+      const values = converter?.htmlToCells(inert) ?? plainCellsIn(text, html)
       if (this.#fill(position.range, values)) return
     }
     const markdown = converter?.htmlToMarkdown(inert, this.#view.state.doc.toString()) ?? ''
@@ -91,9 +97,15 @@ class Pasting {
 
   /** Writes cells from the first selected one on. False if there are none, or the range is not in the cursor's table. */
   #fill({ from }: SelectionRange, values: Cells | null): boolean {
-    const table = activeCell(this.#view.state)?.table
+    const { state } = this.#view
+    const table = activeCell(state)?.table
     if (values === null || table === undefined || from < table.from || from > table.to) return false
-    return tableCommand(() => fillCells(values)(table, addressAt(table, from)))(this.#view)
+    const address = addressAt(table, from)
+    if (!tableCommand(() => fillCells(values)(table, address))(this.#view)) return false
+    const after = this.#view.state.doc
+    const count = after.eq(state.doc) ? 0 : countReplaced(table, address, values)
+    if (count > 0) this.#ports.onCellsReplaced(count, state.doc, after)
+    return true
   }
 
   #insert(range: SelectionRange, markdown: string): void {
@@ -125,10 +137,13 @@ class Pasting {
 
 type Cells = readonly (readonly string[])[]
 
-/** `isSource`: the text is Markdown, and not from a spreadsheet. */
-function plainCellsIn(text: string, isSource: boolean): Cells | null {
-  const cells = isSource ? null : (cellsIn(text) ?? columnIn(text))
-  return cells?.map((row) => row.map(escapeCellText)) ?? markdownCellsIn(text)
+function plainCellsIn(text: string, html: string): Cells | null {
+  return cellsToFill(text, html)?.map((row) => row.map(escapeCellText)) ?? markdownCellsIn(text)
+}
+
+/** A table's row is left to the editor, which puts one that was cut as a line between the rows. */
+function isLinesInCell(state: EditorState, text: string): boolean {
+  return text.includes('\n') && !/^\s*\|.*\|\s*$/.test(text) && activeCell(state) !== null
 }
 
 function escapeCellText(text: string): string {

@@ -12,10 +12,14 @@ const structure =
  */
 export function isWorthConverting(html: string): boolean {
   if (html.length > htmlLengthMax || !structure.test(html)) return false
-  const cells = html.match(/<t[dh][\s>]/gi)?.length ?? 0
   const isOneCell =
-    cells === 1 && /urn:schemas-microsoft-com:office:excel|google-sheets|LibreOffice/i.test(html)
+    countCells(html) === 1 &&
+    /urn:schemas-microsoft-com:office:excel|google-sheets|LibreOffice/i.test(html)
   return !isOneCell
+}
+
+export function countCells(html: string): number {
+  return html.match(/<t[dh][\s>]/gi)?.length ?? 0
 }
 
 const quotedLengthMax = 100_000
@@ -36,7 +40,7 @@ export function cellsIn(text: string): readonly (readonly string[])[] | null {
 const cellLengthMax = 120
 
 /**
- * A spreadsheet's column, even without its HTML: several lines that each hold a number or nothing, or short ones that all end with
+ * The plain text of a spreadsheet's column: several lines that each hold a number or nothing, or short ones that all end with
  * a line end, as a spreadsheet's rows do.
  */
 export function columnIn(text: string): readonly (readonly string[])[] | null {
@@ -50,6 +54,27 @@ export function columnIn(text: string): readonly (readonly string[])[] | null {
   const cells = lines.filter((line) => line !== '')
   const isColumn = cells.length > 1 && cells.every((line) => isNumber(line) || isWords(line))
   return isColumn ? lines.map((line) => [line]) : null
+}
+
+/** One number, with its sign and its unit. A phone number has more parts, or starts with a zero or a plus. */
+const amount = /^[-−(]?\p{Sc}? ?(?!0\d)\d+(?:[.,'’\u00a0\u202f]\d+)*\p{Zs}?[\p{Sc}%)]?$/u
+
+/**
+ * The cells that a text fills in a table. Null for plain lines, which go into one cell. Only the HTML beside it tells a column of
+ * words from an address or a poem, so without that a column must be of numbers.
+ */
+export function cellsToFill(text: string, html: string): readonly (readonly string[])[] | null {
+  const column = columnIn(text)
+  const isAmounts = column?.every(([cell = '']) => cell === '' || amount.test(cell))
+  return cellsIn(text) ?? (isAmounts || countCells(html) > 1 ? column : null)
+}
+
+/** Plain lines as they go into one cell: without empty lines around them, and without a spreadsheet's quotation marks. */
+export function linesForCell(text: string, html: string): string {
+  const lines = text.replace(/^\s*\n/, '').trimEnd()
+  const isQuoted = /google-sheets/.test(html) || countCells(html) === 1
+  const cells = isQuoted && lines.length <= quotedLengthMax ? parseQuotedRows(lines).flat() : []
+  return cells.length === 1 ? (cells[0] ?? lines) : lines
 }
 
 /** A cell with a line break, a tab or a quotation mark stands in quotation marks. */

@@ -241,10 +241,30 @@ export function alignColumn(alignment: Alignment): TableOperation {
   }
 }
 
+/** How many cells lose their text when `fillCells` writes these. */
+export function countReplaced(
+  table: Table,
+  { row, column }: CellAddress,
+  values: readonly (readonly string[])[],
+): number {
+  const width = widthOf(values)
+  const replaced = values.slice(0, table.rowCount - row).flatMap((written, down) =>
+    rowOf(table, row + down)
+      .cells.slice(column, column + width)
+      .map((cell) => textOf(table, cell))
+      .filter((text, across) => text !== '' && text !== escapeCell(written[across] ?? '').trim()),
+  )
+  return replaced.length
+}
+
+function widthOf(values: readonly (readonly string[])[]): number {
+  return values.reduce((widest, each) => Math.max(widest, each.length), 1)
+}
+
 /** Writes a block of cells from the address on, and grows the table to hold it. */
 export function fillCells(values: readonly (readonly string[])[]): TableOperation {
   return (table, { row, column }) => {
-    const width = values.reduce((widest, each) => Math.max(widest, each.length), 1)
+    const width = widthOf(values)
     const address = { row: row + values.length - 1, column: column + width - 1 }
     const moreRows = Math.max(0, row + values.length - table.rowCount)
     const longer = appendRows(table, table.rowCount - 1, moreRows, address)
