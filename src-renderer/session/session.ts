@@ -50,6 +50,10 @@ export class NoteSession {
   #id: NoteId | null
   #creating: Promise<NoteId> | null = null
   #isPrefilling = false
+  /** The explicit title that `title` was typed over; null: there was none. */
+  #titleBefore: string | null | undefined
+  /** Sending `title` has failed, so the device may never have had it. */
+  #isTitleWaiting = false
 
   /** A draft has no id. It becomes a note at the first keystroke, so an untouched draft creates no empty note. */
   constructor(ports: SessionPorts, id: NoteId | null) {
@@ -189,9 +193,14 @@ export class NoteSession {
 
   /**
    * Renames the note; '' makes the title follow the first line again. Without a connection, the title is sent on reconnect. Returns the
-   * error, if any. Rejects with NotCreated.
+   * error, if any. Rejects with NotCreated. `before` is the explicit title that the user saw: another one is listed as a conflict.
    */
-  async retitle(title: string, done?: (renamed: Renamed) => void): Promise<CallError | null> {
+  async retitle(
+    title: string,
+    before?: string | null,
+    done?: (renamed: Renamed) => void,
+  ): Promise<CallError | null> {
+    if (!this.#isTitleWaiting) this.#titleBefore = before
     this.#setTitle(title)
     const error = await this.#sendTitle(done)
     if (error !== null) this.#setTitle(null)
@@ -201,15 +210,18 @@ export class NoteSession {
   async #sendTitle(done?: (renamed: Renamed) => void): Promise<CallError | null> {
     const title = this.title.get()
     if (title === null || isDeleted(this.status.get())) return null
+    const seen = this.#titleBefore === undefined ? {} : { before: this.#titleBefore }
+    this.#isTitleWaiting = false
     try {
       const id = await this.ensureNote()
-      const response = await this.#ports.call('links/rename', { id, name: title || null })
+      const response = await this.#ports.call('links/rename', { id, name: title || null, ...seen })
       if (!response.ok) return response.error
       const summary = this.summary.get()
       if (summary !== undefined) this.summary.set({ ...summary, title, titleDerived: title === '' })
       if (this.title.get() === title) this.#setTitle(null)
       done?.(response.value)
     } catch (error) {
+      this.#isTitleWaiting = true
       unlessLost(error) // the next connection sends it again
     }
     return null

@@ -8,6 +8,8 @@ export interface NameRequest {
   readonly id: NoteId
   /** Null: the title is derived. `isRenamed`: an imported note goes by its title. */
   readonly naming?: { readonly title: string | null; readonly isRenamed: boolean }
+  /** The explicit title that the author of `naming` saw. If the note has another by now, that one is listed as a conflict. */
+  readonly titleBefore?: string | null | undefined
   readonly notebook?: string | null
   /** Since when the note counts as having its new path; default: now. */
   readonly since?: string

@@ -25,7 +25,8 @@ type Dates = Pick<DateNote, 'createdAt' | 'updatedAt'>
 
 /** A requested change to a note, other than to its text. */
 export type MetadataEdit =
-  | { readonly kind: 'title'; readonly title: string | null }
+  /** `before`: the title that the author saw; by default, the present one. */
+  | { readonly kind: 'title'; readonly title: string | null; readonly before?: string | null }
   | ({ readonly kind: 'set' } & FieldSetting)
   | { readonly kind: 'origin'; readonly origin: Origin }
   | ({ readonly kind: 'dates' } & Dates)
@@ -115,8 +116,10 @@ function commandFor(
 ): NoteCommand {
   const header = { ...nextHeader(document), at: seen.at }
   switch (edit.kind) {
-    case 'title':
-      return { kind: 'note.title', ...header, title: edit.title, before: seen.title }
+    case 'title': {
+      const { title, before = seen.title } = edit
+      return { kind: 'note.title', ...header, title, before }
+    }
     case 'set': {
       const { field, value } = edit
       return { kind: 'note.set', ...header, field, value, merge: mergeRuleOf(field) }

@@ -143,7 +143,10 @@ export function addCommand(pending: PendingNote, command: NoteCommand): PendingN
 function isSuperseded(last: NoteCommand, command: NoteCommand): boolean {
   if (isAfterPause(last, command.at)) return false
   if (last.kind === 'note.set' && command.kind === 'note.set') return last.field === command.field
-  return last.kind === 'note.title' && command.kind === 'note.title'
+  // A title that the new one's author has not seen must reach the log, to be listed as a conflict.
+  return (
+    last.kind === 'note.title' && command.kind === 'note.title' && command.before === last.title
+  )
 }
 
 /** No other device saw the superseded title, so the new command inherits its `before`. */

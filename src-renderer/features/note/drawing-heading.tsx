@@ -6,7 +6,7 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import { NoteDetails, type NoteHeadingProps } from './note-heading.tsx'
-import { useRename } from './use-rename.ts'
+import { type SeenTitle, useRename } from './use-rename.ts'
 
 /** The title and details in one row, which leaves the room to a drawing, a canvas or a base. */
 export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) {
@@ -15,7 +15,9 @@ export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) 
   const { request } = usePane()
   const isRequested = useStore(request) === 'note.title'
   const field = useRef<HTMLInputElement>(null)
-  const title = useStore(session.title) ?? note?.title ?? ''
+  const seen = useRef<SeenTitle>({ shown: '', explicit: null })
+  const waiting = useStore(session.title)
+  const title = waiting ?? note?.title ?? ''
   useEffect(() => {
     if (!isRequested) return
     request.set(null)
@@ -25,10 +27,16 @@ export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) 
   const draft = useFieldDraft({
     target: () => ({ note: session.id, field: { kind: 'title', line: null } }),
     original: escapeBidi(title),
+    onStart: () => {
+      const isDerived = waiting === null && note?.titleDerived !== false
+      seen.current = { shown: title, explicit: isDerived ? null : title || null }
+    },
     save: ({ text }) => {
       // A canvas or a base has no first line to take a title from.
       const name = text.trim() || (note?.dataKind === undefined ? '' : title)
-      return name === title ? null : rename(session, title, name)
+      return name === title || name === seen.current.shown
+        ? null
+        : rename(session, seen.current, name)
     },
   })
   return (

@@ -16,7 +16,7 @@ import { useSelected, useStore } from '../../ui/store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { useIsReading } from './mode-button.tsx'
 import type { SteadyNote } from './use-note.ts'
-import { useRename } from './use-rename.ts'
+import { type SeenTitle, useRename } from './use-rename.ts'
 
 interface TitleFieldProps {
   readonly session: NoteSession
@@ -25,6 +25,11 @@ interface TitleFieldProps {
   readonly isWritable: boolean
   readonly view: EditorView
   readonly head: NoteHead
+}
+
+interface Seen extends SeenTitle {
+  /** The words in the text that the field stood in for. */
+  readonly line: string | null
 }
 
 /** Whether the caret is in the last row of a title that may wrap. */
@@ -42,6 +47,7 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
   const { request } = usePane()
   const isRequested = useStore(request) === 'note.title'
   const field = useRef<HTMLTextAreaElement>(null)
+  const seen = useRef<Seen>({ shown: '', explicit: null, line: null })
   const isClicked = useRef(false)
   const isReading = useIsReading()
   /** The Rename command works in the reading view too. */
@@ -88,21 +94,32 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
     if (display.kind === 'instead') return display.words
     return isRenaming ? titleLineWords(session.state) : null
   }
-  const save = (requested: string): SaveResult => {
-    if (requested === title || (isDerived && requested === '')) return null
+  const lineText = (): string | null => {
     const words = lineWords()
-    if (words === null) return rename(session, note?.title ?? '', requested)
+    return words && session.state.sliceDoc(words.from, words.to)
+  }
+  const save = (requested: string): SaveResult => {
+    const { line, ...before } = seen.current
+    const isUnchanged = requested === before.shown || (before.explicit === null && requested === '')
+    if (isUnchanged || requested === title) return null
+    // A line that was changed elsewhere meanwhile keeps its words, and the title is set apart from it.
+    const words = line === lineText() ? lineWords() : null
+    if (words === null) return rename(session, before, requested)
     const changes = { ...words, insert: onOneLine(requested) }
     session.change((state) => state.update({ changes, userEvent: 'input.replace' }))
     return null
   }
   const draft = useFieldDraft({
     target: () => {
-      const words = lineWords()
-      const line = words && session.state.sliceDoc(words.from, words.to)
+      const { line } = seen.current
       return { note: session.id, shownIn: session.id, field: { kind: 'title', line } }
     },
     original: title,
+    onStart: () => {
+      // A note that was just created may not be listed yet.
+      const unlisted = note === undefined && opened?.titleDerived === false ? opened.title : null
+      seen.current = { shown: title, explicit: given || unlisted, line: lineText() }
+    },
     save: ({ text }) => save(text.trim()),
   })
   const finish = (): void => {

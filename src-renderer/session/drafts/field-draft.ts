@@ -37,6 +37,8 @@ interface FieldOptions {
   readonly key?: string | undefined
   /** What the field shows while it has no draft. */
   readonly original?: string
+  /** Called at the first key of a draft, before `target`. */
+  onStart?(): void
   /** Absent if only a dialog's button saves the draft. The button then passes its own function to `commit`. */
   readonly save?: ((draft: Draft) => SaveResult) | undefined
 }
@@ -73,7 +75,8 @@ export function useFieldDraft(options: FieldOptions): FieldDraft {
   const commit: FieldDraft['commit'] = (save = latest.current.save) =>
     save === undefined ? null : drafts.commit(key, save)
   const type = (typed: string): void => {
-    const { target, original = '', save } = latest.current
+    const { target, original = '', save, onStart } = latest.current
+    if (!drafts.get().has(key)) onStart?.()
     if (typed === original) drafts.discard(key)
     else drafts.type(key, target(), typed, save && (() => void commit()))
   }

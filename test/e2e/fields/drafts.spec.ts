@@ -128,6 +128,33 @@ test('a draft outlasts changes from elsewhere and a restart of the device, and a
   await expect(badge(page)).toHaveText('Saved here')
 })
 
+test('a rename that arrives while a title is typed is listed as a conflict, or keeps its line', async ({
+  page,
+  device,
+}) => {
+  const lined = await device.add({ body: '---\nprice: 7\n---\n# Shed\n\nTools', age: 5 })
+  const id = await device.add({ title: 'Roof', body: 'Tiles' })
+  await page.goto(device.open)
+  await field(page, 'Title').fill('Garage')
+  await device.call('links/rename', { id, name: 'Attic' })
+  await expect(page).toHaveTitle(/Attic/)
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
+  await expect(page.getByRole('dialog')).toContainText('Attic')
+  await expect(page.getByRole('dialog')).toContainText('Garage')
+  await page.keyboard.press('Escape')
+
+  await page.getByRole('option', { name: /^Shed/ }).click()
+  await expect(field(page, 'Title')).toHaveValue('Shed')
+  await field(page, 'Title').fill('Barn')
+  const at = (await device.text(lined)).indexOf('Shed')
+  await device.changeElsewhere(lined, at, at, 'Old ')
+  await expect(page).toHaveTitle(/Old Shed/)
+  await page.keyboard.press('Enter')
+  await expect.poll(async () => (await device.note(lined))?.title).toBe('Barn')
+  expect(await device.text(lined)).toContain('# Old Shed')
+})
+
 test('text in a conflict’s review is offered when a stray click closes it, and dropped by Escape', async ({
   page,
   device,

@@ -9,7 +9,7 @@ import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
 import { formerNamesMax } from '../../../src-shared/links/note-names.ts'
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
-import { linksOn, notesOn } from '../../app/support/operations.ts'
+import { linksOn, notesOn, run, versionsOf } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -42,6 +42,23 @@ test.each(['[[Someday]]\nthoughts', '# [[Someday]]\n\nthoughts'])(
     expect(await text(device, id)).toBe(body)
   },
 )
+
+test('a rename lists the title that its author has not seen, if it says which one was seen', async () => {
+  const device = await house.start('Laptop')
+  const id = await create(device, { title: 'Roof' })
+  const linking = await create(device, { body: 'See [[Roof]].' })
+  const reviewsAfter = async (request) => {
+    value(await run(device, 'links/rename', { id, ...request }))
+    await until('the commit', () => isCommitted(device))
+    return value(await versionsOf(device).reviews(id))
+  }
+  expect(await reviewsAfter({ name: 'Loft', before: 'Roof' })).toEqual([])
+  expect(await reviewsAfter({ name: 'Attic' })).toEqual([])
+  expect(await reviewsAfter({ name: 'Garage', before: 'Loft' })).toMatchObject([
+    { kind: 'title', title: 'Garage', lost: 'Attic' },
+  ])
+  expect(await text(device, linking)).toBe('See [[Garage]].')
+})
 
 test('a link by number stays with its note when another one gets that number', async () => {
   const device = await house.start('Laptop')

@@ -340,6 +340,33 @@ test('sequential renames, or two before the first is sent, lose no title (siyuan
   expect(log.note.conflicts).toMatchObject([{ kind: 'title', lost: 'B' }])
 })
 
+test('a title that arrived while another was typed is the title or a conflict, connected or apart', () => {
+  const name = fc.constantFrom('Plan', 'Roof', 'Attic', null)
+  const timing = fc.record({
+    isSameDevice: fc.boolean(),
+    isSent: fc.boolean(),
+    hasArrived: fc.boolean(),
+    isTypedFirst: fc.boolean(),
+  })
+  fc.assert(
+    fc.property(name, name, name, timing, (before, given, typed, when) => {
+      const { log, mine, theirs } = begun()
+      mine.editMetadata({ kind: 'title', title: before }).settle()
+      const renamer = when.isSameDevice ? mine : theirs.catchUp()
+      renamer.editMetadata({ kind: 'title', title: given })
+      if (when.isSent) renamer.settle()
+      if (when.hasArrived) mine.catchUp()
+      mine.editMetadata({ kind: 'title', title: typed, before })
+      for (const desk of when.isTypedFirst ? [mine, theirs] : [theirs, mine]) desk.settle()
+      const lost = log.note.conflicts.flatMap((each) => (each.kind === 'title' ? each.lost : []))
+      const added = [given, typed].filter((title) => title !== null && title !== before)
+      expect([log.note.title, ...lost]).toEqual(expect.arrayContaining(added))
+      if (given === before || given === typed) expect(lost).toEqual([])
+    }),
+    { numRuns: 300 },
+  )
+})
+
 test('a note keeps only its newest title conflict', () => {
   const log = new Log()
   log.apply(create({ title: 'first' }))

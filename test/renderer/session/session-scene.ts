@@ -23,6 +23,7 @@ export class Authority {
   readonly waiting: (() => void)[] = []
   readonly pushes: StepBatch[] = []
   readonly titles: (string | null)[] = []
+  readonly titlesBefore: (string | null | undefined)[] = []
   refusal: { kind: string; message: string } | null = null
   isCut = false
   /** Takes what is sent, but its answer and event are lost on the way. */
@@ -96,6 +97,7 @@ export class Authority {
       case 'links/rename':
         if (this.refusal !== null) return fail(this.refusal)
         this.titles.push((request as { name: string | null }).name)
+        this.titlesBefore.push((request as { before?: string | null }).before)
         return ok({ updated: [], undo: null })
       default:
         throw new Error(`the test does not answer ${name}`)

@@ -316,6 +316,21 @@ test('a title that was typed without a connection is kept, and given with the ne
   expect([session.title.get(), session.status.get().unsent]).toEqual([null, 0])
 })
 
+test('titles that waited for a connection name the title that the first was typed over', async () => {
+  const authority = new Authority('a')
+  const { session } = await openView(authority)
+  authority.isCut = true
+  await session.retitle('Loft', 'Roof')
+  await session.retitle('Garage', 'Loft')
+  authority.isCut = false
+  void session.resume()
+  await authority.settle()
+  void session.retitle('Shed', 'Garage')
+  await authority.settle()
+  expect(authority.titles).toEqual(['Garage', 'Shed'])
+  expect(authority.titlesBefore).toEqual(['Roof', 'Garage'])
+})
+
 test('a title turns a draft into one note, at once or after reconnecting', async () => {
   for (const isCut of [false, true]) {
     const authority = new Authority('')

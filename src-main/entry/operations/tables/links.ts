@@ -26,13 +26,13 @@ import {
   tagCounts,
 } from '../../../core/link-index/link-queries.ts'
 import { noSuchNote, type Result } from '../../../core/requests/errors.ts'
-import type { NotebookLimit } from '../../../core/requests/notebook-limit.ts'
 import { homeIn } from '../../../features/files/link-names.ts'
 import { findBacklinks, findMentions, withSentences } from '../../../features/links/backlinks.ts'
 import { exportLocations } from '../../../features/links/export-locations.ts'
 import { linkMention, nameBlock } from '../../../features/links/link-edits.ts'
 import { linksWithin, listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
 import { cardPaths } from '../../../features/links/renaming/canvas-renames.ts'
+import type { NamingOptions } from '../../../features/links/renaming/note-renames.ts'
 import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
 import { guest, nothing, route } from '../operation.ts'
 import { flag, note } from '../parameters.ts'
@@ -77,7 +77,10 @@ const nameQuery = z.strictObject({
   ...dataNotesField,
 })
 const ofProperty = z.strictObject({ name: linkName, except: id.nullable() })
-const newName = oneNote.extend({ name: titleSchema.nullable() })
+const newName = oneNote.extend({
+  name: titleSchema.nullable(),
+  before: titleSchema.nullable().optional(),
+})
 const headingWords = string.max(paragraphLengthMax)
 const newHeading = oneNote.extend({
   heading: z.strictObject({ words: headingWords, twins: count }),
@@ -169,15 +172,18 @@ export const linkOperations = [
   guest.call('links/text', oneNote, async ({ id }, device) =>
     (await linksOf(device)).notes.text(id),
   ),
-  // `name` null: back to the name that the note's file or first line gives it.
-  guest.fallible('links/rename', newName, ({ id, name }, device) => rename(device, id, name)),
+  // `name` null: back to the name that the note's file or first line gives it. `before`: the explicit title, or null for
+  // none, that the user saw. If the note has another by now, that one is listed as a conflict.
+  guest.fallible('links/rename', newName, ({ id, name, before }, device) =>
+    rename(device, id, name, { titleBefore: before }),
+  ),
   route('POST /v1/notes/{id}/rename', 'Rename a note, and repair the links to it', {
     params: { ...limitedWrite, dataNotes: flag },
     body: z.strictObject({ name: string.trim().min(1).pipe(titleSchema) }),
     output: object(() => ({ id: string, updated: strings, state: saved })),
     isPending,
     run: async ({ id, name, dataNotes }, device, { wait, within }) => {
-      const renamed = await rename(device, id, name, within)
+      const renamed = await rename(device, id, name, { notebooks: within })
       if (!renamed.ok) return renamed
       const { updated } = renamed.value
       const { documents, writes, view } = await device.member()
@@ -226,9 +232,9 @@ async function rename(
   device: NotesDevice,
   id: NoteId,
   name: string | null,
-  notebooks?: NotebookLimit,
+  options: NamingOptions,
 ): Result<Renamed> {
   const { renames, titles } = await linksOf(device)
   await titles.left(id)
-  return renames.rename(id, name, notebooks)
+  return renames.rename(id, name, options)
 }

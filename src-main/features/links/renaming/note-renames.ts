@@ -40,6 +40,8 @@ export interface RenameOptions extends Precedents {
   undo?(requests: readonly NameRequest[], precedents: Precedents): Promise<Result>
 }
 
+export type NamingOptions = Pick<RenameOptions, 'notebooks'> & Pick<NameRequest, 'titleBefore'>
+
 /** Older renames can no longer be undone in one step. */
 export const undosMax = 20
 
@@ -66,7 +68,11 @@ export class NoteRenames {
   }
 
   /** `name` null: back to the name that the note's file or first line gives it. */
-  rename(id: NoteId, name: string | null, notebooks?: NotebookLimit): Promise<Result> {
+  rename(
+    id: NoteId,
+    name: string | null,
+    { notebooks, titleBefore }: NamingOptions = {},
+  ): Promise<Result> {
     const title = name?.trim() ?? null
     const error = validateTitle(title)
     if (error !== null) return Promise.resolve(fail(doesNotFit(error)))
@@ -86,7 +92,7 @@ export class NoteRenames {
       if (!isUnchanged && others.some((other) => other.id !== id)) return fail(nameTaken(path))
       const isRenamed =
         title !== null && !(isUnchanged && namesOf({ ...note, title: '' }).name !== '')
-      return this.#run([{ id, naming: { title, isRenamed } }], { notebooks })
+      return this.#run([{ id, naming: { title, isRenamed }, titleBefore }], { notebooks })
     })
   }
 

@@ -156,7 +156,9 @@ function changeOf(step: Step, names: NameTable, isFew: boolean): PathChange {
   const edits: PathChange['wishes'] = [...remembering(note.fields, records), ...settings].map(
     settingEdit,
   )
-  if (request.naming !== undefined) edits.push({ kind: 'title', title: request.naming.title })
+  const { naming, titleBefore } = request
+  const seen = titleBefore === undefined ? {} : { before: titleBefore }
+  if (naming !== undefined) edits.push({ kind: 'title', title: naming.title, ...seen })
   const path = ({ folder, name }: NotePath) => ({ folder, name })
   return { id: note.id, from: path(before), to: path(after), wishes: edits, rivals }
 }

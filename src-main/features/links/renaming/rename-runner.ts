@@ -210,6 +210,7 @@ export class RenameRunner {
   #store(job: RenameJob): Promise<boolean> {
     return this.#ports.bulk.log.update(job.id, () => ({
       ...job,
+      changes: job.changes.map(withoutSeenTitle),
       repairs: job.repairs.map(toStored),
     }))
   }
@@ -357,6 +358,14 @@ function plannedJob(
 function toStored(planned: PlannedRepair): PlannedRepair {
   const { ready: _ready, skipsCopies: _skipsCopies, ...repair } = planned
   return repair
+}
+
+/** The file has no place for the title that the author saw. */
+function withoutSeenTitle(change: PathChange): PathChange {
+  const edits = change.wishes.map((edit) =>
+    edit.kind === 'title' ? { kind: edit.kind, title: edit.title } : edit,
+  )
+  return { ...change, wishes: edits }
 }
 
 function isStopped(result: Done): boolean {

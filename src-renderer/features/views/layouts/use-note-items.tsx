@@ -27,9 +27,13 @@ export function useNoteItems({ dismiss }: View): (row: ViewRow) => MenuItem[] {
   const router = useRouter()
   const commands = useCommands()
 
-  const rename = async (id: NoteId, name: string): Promise<string | null> => {
+  const rename = async (
+    id: NoteId,
+    name: string,
+    before: string | null,
+  ): Promise<string | null> => {
     const renamed = await bridge
-      .call('links/rename', { id, name })
+      .call('links/rename', { id, name, before })
       .then((response) => (response.ok ? response : fail(errorText(response.error))))
       .catch((error) => fail(errorMessage(error)))
     if (!renamed.ok) {
@@ -40,15 +44,16 @@ export function useNoteItems({ dismiss }: View): (row: ViewRow) => MenuItem[] {
     return null
   }
   const askName = (id: NoteId): void => {
+    const before = store.get().byId.get(id)?.title ?? null
     const Dialog = nameDialog({
       title: t('Rename this note'),
       label: t('Title'),
-      name: store.get().byId.get(id)?.title ?? '',
+      name: before ?? '',
       confirmLabel: 'rename',
       target: { note: id, field: { kind: 'title', line: null } },
       clean: (text) => text.trim(),
       validate: () => null,
-      done: (name) => rename(id, name),
+      done: (name) => rename(id, name, before),
     })
     openRowDialog.set(<Dialog onClose={close} />)
   }
