@@ -3,6 +3,7 @@ import { EditorView } from '@codemirror/view'
 import { type PresenceStore, typingReportGapMs } from '../session/presence-store.ts'
 import type { NoteSession } from '../session/session.ts'
 import { type SavedPosition, savedPositionOf, savePosition } from './cursor-memory.ts'
+import { offerBelowTitle } from './fresh-line.ts'
 import { busyWith, watchHangs } from './hang-mark.ts'
 import { inMainText, onScreen, otherCursors, setOthers } from './other-cursors.ts'
 import { propertiesField } from './properties/properties-state.ts'
@@ -87,10 +88,15 @@ function topAt(session: NoteSession, { top }: SavedPosition) {
   return EditorView.scrollIntoView(at, { y: 'start', yMargin: 0 })
 }
 
+/** Offset 0 stands for the place where a note opens, which is below its title. */
+export function isAtOpening({ anchor, head }: Pick<SavedPosition, 'anchor' | 'head'>): boolean {
+  return anchor === 0 && head === 0
+}
+
 /** Applies only to a newly opened session; an existing session has its own selection. */
 function restoreCursor(view: EditorView, stored: SavedPosition | null): void {
   const { main } = view.state.selection
-  if (stored === null || main.anchor !== 0 || main.head !== 0) return
+  if (stored === null || isAtOpening(stored) || !isAtOpening(main)) return
   view.dispatch({ selection: selectionAt(view, stored) })
 }
 
@@ -108,7 +114,8 @@ function frontMatterLength({ state }: EditorView): number {
 }
 
 export function positionIn(view: EditorView): SavedPosition {
-  const { anchor, head } = view.state.selection.main
+  const isOpening = offerBelowTitle(view.state) !== null
+  const { anchor, head } = isOpening ? EditorSelection.cursor(0) : view.state.selection.main
   const top = view.lineBlockAtHeight(view.scrollDOM.scrollTop - view.documentPadding.top).from
   const textFrom = frontMatterLength(view)
   return { anchor, head, top: view.scrollDOM.scrollTop < 4 ? 0 : top, textFrom }

@@ -1,14 +1,19 @@
 /**
- * A note that is opened to write at its end gets a new line there, if its last line is complete. The line is added with the first
- * input, so that merely opening a note never edits it.
+ * A note that is opened to write at its end gets a new line there, if its last line is complete. So does one that has no line to
+ * write in below its title. The line is added with the first input, so that merely opening a note never edits it.
  */
-import { type Extension, StateEffect, StateField } from '@codemirror/state'
-import { EditorView } from '@codemirror/view'
+import { type EditorState, type Extension, Prec, StateEffect, StateField } from '@codemirror/state'
+import { EditorView, keymap, ViewPlugin } from '@codemirror/view'
 import { lineEndOf } from './changes.ts'
+import { keepMarksHidden } from './preview/revealing.ts'
 import { takesText } from './text-input.ts'
+import { titleEnd } from './title/title-display.ts'
 
 /** Offers the new line. The offer ends at the next change of the selection. */
 export const offerFreshLine = StateEffect.define<null>()
+
+/** The effects that offer the line to a cursor at the title's end. */
+export const lineBelowTitle = [offerFreshLine.of(null), keepMarksHidden.of(null)]
 
 const isOffered = StateField.define<boolean>({
   create: () => false,
@@ -29,24 +34,97 @@ export function isCompleteLine(text: string): boolean {
   return !/[\s:：]$/.test(text) && completeLines.some((pattern) => pattern.test(text))
 }
 
-function startLine(view: EditorView): void {
-  const { doc, selection } = view.state
-  if (!view.state.field(isOffered) || selection.main.from < doc.length || !takesText(view)) return
-  if (!isCompleteLine(doc.line(doc.lines).text)) return
-  const insert = lineEndOf(doc.line(1))
+/** Where the line is offered below the title; null if it is not. */
+export function offerBelowTitle(state: EditorState): number | null {
+  const end = state.field(isOffered, false) ? titleEnd(state) : null
+  return end !== null && state.selection.main.head <= end ? end : null
+}
+
+function offerAtEnd(state: EditorState): number | null {
+  const { doc, selection } = state
+  const isAtEnd = state.field(isOffered) && selection.main.from === doc.length
+  return isAtEnd && isCompleteLine(doc.line(doc.lines).text) ? doc.length : null
+}
+
+function addLine(view: EditorView, from: number | null): void {
+  if (from === null || !takesText(view)) return
+  const insert = lineEndOf(view.state.doc.line(1))
   view.dispatch({
-    changes: { from: doc.length, insert },
-    selection: { anchor: doc.length + insert.length },
+    changes: { from, insert },
+    selection: { anchor: from + insert.length },
     userEvent: 'input.type',
   })
 }
 
+function startLine(view: EditorView): void {
+  addLine(view, offerBelowTitle(view.state) ?? offerAtEnd(view.state))
+}
+
+/** Call before a command writes at the cursor, which would otherwise change the title. */
+export function startLineBelowTitle(view: EditorView): void {
+  addLine(view, offerBelowTitle(view.state))
+}
+
+function withdraw(view: EditorView): void {
+  view.dispatch({ selection: view.state.selection })
+}
+
+/** The cursor is drawn on the offered line, unless text is there. */
+function isDrawnBelow(state: EditorState): boolean {
+  return offerBelowTitle(state) === state.doc.length
+}
+
+/** A style draws it, because a widget would disturb an input method. */
+const drawnCursor = EditorView.contentAttributes.of(({ state }) =>
+  isDrawnBelow(state) ? { class: 'is-below-title' } : null,
+)
+
+/** The cursor is at the title's end already, so a key or a click that leads there would not end the offer by itself. */
+const enteringTitle = ViewPlugin.define(() => ({ wasOffered: false, isTap: false }), {
+  eventHandlers: {
+    keydown({ key, altKey, ctrlKey, metaKey, shiftKey }, view) {
+      if (offerBelowTitle(view.state) === null) return false
+      const isPlain = !(altKey || ctrlKey || metaKey || shiftKey) && isDrawnBelow(view.state)
+      const isBack = key === 'Backspace' || key === 'Delete' || (isPlain && key === 'ArrowLeft')
+      if (isBack || key === 'End') withdraw(view)
+      return isBack || (isPlain && (key === 'ArrowDown' || key === 'ArrowRight'))
+    },
+  },
+  eventObservers: {
+    pointerdown({ pointerType }, { state }) {
+      this.wasOffered = offerBelowTitle(state) !== null
+      this.isTap = pointerType === 'touch'
+    },
+    click({ clientY }, view) {
+      const { empty, head } = view.state.selection.main
+      if (!this.wasOffered || !empty || head !== titleEnd(view.state)) return
+      const isOnTitle = clientY <= (view.coordsAtPos(head - 1)?.bottom ?? clientY)
+      // A touch screen opens a note without the focus, and a tap below the title is how writing begins.
+      if (this.isTap && !isOnTitle) view.dispatch({ effects: lineBelowTitle })
+      else if (isOnTitle || head === view.state.doc.length) withdraw(view)
+    },
+  },
+})
+
+/** The keys whose commands write at the cursor. They go on to those commands. */
+const writingKeys = ['Mod-b', 'Mod-i', 'Mod-Shift-k', 'Mod-Enter', 'Tab'].map((key) => ({
+  key,
+  run: (view: EditorView): boolean => {
+    startLineBelowTitle(view)
+    return false
+  },
+}))
+
 export const freshLine: Extension = [
   isOffered,
+  drawnCursor,
+  Prec.highest([enteringTitle, keymap.of(writingKeys)]),
   EditorView.domEventObservers({
-    // A space continues the line.
     beforeinput: ({ inputType, data }, view) => {
-      if (inputType === 'insertText' && /^\S/.test(data ?? '')) startLine(view)
+      if (inputType !== 'insertText') return
+      // A space continues the last line.
+      if (/^\S/.test(data ?? '')) startLine(view)
+      else startLineBelowTitle(view)
     },
     compositionstart: (_event, view) => startLine(view),
     paste: (_event, view) => startLine(view),

@@ -2,8 +2,9 @@
 import { EditorView } from '@codemirror/view'
 import { findBlock, findSection } from '../../src-shared/links/anchors.ts'
 import type { SavedPosition } from '../editor/cursor-memory.ts'
-import { selectionAt } from '../editor/editor-view.ts'
+import { isAtOpening, selectionAt } from '../editor/editor-view.ts'
 import { offerFreshLine } from '../editor/fresh-line.ts'
+import { opening } from '../editor/title/note-head.ts'
 import type { Target } from './open-options.ts'
 
 /** Room above a heading that was scrolled to, in pixels. */
@@ -38,8 +39,8 @@ function offsetOf(text: string, target: Exclude<Target, { offset: number }>): nu
 export function restorePosition(view: EditorView, position: SavedPosition): void {
   const top = Math.min(position.top, view.state.doc.length)
   const yMargin = top === 0 ? view.documentPadding.top : 0
-  view.dispatch({
-    selection: selectionAt(view, position),
-    effects: EditorView.scrollIntoView(top, { y: 'start', yMargin }),
-  })
+  view.dispatch(
+    isAtOpening(position) ? opening(view.state) : { selection: selectionAt(view, position) },
+    { effects: EditorView.scrollIntoView(top, { y: 'start', yMargin }) },
+  )
 }

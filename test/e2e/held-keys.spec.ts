@@ -358,7 +358,7 @@ test('with Vim keys, a dialog that loads late takes the keys, and so does Vim af
 
 test('after a reload, typing goes on at the cursor', async ({ page, device, note }) => {
   await note.open('one\ntwo\nthree')
-  await press(page, 'ArrowDown', 'End')
+  await press(page, 'End')
   const release = holdBack(device, 'notes/open')
   await page.reload()
   await page.keyboard.type(' and')

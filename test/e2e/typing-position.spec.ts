@@ -1,4 +1,4 @@
-/** Where typed text goes: over a long selection, after Rename, and in today's note. */
+/** Where typed text goes: over a long selection, in a note that opens, after Rename, and in today's note. */
 import { expect } from '@playwright/test'
 import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { press, test } from './support/open-note.ts'
@@ -69,6 +69,42 @@ test('the cursor stays in sight when the text above it changes twice between two
   await expect(last).toContainText('Second')
   await resume.evaluate((run) => run())
   await expect(last).toBeInViewport()
+})
+
+test('a note opens below its title, also if it has no line there', async ({
+  page,
+  device,
+  note,
+}) => {
+  const anna = await device.add({ body: 'Anna\nBirthday in May.', age: 5 })
+  const goTo = async (title: string): Promise<void> => {
+    await press(page, 'ControlOrMeta+p')
+    await page.keyboard.type(`${title}\n`)
+  }
+  await note.open('Ask [[Anna]]')
+  await expect(page.locator('.title-line')).toHaveText('Ask Anna')
+  await goTo('Anna')
+  await page.keyboard.type('Call her. ')
+  await expect.poll(() => device.text(anna)).toBe('Anna\nCall her. Birthday in May.')
+  expect(await note.text()).toBe('Ask [[Anna]]')
+  await goTo('Ask')
+  await page.keyboard.type('Soon')
+  await note.becomes('Ask [[Anna]]\nSoon')
+
+  await note.open('Ben')
+  await press(page, 'ArrowDown', 'ControlOrMeta+b', 'x')
+  await note.becomes('Ben\n**x**')
+  await note.open('Ken')
+  const session = await page.context().newCDPSession(page)
+  for (const text of ['に', 'にほ']) {
+    const at = { selectionStart: text.length, selectionEnd: text.length }
+    await session.send('Input.imeSetComposition', { text, ...at })
+  }
+  await session.send('Input.insertText', { text: '日本' })
+  await note.becomes('Ken\n日本')
+  await note.open('Cy')
+  await press(page, 'Backspace', 'd')
+  await note.becomes('Cyd')
 })
 
 test('Enter ends Rename in the first line, and changes no text', async ({ page, note }) => {

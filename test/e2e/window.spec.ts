@@ -388,6 +388,7 @@ test('typing in a note of two megabytes is handled locally and saved', async ({ 
   await device.add({ body: paragraph.repeat(Math.ceil(2_000_000 / paragraph.length)) })
   await page.goto(device.open)
   await text(page).focus()
+  await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.type('Fast. ')
   await expect.poll(async () => (await device.text()).slice(0, 11)).toBe('Fast. Words')
 })
@@ -486,6 +487,7 @@ test('in the desktop app the page uses the preload bridge and receives native me
   await page.goto(device.open.replace(/#.*/, ''))
   await expect(text(page)).toHaveText('over the bridge')
   await text(page).focus()
+  await page.keyboard.press('Home')
   await page.keyboard.type('> ')
   await expect.poll(device.text).toBe('> over the bridge')
   const choose = (id: string) =>

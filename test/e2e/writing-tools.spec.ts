@@ -229,7 +229,7 @@ test(
     }
     await useVim(true)
     await expect(page.getByText('--NORMAL--')).toBeVisible()
-    await page.keyboard.type('dwjddu')
+    await page.keyboard.type('ggdwjddu')
     await page.keyboard.type('ggA!')
     await press(page, 'Escape')
     await page.keyboard.type('jjjj$0ix')

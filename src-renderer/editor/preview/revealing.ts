@@ -20,10 +20,14 @@ interface Revealing {
   readonly isFocused: boolean
   /** Marks that appeared under a pressed mouse would move the text, and turn the click into a drag. */
   readonly press: Press
+  /** The cursor stands in for one on another line. */
+  readonly isStandIn: boolean
   readonly ranges: readonly SelectionRange[]
 }
 
 export const setFocused = StateEffect.define<boolean>()
+/** The cursor reveals nothing until the selection changes. */
+export const keepMarksHidden = StateEffect.define<null>()
 const setPressed = StateEffect.define<Press>()
 
 /** Draws everything again, because something outside the text has changed. */
@@ -32,17 +36,19 @@ export const redraw = StateEffect.define<null>()
 const none: readonly SelectionRange[] = []
 
 const revealingField = StateField.define<Revealing>({
-  create: () => ({ isFocused: false, press: null, ranges: none }),
-  update: (before, { effects, changes, docChanged, newSelection }) => {
+  create: () => ({ isFocused: false, press: null, isStandIn: false, ranges: none }),
+  update: (before, { effects, changes, docChanged, selection, newSelection }) => {
     let { isFocused, press, ranges } = before
+    let isStandIn = before.isStandIn && selection === undefined
     for (const effect of effects) {
+      if (effect.is(keepMarksHidden)) isStandIn = true
       if (effect.is(setFocused)) isFocused = effect.value
       if (effect.is(setPressed)) press = effect.value
     }
     if (press !== null) ranges = docChanged ? ranges.map((range) => range.map(changes)) : ranges
     // A match of the find panel is selected while the focus is in the panel.
-    else ranges = isFocused || !newSelection.main.empty ? newSelection.ranges : none
-    return { isFocused, press, ranges }
+    else ranges = (isFocused && !isStandIn) || !newSelection.main.empty ? newSelection.ranges : none
+    return { isFocused, press, isStandIn, ranges }
   },
 })
 

@@ -1,7 +1,9 @@
 /** The scrolling header above the text, with the note's details and title field, and the keys that move the focus there. */
-import { type EditorState, type Extension, Prec } from '@codemirror/state'
+import { type EditorState, type Extension, Prec, type TransactionSpec } from '@codemirror/state'
 import { type Command, EditorView, keymap, ViewPlugin } from '@codemirror/view'
+import { noteOf } from '../../session/note-of.ts'
 import { createStore, type Store } from '../../ui/store.ts'
+import { lineBelowTitle } from '../fresh-line.ts'
 import { element } from '../preview/widgets.ts'
 import { panelOf, propertiesField } from '../properties/properties-state.ts'
 import {
@@ -12,6 +14,7 @@ import {
   textStart,
   titleDisplay,
   titleDisplayOf,
+  titleEnd,
   typingStart,
 } from './title-display.ts'
 import { titleRenaming } from './title-renaming.ts'
@@ -74,10 +77,20 @@ export function headOf(view: EditorView): NoteHead | null {
   return view.plugin(plugin)
 }
 
-/**
- * Sets the note's own title. A note opens with its cursor at offset 0, so the cursor is moved if it would reveal a hidden title line
- * or stand before a line's marks.
- */
+/** Puts the cursor where a note opens. Until the title is known that is offset 0, from which `showOwnTitle` moves it. */
+export function opening(state: EditorState): TransactionSpec {
+  if (ownTitleOf(state) === undefined) return { selection: { anchor: 0 } }
+  // A cursor in the title's line would reveal it.
+  const away = state.update({ selection: { anchor: state.doc.length } }).state
+  const isNew = noteOf(state) === null
+  const anchor = isNew ? typingStart(away) : openingPosition(away)
+  return {
+    selection: { anchor },
+    effects: anchor === titleEnd(away) ? lineBelowTitle : [],
+  }
+}
+
+/** Sets the note's own title. Only then is it known where the text begins, so a cursor that is still at the start moves there. */
 export function showOwnTitle(view: EditorView, title: string | null): void {
   const { state } = view
   const known = ownTitleOf(state)
@@ -86,12 +99,9 @@ export function showOwnTitle(view: EditorView, title: string | null): void {
   const end = { anchor: state.doc.length }
   const titled = state.update({ effects, selection: end }).state
   const display = titleDisplayOf(titled)
-  const first = display.kind === 'instead' ? display.line.from : textStart(titled)
+  const first = display.kind === 'instead' ? display.line.from : typingStart(titled)
   const isAtStart = known === undefined && state.selection.main.to <= first
-  view.dispatch({
-    effects,
-    ...(isAtStart ? { selection: { anchor: openingPosition(titled) } } : {}),
-  })
+  view.dispatch({ effects }, isAtStart ? opening(titled) : {})
 }
 
 /** False if the first line is the title. */

@@ -177,16 +177,35 @@ export function typingStart(state: EditorState): number {
   return Math.max(start, lineMarks(state, state.doc.lineAt(start)).textFrom)
 }
 
-/** Where the cursor stands when a note opens for the first time. In a note that has only its title, that is below the title. */
+/** The end of the line that is drawn as the title, or of its underline. Null if there is no such line, or it has no words yet. */
+export function titleEnd(state: EditorState): number | null {
+  const display = titleDisplayOf(state)
+  if (display.kind !== 'line') return null
+  const first = state.doc.lineAt(display.line.from)
+  if (first.text.replace(headingMark, '').trim() === '') return null
+  const { text, to } = lastLineOfTitle(state, first)
+  return text.endsWith('\r') ? to - 1 : to
+}
+
+const plainStart = /^(?:\r?$|(?![\w+.-]*:\/\/|www\.)[\p{L}\p{N}])/u
+
+/**
+ * Where the cursor stands when a note opens for the first time: below the title. If no line is there, or one whose marks the cursor
+ * would reveal and typing would break, it is `titleEnd`, where fresh-line.ts adds a line with the first input.
+ */
 export function openingPosition(state: EditorState): number {
   const { doc } = state
-  const words = titleLineWords(state)
-  const below = words === null ? 0 : doc.lines - doc.lineAt(words.to).number
-  const isTitleAlone =
-    below > 0 &&
-    below <= blankLinesMax &&
-    state.sliceDoc(doc.line(doc.lines - below).to).trim() === ''
-  return isTitleAlone ? doc.length : typingStart(state)
+  const end = titleEnd(state)
+  if (end === null) return typingStart(state)
+  const title = doc.lineAt(end)
+  const below = doc.lines - title.number
+  if (below === 0 || isFolded(state, { from: title.from, to: title.to + 1 })) return end
+  if (below <= blankLinesMax && state.sliceDoc(end).trim() === '') return doc.length
+  const next = doc.line(title.number + 1)
+  const { kind, textFrom } = lineMarks(state, next)
+  const words = state.sliceDoc(textFrom, Math.min(next.to, textFrom + testedLengthMax))
+  const isPlain = plainStart.test(words) && !/^(?:#|\[!)/.test(kind) && !words.includes(' | ')
+  return isPlain ? textFrom : end
 }
 
 const asTitle = Decoration.line({ class: 'title-line' })

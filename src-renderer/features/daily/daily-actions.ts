@@ -10,6 +10,7 @@ import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { type LocalTime, localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { weeksOfRegion } from '../../../src-shared/time/weeks.ts'
 import { type ErrorMessage, errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
+import { startLineBelowTitle } from '../../editor/fresh-line.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { isTouch } from '../../ui/touch.ts'
@@ -97,6 +98,8 @@ export function applyTemplate(
       modified: localTimeOf(new Date(note?.updatedAt ?? Date.now())),
     })
     if (session === null) return null
+    const view = workspace.editors.editor.get()
+    if (view?.state === session.state) startLineBelowTitle(view)
     session.change((state) => templateInsertion(state, text, cursor))
     notifySkipped(notices, skipped)
     router.focusText()

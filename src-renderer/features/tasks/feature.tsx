@@ -2,6 +2,7 @@ import type { EditorView } from '@codemirror/view'
 import { CalendarClock } from 'lucide-react'
 import { msg } from '../../../src-shared/i18n/translate.ts'
 import { slashEntries } from '../../editor/formatting/slash-menu.ts'
+import { startLineBelowTitle } from '../../editor/fresh-line.ts'
 import { defer } from '../../ui/deferred.tsx'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import type { Feature } from '../../workspace/feature.tsx'
@@ -19,8 +20,10 @@ export function tasksFeature(
   openDay: CalendarPageProps['openDay'],
 ): Feature {
   const pickAtCursor = (view: EditorView | null): boolean => {
-    view?.focus()
-    if (view !== null) pickInEditor(services, view, view.state.selection.main.head)
+    if (view === null) return true
+    view.focus()
+    startLineBelowTitle(view)
+    pickInEditor(services, view, view.state.selection.main.head)
     return true
   }
   return {

@@ -29,6 +29,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { linkToNote } from '../../editor/formatting/slash-menu.ts'
+import { startLineBelowTitle } from '../../editor/fresh-line.ts'
 import { indent, outdent } from '../../editor/markdown-keys.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
@@ -52,8 +53,10 @@ export function KeyboardBar({ attach }: KeyboardBarProps) {
   )
   const command = (id: CommandId, Icon: LucideIcon) => button(labelOf(id), Icon, () => run(id))
   const inText = (action: Command) => (): void => {
-    view?.focus()
-    if (view !== null) action(view)
+    if (view === null) return
+    view.focus()
+    startLineBelowTitle(view)
+    action(view)
   }
   const pick = ({ currentTarget }: ChangeEvent<HTMLInputElement>): void => {
     attach([...(currentTarget.files ?? [])])

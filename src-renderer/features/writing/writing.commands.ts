@@ -13,6 +13,7 @@ import {
   insertTable,
   setLineKind,
 } from '../../editor/formatting/block-commands.ts'
+import { startLineBelowTitle } from '../../editor/fresh-line.ts'
 import { makeLink, toggleMark, toggleTask } from '../../editor/markdown-keys.ts'
 import { moveDown, moveUp } from '../../editor/move-lines.ts'
 import { followAtCursor } from '../../editor/preview/following.ts'
@@ -41,6 +42,11 @@ export function commands({ workspace, notices }: Services): CommandTable {
       },
     )
   }
+  const atCursor = (command: (view: EditorView) => unknown) =>
+    inEditor((view) => {
+      startLineBelowTitle(view)
+      command(view)
+    })
   // On macOS a text field gets these keys only through the menu, also where no note is open.
   const alsoInField = (name: 'undo' | 'redo', command: (view: EditorView) => unknown): Command => ({
     run: () => {
@@ -79,25 +85,25 @@ export function commands({ workspace, notices }: Services): CommandTable {
     'link.follow': inEditor((view) => followAtCursor(view, new KeyboardEvent('keydown'))),
     'view.reading': inEditor(toggleReading),
     'view.source': switchSource,
-    'format.bold': inEditor(toggleMark('**')),
-    'format.italic': inEditor(toggleMark('*')),
-    'format.link': inEditor(makeLink),
-    'format.task': inEditor(withRecurrence(asOneUndoStep(toggleTask))),
+    'format.bold': atCursor(toggleMark('**')),
+    'format.italic': atCursor(toggleMark('*')),
+    'format.link': atCursor(makeLink),
+    'format.task': atCursor(withRecurrence(asOneUndoStep(toggleTask))),
     'note.property': inEditor(addProperty((text) => notices.notify(text))),
-    'format.strikethrough': inEditor(toggleMark('~~')),
-    'format.highlight': inEditor(toggleMark('==')),
-    'format.code': inEditor(toggleMark('`')),
-    'format.h1': inEditor(setLineKind('h1')),
-    'format.h2': inEditor(setLineKind('h2')),
-    'format.h3': inEditor(setLineKind('h3')),
-    'format.bullets': inEditor(setLineKind('bullet')),
-    'format.numbers': inEditor(setLineKind('numbered')),
-    'format.checklist': inEditor(setLineKind('task')),
-    'format.quote': inEditor(setLineKind('quote')),
-    'format.callout': inEditor(insertCallout),
-    'format.code-block': inEditor(insertCodeBlock),
-    'format.divider': inEditor(insertDivider),
-    'format.table': inEditor(insertTable),
+    'format.strikethrough': atCursor(toggleMark('~~')),
+    'format.highlight': atCursor(toggleMark('==')),
+    'format.code': atCursor(toggleMark('`')),
+    'format.h1': atCursor(setLineKind('h1')),
+    'format.h2': atCursor(setLineKind('h2')),
+    'format.h3': atCursor(setLineKind('h3')),
+    'format.bullets': atCursor(setLineKind('bullet')),
+    'format.numbers': atCursor(setLineKind('numbered')),
+    'format.checklist': atCursor(setLineKind('task')),
+    'format.quote': atCursor(setLineKind('quote')),
+    'format.callout': atCursor(insertCallout),
+    'format.code-block': atCursor(insertCodeBlock),
+    'format.divider': atCursor(insertDivider),
+    'format.table': atCursor(insertTable),
     'format.sort-ascending': sortTable(1),
     'format.sort-descending': sortTable(-1),
     'fold.toggle': inEditor(toggleFold),

@@ -76,6 +76,7 @@ test('keys that follow “Open in a new window” go to that window', async ({ m
   await display.type('Open in a new window')
   await display.keys('Return')
   await expect.poll(async () => (await display.windows()).length).toBe(2)
+  await display.keys('Home')
   await display.type('Oh ')
   await expect.poll(() => app.texts()).toEqual(['Oh Buy milk'])
 })
