@@ -4,7 +4,7 @@ import { type MergeConflict, type MergedText, overlap } from '../merged-text.ts'
 import { areAllDifferent, type Three } from '../three.ts'
 import { type Occurrence, occurrencesIn, taskKeyOf, wholeLine } from './occurrences.ts'
 
-/** Lists each task that is open more often than on either side, unless one of its lines is in a conflict already. */
+/** Lists each task that is open more often than on either side, with whatever rules, unless one of its lines is in a conflict already. */
 export function doubledTasks(merged: MergedText, texts: Three<string>): readonly MergeConflict[] {
   if (!areAllDifferent(texts)) return []
   const isListed = (line: Occurrence) => merged.conflicts.some((each) => overlap(each.merged, line))
@@ -32,7 +32,8 @@ export function doubledTasks(merged: MergedText, texts: Three<string>): readonly
 
 function openByTask(text: string): ReadonlyMap<string, readonly Occurrence[]> {
   const tasks = new Map<string, Occurrence[]>()
-  for (const line of occurrencesIn(text)) if (line.isOpen) pushTo(tasks, taskKeyOf(line), line)
+  for (const line of occurrencesIn(text))
+    if (line.isOpen) pushTo(tasks, taskKeyOf({ ...line, rule: '' }), line)
   return tasks
 }
 

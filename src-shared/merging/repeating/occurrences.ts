@@ -16,11 +16,10 @@ export interface Occurrence extends Span {
   readonly isOpen: boolean
   readonly words: string
   readonly rule: string
-  /** These four are empty if the line has none. */
+  /** These three are empty if the line has none. */
   readonly day: string
   readonly time: string
   readonly doneDay: string
-  readonly snoozedUntil: string
   /** The headings, the paragraph and the items that it stands under. */
   readonly place: string
 }
@@ -40,20 +39,21 @@ export function occurrencesIn(text: string): readonly Occurrence[] {
       const heading = below.pop() as Heading
       above = [...above.filter(({ level }) => level < heading.level), heading]
     }
-    const { rule, due, alarm, done, snooze } = task.fields
+    const { rule, due, alarm, done } = task.fields
     const leads = leadsOf(text, tree.resolveInner(from, 1), start)
+    // Without a date, an alarm is no field.
+    const [bareAlarm = '', bareTime = ''] = / ?⏰\uFE0F? ?(\d\d:\d\d)/u.exec(task.words) ?? []
     return {
       from,
       to,
       text: text.slice(from, to),
       prefix: text.slice(start, from),
       isOpen: isOpen(task.status),
-      words: task.words,
+      words: task.words.replace(bareAlarm, ''),
       rule: rule.text,
       day: referenceOf(task.fields) ?? '',
-      time: alarm?.time ?? due?.time ?? '',
+      time: alarm?.time ?? due?.time ?? bareTime,
       doneDay: done?.date ?? '',
-      snoozedUntil: snooze?.text ?? '',
       place: [...above.map((heading) => heading.text), ...leads].join('\n'),
     }
   })
@@ -64,7 +64,7 @@ function leadsOf(text: string, task: SyntaxNode, start: number): readonly string
   const leads: string[] = []
   for (let node = task.parent; node !== null; node = node.parent) {
     const lead = node.name.endsWith('List') ? node.prevSibling : null
-    if (lead === null || lead.from >= start) continue
+    if (lead === null || lead.name === 'QuoteMark' || lead.from >= start) continue
     const line = text.slice(lineStart(text, lead.from), text.indexOf('\n', lead.from))
     leads.push(taskLineOf(line)?.words ?? line.trim())
   }

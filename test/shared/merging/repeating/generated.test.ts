@@ -2,8 +2,11 @@ import { expect, test } from 'vitest'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import { kinds, routineOf, seeds } from './routines.ts'
 
+/** Equal tasks in and outside a quote; a first date beside a reworded namesake; two rules for a task that was deleted. */
+const found = [700_632, 702_749, 703_259]
+
 test.each(kinds)('[M6] two or three devices %s apart', (kind) => {
-  const chosen = seeds(450).filter((seed) => kinds[seed % kinds.length] === kind)
+  const chosen = [...seeds(450), ...found].filter((seed) => kinds[seed % kinds.length] === kind)
   const faults = []
   let listed = 0
   for (const seed of chosen) {
