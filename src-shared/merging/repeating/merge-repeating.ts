@@ -4,7 +4,7 @@ import { pushTo } from '../../base/collections.ts'
 import { lineBreakOf } from '../../base/line-break.ts'
 import { mayRepeat } from '../../tasks/fields.ts'
 import { diffLines } from '../diff.ts'
-import type { MergedText } from '../merged-text.ts'
+import { joinConflicts, type MergedText } from '../merged-text.ts'
 import { applyReplacements, inOriginals, type Replacement } from '../replacements.ts'
 import { mapThree, type Three } from '../three.ts'
 import { doubledTasks } from './doubled-tasks.ts'
@@ -21,9 +21,10 @@ export function withRepeatingTasks(
   const settled = settle(texts)
   const rest = mapThree(settled, ({ text }) => text)
   const merged = mergeRest(rest)
-  const conflicts = [...merged.conflicts, ...doubledTasks(merged, rest)]
-  conflicts.sort((a, b) => a.merged.from - b.merged.from)
-  return { text: merged.text, conflicts: conflicts.map((each) => inOriginals(each, settled)) }
+  const listed = joinConflicts(merged.conflicts, doubledTasks(merged, rest))
+  const conflicts = listed.map((each) => inOriginals(each, settled))
+  // Settling may itself have doubled a task, whose next line it did not recognize.
+  return { text: merged.text, conflicts: joinConflicts(conflicts, doubledTasks(merged, texts)) }
 }
 
 /** The texts as the merge by lines gets them. A review shows these, so that choosing a wording brings back no old date. */
