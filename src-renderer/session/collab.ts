@@ -15,7 +15,7 @@ import {
   Transaction,
 } from '@codemirror/state'
 import type { StepConflict } from '../../src-shared/ipc/steps.ts'
-import { wholeLineInsertions } from '../../src-shared/merging/line-order.ts'
+import { wholeLineInsertions } from '../../src-shared/rebasing/line-order.ts'
 import { mapOnce, mergeOnce } from './concurrent-steps.ts'
 import { dataKindOfState } from './note-of.ts'
 import { recordUndoGroup, restoration } from './undo-groups.ts'

@@ -1,8 +1,8 @@
 /** Where the edits of two concurrent changes meet, and what mapping them by characters makes of the text there. */
 
 import type { Edit } from '../markdown/edits.ts'
-import { insertsFirst } from '../merging/line-order.ts'
 import { type Changes, insertedTextOf } from '../notes/replicated/splice.ts'
+import { insertsFirst } from './line-order.ts'
 
 /** Two changes of one text. */
 export interface TwoChanges {

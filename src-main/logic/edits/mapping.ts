@@ -2,7 +2,6 @@
 
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { isLineStart } from '../../../src-shared/merging/diff.ts'
-import { insertsFirst } from '../../../src-shared/merging/line-order.ts'
 import {
   type Changes,
   insertedLength,
@@ -10,6 +9,7 @@ import {
   normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { insertsFirst } from '../../../src-shared/rebasing/line-order.ts'
 import { mergeLiveData } from '../../../src-shared/rebasing/live-data.ts'
 import { map } from './text.ts'
 
