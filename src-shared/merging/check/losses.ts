@@ -87,10 +87,8 @@ function exemptWords(
       return day !== null && checked.has(day) ? [...copied, fields.done?.text ?? ''] : copied
     const { due, scheduled, start, alarm, snooze } = fields
     const dates = hasFloatingDates(text) ? [due, scheduled, start, alarm, snooze] : []
-    return [
-      ...copied,
-      ...dates.flatMap((field) => (field ? partsOf(text.slice(field.from, field.to)) : [])),
-    ]
+    const written = dates.map((field) => (field ? text.slice(field.from, field.to) : ''))
+    return [...copied, ...written.flatMap(partsOf)]
   })
 }
 

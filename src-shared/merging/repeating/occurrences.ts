@@ -16,10 +16,11 @@ export interface Occurrence extends Span {
   readonly isOpen: boolean
   readonly words: string
   readonly rule: string
-  /** These three are empty if the line has none. */
+  /** These four are empty if the line has none. */
   readonly day: string
   readonly time: string
   readonly doneDay: string
+  readonly snoozedUntil: string
   /** The headings, the paragraph and the items that it stands under. */
   readonly place: string
 }
@@ -39,7 +40,7 @@ export function occurrencesIn(text: string): readonly Occurrence[] {
       const heading = below.pop() as Heading
       above = [...above.filter(({ level }) => level < heading.level), heading]
     }
-    const { rule, due, alarm, done } = task.fields
+    const { rule, due, alarm, done, snooze } = task.fields
     const leads = leadsOf(text, tree.resolveInner(from, 1), start)
     // Without a date, an alarm is no field.
     const [bareAlarm = '', bareTime = ''] = / ?⏰\uFE0F? ?(\d\d:\d\d)/u.exec(task.words) ?? []
@@ -54,6 +55,7 @@ export function occurrencesIn(text: string): readonly Occurrence[] {
       day: referenceOf(task.fields) ?? '',
       time: alarm?.time ?? due?.time ?? bareTime,
       doneDay: done?.date ?? '',
+      snoozedUntil: snooze?.text ?? '',
       place: [...above.map((heading) => heading.text), ...leads].join('\n'),
     }
   })
