@@ -2,7 +2,6 @@
 import { countsOf, firstWhere, pushTo } from '../../base/collections.ts'
 import { mayRepeat, referenceOf } from '../../tasks/fields.ts'
 import { type TaskLine, taskLineOf } from '../../tasks/line.ts'
-import { isDate } from '../../time/local-time.ts'
 import type { MergedText } from '../merged-text.ts'
 import { hasFloatingDates } from '../repeating/line-state.ts'
 import { type Segment, segmentsOf, unnumberedText } from '../segments.ts'
@@ -81,7 +80,8 @@ function exemptWords(
   const done = [...old, ...tasksIn(other)].filter(({ status }) => status === 'done')
   const checked = new Set(done.map(({ fields }) => referenceOf(fields)))
   return tasksIn(altered).flatMap(({ status, text, words, fields }) => {
-    const copied = partsOf(text).filter((word) => wordings.get(words)?.has(word) && !isDate(word))
+    const undated = text.replace(/\d{4}-\d\d-\d\d/g, '')
+    const copied = partsOf(undated).filter((word) => wordings.get(words)?.has(word))
     const day = referenceOf(fields)
     if (status === 'done')
       return day !== null && checked.has(day) ? [...copied, fields.done?.text ?? ''] : copied
