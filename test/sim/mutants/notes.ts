@@ -175,8 +175,8 @@ const notes: readonly Mutant[] = [
   {
     name: 'a wish takes the place of the one before it, whatever it is for',
     file: 'src-main/logic/edits/queue.ts',
-    from: "return last.kind === 'note.title' && command.kind === 'note.title'",
-    to: 'return last.kind === command.kind',
+    from: "last.kind === 'note.title' && command.kind === 'note.title' && command.before === last.title",
+    to: 'last.kind === command.kind',
     tests: ['test/logic/edits/queue.test.ts'],
   },
   {
