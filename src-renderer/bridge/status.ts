@@ -70,8 +70,11 @@ export function listedMembers(status: Status | null): readonly MemberStatus[] {
 
 /** Why no note can be edited; null if they can. */
 export function useReadOnlyReason(): string | null {
-  const isRemoved = useSelected(useStatusStore(), (status) => status?.device.role === 'removed')
-  return isRemoved ? t('This device was removed from the group.') : null
+  const isReadOnly = useSelected(
+    useStatusStore(),
+    (status) => status?.device.role === 'removed' && status.copy === undefined,
+  )
+  return isReadOnly ? t('This device was removed from the group.') : null
 }
 
 /** The name of a device, or of the author of a step; null if it is neither a member nor a phone. */

@@ -38,6 +38,8 @@ export const memberStatus = namedObject('Member', () => ({
   isJoining: boolean.optional(),
   /** No majority is online, and the member exchanges edits directly with those that are. */
   isSharing: boolean.optional(),
+  /** Its id is retired, or about to be, because a computer came with an older copy of its data. */
+  isCopied: boolean.optional(),
   addresses: strings,
   /** When this device last heard from the member, ISO 8601 UTC; null if it never has. */
   lastSeen: stringOrNull,
@@ -103,6 +105,13 @@ const renameProgress = object(() => ({
   percent: int,
 }))
 
+/**
+ * Why this device must be added again. `current`: another computer came with an older copy of its data; this one still takes edits.
+ * `possible`: the same, but a member of an older release does not tell that from a removal by the user. `older`: its own data is the
+ * older copy, or is incomplete; it is read-only.
+ */
+const copy = z.enum(['current', 'possible', 'older'])
+
 export const deviceStatus = namedObject('Status', () => ({
   device: z.object({ id: string, name: string, role }),
   cluster: z.object({
@@ -127,6 +136,7 @@ export const deviceStatus = namedObject('Status', () => ({
   version: string,
   /** Tells the user why this device acknowledges no writes; null if it works normally. */
   trouble: stringOrNull,
+  copy: copy.optional(),
   /** Tells the user about local edits that could not be read at startup; null if none were lost, or once dismissed. */
   loss: stringOrNull,
   backup: backupStatus.optional(),

@@ -15,6 +15,9 @@ export interface MemberRecord {
   readonly removedBy: DeviceId | null
 }
 
+/** Stands in `removedBy` for an id that was retired because a copy of its files turned up. Every release takes it for an unknown device. */
+export const copyRemover: DeviceId = '9007199254740991'
+
 /** A record in the replicated table. */
 export interface MemberEntry extends MemberRecord {
   /** Log index of the last entry that changed this record. */

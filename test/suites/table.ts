@@ -246,6 +246,7 @@ export const slow = [
   'features/mirror/typed-again.test.ts',
   'features/mirror/unreadable.test.ts',
   'features/pairing/carried-edits.test.ts',
+  'features/pairing/copied-folder.test.ts',
   'features/pairing/data-notes.test.ts',
   'features/pairing/hosting.test.ts',
   'features/pairing/key-lost.test.ts',

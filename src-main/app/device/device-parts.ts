@@ -32,6 +32,7 @@ import { WindowsApi } from '../api/windows-api.ts'
 import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
 import { joinGroup } from '../membership/join.ts'
 import type { Membership } from '../membership/membership.ts'
+import { recoverGroup } from '../membership/start-over.ts'
 import { appVersion } from '../version.ts'
 import { DeviceEvents } from './device-events.ts'
 import { GroupApi } from './group-api.ts'
@@ -239,6 +240,7 @@ export class DeviceParts {
       ...ports,
       memberships,
       join: (joining) => joinGroup(memberships, joining),
+      recover: () => recoverGroup(memberships),
       discovery,
       name,
       onPortChange: () => {

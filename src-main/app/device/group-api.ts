@@ -41,10 +41,10 @@ export class GroupApi {
     this.#ports = ports
   }
 
-  /** Runs a change of the group, unless this device refuses writes. */
+  /** Runs a change of the group, unless this device refuses writes or is removed. */
   async change<T>(action: (member: Membership) => Result<T>): Result<T> {
     const member = await this.#ports.memberships.settled()
-    const error = member.self.writeBlocker()
+    const error = member.self.groupBlocker()
     return error === null ? action(member) : fail(error)
   }
 

@@ -54,6 +54,8 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     voterLimit: () => voterLimitOf(machine.state.members),
     proposeEntry: (entry) => replica.propose(entry),
     isRemoved: () => self.isRemoved,
+    leaderNamesCopies: () =>
+      self.leaderId === selfId || files.peerRecords.get(self.leaderId ?? '')?.namesCopies === true,
     left: listeners.left,
     wall: () => clock.wall(),
   })
@@ -62,7 +64,8 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     conditions,
     isOnline: (id) => network.isOnline(id),
     isMember: (id) => roster.memberIds().includes(id),
-    remove: (id) => group.remove(id, null),
+    others: parts.others,
+    remove: (id) => group.retire(id),
     sessionOf: (id) => files.peerRecords.get(id)?.session,
     hasLeader: () => self.leaderId !== null,
     found: (id) => {

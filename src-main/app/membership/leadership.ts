@@ -83,7 +83,8 @@ export class Leadership {
   #updateMayPropose(isNewLeader = false): void {
     const { self, comparison, proposer } = this.#parts
     const isSure = comparison.isFirstDone || this.#parts.isAlone()
-    const mayPropose = self.leaderId !== null && isSure && !isDifference(self.failure)
+    const hasLeader = self.leaderId !== null && !self.isRemoved
+    const mayPropose = hasLeader && isSure && !isDifference(self.failure)
     if (mayPropose !== self.mayPropose || isNewLeader) proposer.setMayPropose(mayPropose)
     self.mayPropose = mayPropose
   }

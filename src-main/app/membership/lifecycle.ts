@@ -1,6 +1,7 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { ConfState } from '../../consensus/raft/entry.ts'
 import { type Removal, removalIn } from '../../core/cluster/conf-state.ts'
+import { suspectCopy } from '../../core/cluster/copy-suspicion.ts'
 import { clone, logTruncated, toHaltFailure } from '../../core/cluster/failure.ts'
 import { type FenceReason, readFenced, saveFenced } from '../../core/cluster/fenced-file.ts'
 import type { FeatureParts } from './feature-parts.ts'
@@ -20,24 +21,25 @@ export class Lifecycle {
   constructor(parts: Parts, leadership: Leadership) {
     this.#parts = parts
     this.#leadership = leadership
-    parts.self.removal = this.#removalInLog()
+    this.#setRemoval(this.#removalInLog())
   }
 
   /**
-   * Resolves when the committed log is replayed. With a confirmed `removal` the member only shows its local data, and stays
-   * offline.
+   * Resolves when the committed log is replayed. With a confirmed `removal` the member stays offline.
    */
   async start(removal: Removal | null = null): Promise<void> {
     const parts = this.#parts
     const { options, files, self, attachments } = parts
-    self.removal = removal ?? self.removal
+    this.#setRemoval(removal ?? self.removal)
     self.isSilent = removal !== null
     if (files.isLogTruncated) return this.#startReadOnly()
     await startNotes(parts)
-    if (self.isRemoved) parts.proposer.stop()
-    if (self.isSilent) return
+    this.#setRemoval(self.removal) // only now is it known who else is in the group
+    if (self.isRemovedAndReadOnly) parts.proposer.stop()
+    if (self.isSilent && self.isRemovedAndReadOnly) return
     const fenced = await readFenced(options.disk)
     if (fenced !== null) return this.fence(fenced)
+    if (self.isSilent) return parts.ticker.start()
     if (!self.isRemoved) parts.confirmed.start()
     parts.network.start()
     parts.ticker.start()
@@ -121,13 +123,14 @@ export class Lifecycle {
     this.retire(this.#removalInLog() ?? { index: 0, by: this.#parts.selfId })
   }
 
-  /** A member confirmed this device's removal: go offline, and stay readable. */
+  /** A member confirmed this device's removal: go offline, and stay readable. After a copy, stay writable too [E12]. */
   retire(removal: Removal): void {
     const { self, options } = this.#parts
     if (self.isSilent) return
     self.isSilent = true
     this.#markRemoved(removal)
-    this.#goOffline()
+    if (self.isRemovedAndReadOnly) this.#goOffline()
+    else this.#goOnAlone()
     options.events.removed(self.removal ?? removal)
   }
 
@@ -162,24 +165,40 @@ export class Lifecycle {
   }
 
   /**
-   * The log says that this device is removed. It refuses writes, but keeps answering until a member confirms the removal: the
+   * The log says that this device is removed. It proposes nothing more, but keeps answering until a member confirms the removal: the
    * remaining members may not know of the commit yet, and may lack a quorum without this device [E8].
    */
   #markRemoved(removal: Removal): void {
     const { self, options, proposer, conditions } = this.#parts
     if (self.removal === null) {
-      self.removal = removal
+      this.#setRemoval(removal)
       options.log.warn(`app: removed from the group at ${removal.index}`)
     }
-    proposer.stop()
+    self.mayPropose = false
+    proposer.setMayPropose(false)
+    if (self.isRemovedAndReadOnly) proposer.stop()
     options.events.status()
     conditions.check()
+  }
+
+  #setRemoval(removal: Removal | null): void {
+    const { self, selfId, files, machine } = this.#parts
+    const known = { selfId, members: machine.state.members, met: files.peerRecords.all }
+    self.removal = removal
+    self.copySuspicion = removal === null ? null : suspectCopy(removal, known)
   }
 
   /** This member's removal, once it is applied and no joint configuration needs the member's vote. */
   #removalInLog(confState = this.#parts.replica.confState): Removal | null {
     const { machine, selfId } = this.#parts
     return removalIn(machine.state.members.get(selfId), confState)
+  }
+
+  /** Works on like a member whose peers are all off. Its edits wait in the outbox, from which a join takes them. */
+  #goOnAlone(): void {
+    const { options, replica, network } = this.#parts
+    replica.forgetLeader()
+    network.close().catch((error: unknown) => options.log.error(`app: closing: ${error}`))
   }
 
   #goOffline(): void {

@@ -68,6 +68,7 @@ export function createNoteParts(
   const documents: Documents = new Documents(
     {
       client: selfId,
+      outlivesRemoval: () => self.copySuspicion !== null,
       state,
       proposer,
       contact: parts.contact,
@@ -151,7 +152,10 @@ export function createNoteParts(
       record: connection && recorder && ((planned) => recorder.record(connection, planned)),
       purged: () => recorder?.sweep(),
       isAlone: () =>
-        currentMembers(state().members).length < 2 && !self.isGuest && !parts.guests.hasAny(),
+        currentMembers(state().members).length < 2 &&
+        !self.isGuest &&
+        !self.isRemoved &&
+        !parts.guests.hasAny(),
       load: (id) => texts.load(id),
     })
   const renames: BulkRenames = new BulkRenames({

@@ -26,15 +26,23 @@ export function recoverGroup(
     const at = clock.wall()
     const from = await lastStateOf(before, true)
     if (!from.isWhole) throw new TextError(updateFirst)
-    const founding = await foundBeside(memberships, async (disk, identity) => {
+    const isAfterCopy = before.outdatedMembers.isDeadlocked && !before.self.isFenced
+    const prepare = async (disk: Disk, identity: Identity): Promise<void> => {
       const { addresses } = listener
-      await foundFrom(disk, { clock, random }, { from, identity, name: name(), addresses, at })
+      await foundFrom(
+        disk,
+        { clock, random },
+        { from, identity, name: name(), addresses, at, isAfterCopy },
+      )
       await before.history.flush()
       await copyFiles(memberships.ports.disk, 'history', `${joiningDir}/history`)
       const histories = new HistoryFiles(disk, 'history', offload)
       await from.tail.appendTo(histories)
       await histories.sync()
-    })
+    }
+    // The original of the copy trusts only this key, and is still to be told [E12].
+    const kept = isAfterCopy ? before.identity.credential : undefined
+    const founding = await foundBeside(memberships, prepare, kept)
     const migrate = async (): Promise<void> => {
       await migratePending(from, founding)
       // An entry committed meanwhile would be missing from both the copy and the pending commands.
@@ -72,9 +80,10 @@ async function startOver<T>(
 async function foundBeside(
   memberships: CurrentMembership,
   prepare?: (disk: Disk, identity: Identity) => Promise<void>,
+  credential?: Identity['credential'],
 ): Promise<Membership> {
   const { random, name, vault } = memberships.ports
-  const solo = soloIdentity(random, name())
+  const solo = { ...soloIdentity(random, name()), ...(credential && { credential }) }
   const joiningDisk = await memberships.emptyJoiningDisk()
   const identity = await createIdentity(joiningDisk, vault, solo)
   await prepare?.(joiningDisk, identity)

@@ -77,7 +77,7 @@ export const logTruncated: DeviceFailure = userError(
   sentences(
     message(
       'trouble.lost-log',
-      'This device stopped syncing because some of its sync data is missing.',
+      'This device stopped syncing because some of its sync data is missing, or another computer has synced with a copy of its data.',
     ),
     rejoinAdvice,
   ),

@@ -8,6 +8,7 @@ import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import {
   addressesMax,
   addressLengthMax,
+  copyRemover,
   type MemberEntry,
 } from '../../../src-shared/members/member.ts'
 import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../../consensus/raft/entry.ts'
@@ -77,6 +78,8 @@ const removalSchema = z.strictObject({
   id: deviceIdSchema,
   /** The learner that replaces the member as voter; null: the leader chooses. */
   successor: deviceIdSchema.nullable().default(null),
+  /** A copy of the member's files has turned up [E12]. A leader up to 0.6.0 refuses a request with this field. */
+  isCopied: z.boolean().default(false),
 })
 
 export type NewMember = z.infer<typeof joinerSchema>
@@ -106,7 +109,9 @@ export class GroupChanges {
     this.#ports = ports
     this.#on('group/can-change', z.null(), () => this.#confirm())
     this.#on('group/add', joinerSchema, (member, from) => this.#add(member, from))
-    this.#on('group/remove', removalSchema, (going, from) => this.#remove(going, from))
+    this.#on('group/remove', removalSchema, (going, from) =>
+      this.#remove(going, going.isCopied ? copyRemover : from),
+    )
     this.#on('group/vote', memberSchema, ({ id }, from) => this.#letVote(id, from))
     this.#on('group/lead', memberSchema, async ({ id }) => {
       if (await this.#handOverTo(id)) return ok(null)

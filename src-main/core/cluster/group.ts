@@ -24,6 +24,8 @@ export interface GroupPorts extends GroupAccess {
   proposeEntry(entry: Uint8Array): Outcome<unknown, unknown>
   /** The log says that this member is removed. */
   isRemoved(): boolean
+  /** Whether the leader's release can record that a copy is the cause of a removal. */
+  leaderNamesCopies(): boolean
   /** Called when the leader confirms this member's removal. */
   left(): void
   wall(): string
@@ -71,6 +73,13 @@ export class Group {
       if (response.ok) left()
       return response.ok || (await conditions.until(isRemoved, removedMs)) ? ok(null) : response
     }
+    return this.#whenApplied(response, () => !this.#isMember(id))
+  }
+
+  /** Removes another member because a copy of its files has turned up [E12]. */
+  async retire(id: DeviceId): ChangeResult {
+    if (!this.#ports.leaderNamesCopies()) return this.remove(id, null)
+    const response = await this.#requestFromLeader('group/remove', { id, isCopied: true })
     return this.#whenApplied(response, () => !this.#isMember(id))
   }
 

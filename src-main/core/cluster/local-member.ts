@@ -3,6 +3,7 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { Removal } from './conf-state.ts'
+import type { CopySuspicion } from './copy-suspicion.ts'
 import { type DeviceFailure, phoneStorageFull, rejectionOf } from './failure.ts'
 import { Health } from './health.ts'
 
@@ -12,6 +13,8 @@ export class LocalMember {
   leaderId: DeviceId | null = null
   /** Null while this device is a member. */
   removal: Removal | null = null
+  /** Set if a copy of its files is, or may be, the cause of the removal. The device then keeps taking edits [E12]. */
+  copySuspicion: CopySuspicion | null = null
   /** Whether pending edits may be proposed. */
   mayPropose = false
   /** The note store has been reconciled with the state, and now gets each change. */
@@ -37,6 +40,10 @@ export class LocalMember {
     return this.removal !== null
   }
 
+  get isRemovedAndReadOnly(): boolean {
+    return this.isRemoved && this.copySuspicion === null
+  }
+
   /** The group rejects this identity: its files are a copy, or have lost data. It can still recover with its copy. */
   get isFenced(): boolean {
     return this.failure?.kind === 'clone' || this.failure?.kind === 'forgetful'
@@ -57,6 +64,19 @@ export class LocalMember {
     return this.writeBlocker() === null
   }
 
+  /** Why this device cannot change its group now; null: it can try. */
+  groupBlocker(): ApiError | null {
+    const blocker = this.writeBlocker()
+    if (blocker !== null || !this.isRemoved) return blocker
+    return userError(
+      'removed',
+      message(
+        'device.out-of-group',
+        'This device is no longer in its group. Add it again with a new code first.',
+      ),
+    )
+  }
+
   /** Why this device refuses writes now; null: they are allowed. */
   writeBlocker(): ApiError | null {
     if (this.isLeaving) {
@@ -68,7 +88,7 @@ export class LocalMember {
         ),
       )
     }
-    if (this.isRemoved) {
+    if (this.isRemovedAndReadOnly) {
       return userError(
         'removed',
         message(

@@ -20,6 +20,7 @@ export interface OutdatedMembersPorts {
   readonly conditions: ConditionWaiter
   isOnline(id: DeviceId): boolean
   isMember(id: DeviceId): boolean
+  others(): readonly DeviceId[]
   /** Names the run of the member that was let in last. */
   sessionOf(id: DeviceId): string | undefined
   hasLeader(): boolean
@@ -50,6 +51,13 @@ export class OutdatedMembers {
 
   has(id: DeviceId): boolean {
     return this.#all.has(id)
+  }
+
+  /** All other members are outdated, and this one has no majority to remove them. Only a recovery gets on without their originals. */
+  get isDeadlocked(): boolean {
+    const { others, isOnline, hasLeader } = this.#ports
+    const ids = others()
+    return !hasLeader() && ids.length > 0 && ids.every((id) => this.has(id) && !isOnline(id))
   }
 
   close(): void {

@@ -1,6 +1,7 @@
 /** The status sentences, as pure functions. They avoid "quorum", "term" and "learner". */
 import { listOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { CopySuspicion } from './copy-suspicion.ts'
 
 export interface MemberView {
   readonly id: string
@@ -42,7 +43,11 @@ export interface GroupView {
   readonly isFileInDoubt?: boolean
   readonly failure: Text | null
   /** Set once this device is removed. `by`: name of the device that removed it, if known. `hasLeft`: it removed itself. */
-  readonly removed: { readonly by: string | null; readonly hasLeft?: boolean } | null
+  readonly removed: {
+    readonly by: string | null
+    readonly hasLeft?: boolean
+    readonly copySuspicion?: CopySuspicion | null
+  } | null
 }
 
 /** The sidebar suggests recovery only after this many hours without a majority: recovering too early splits a group. */
@@ -169,6 +174,8 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
     ? safeLaterSentence(needed, awaited.length)
     : outlookSentence(pending, needed, awaited.length)
   if (first === undefined) return outlook
+  if (needed > 0 && fenced.length === members.length - 1)
+    return sentences(first, editsSavedSentence(pending), deadlockAdvice)
   const isRecoverOffered = recent.length < needed && awaited.length >= needed
   const offer = message(
     'status.recover-offer',
@@ -192,16 +199,24 @@ function safeLaterSentence(needed: number, awaited: number): Message {
   )
 }
 
-/** What happens to the user's edits while `needed` of the `awaited` voters are missing for a majority. */
-function outlookSentence(pending: number, needed: number, awaited: number): Message {
-  const saved = message(
+const deadlockAdvice = message(
+  'status.deadlock-advice',
+  'To sync again, add it with a new code under Devices, or choose “Recover with this copy” there.',
+)
+
+function editsSavedSentence(pending: number): Message {
+  return message(
     'status.edits-saved',
     '{pending, plural, =0 {Your edits are} one {# edit is} other {# edits are}} saved here.',
     { pending },
   )
+}
+
+/** What happens to the user's edits while `needed` of the `awaited` voters are missing for a majority. */
+function outlookSentence(pending: number, needed: number, awaited: number): Message {
   // One device is enough to sync, but not always for a majority.
   const outlook = needed > 1 ? safeLaterSentence : resumeSentence
-  return sentences(saved, outlook(needed, awaited))
+  return sentences(editsSavedSentence(pending), outlook(needed, awaited))
 }
 
 function resumeSentence(needed: number, awaited: number): Message {
@@ -220,17 +235,37 @@ function resumeSentence(needed: number, awaited: number): Message {
 }
 
 function removedSentence(
-  { by, hasLeft = false }: NonNullable<GroupView['removed']>,
+  { by, hasLeft = false, copySuspicion = null }: NonNullable<GroupView['removed']>,
   pending: number,
 ): Message {
+  if (copySuspicion === 'certain') return sentences(copied, savedUntilAdded(pending))
   const removed =
     by === null
       ? message('status.removed', 'This device was removed from its group.')
       : message('status.removed-by', '{by} removed this device.', { by })
+  if (copySuspicion === 'possible')
+    return sentences(removed, perhapsCopied, savedUntilAdded(pending))
   return sentences(
     hasLeft ? message('status.left', 'This device left its group.') : removed,
     message('status.still-readable', 'You can still read its notes.'),
     pending === 0 ? null : unsyncedSentence(pending),
+  )
+}
+
+const copied = message(
+  'status.copied',
+  'This device stopped syncing because Quire was opened on another computer with an older copy of its data.',
+)
+const perhapsCopied = message(
+  'status.perhaps-copied',
+  'If you didn’t ask for that, Quire was opened on another computer with an older copy of its data.',
+)
+
+function savedUntilAdded(pending: number): Message {
+  return message(
+    'status.saved-until-added',
+    'You can keep writing. {pending, plural, =0 {Your edits are} one {# edit is} other {# edits are}} saved here and will sync when you add this device again with a new code.',
+    { pending },
   )
 }
 

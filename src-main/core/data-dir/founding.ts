@@ -3,6 +3,7 @@ import type { ClusterId, DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import {
   addressesMax,
+  copyRemover,
   type MemberEntry,
   type MemberTable,
 } from '../../../src-shared/members/member.ts'
@@ -14,6 +15,7 @@ import type { Identity } from '../../network/identity/identity.ts'
 import type { Vault } from '../../network/identity/vault.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { openJournal } from '../../storage/wal/open.ts'
+import type { Removal } from '../cluster/conf-state.ts'
 import { type Freezing, frozenRecords } from '../state/frozen-records.ts'
 import { writeParent } from './parent-file.ts'
 
@@ -39,6 +41,8 @@ export interface Founding {
   readonly name: string
   readonly addresses: readonly string[]
   readonly at: string
+  /** A copy of each other member's files has turned up [E12]. */
+  readonly isAfterCopy?: boolean
   /** Loads the texts that `from.state` does not hold. */
   readonly freezing?: Freezing
 }
@@ -63,7 +67,8 @@ export async function foundFrom(
     const term = Math.max(logEnd.term, 1)
     const founder = founderOf(founding, index)
     const confState: ConfState = { ...emptyConfState, voters: [BigInt(founder.id)] }
-    putMembers(state, successors(state.members, founder, index))
+    const by = founding.isAfterCopy ? copyRemover : founder.id
+    putMembers(state, successors(state.members, founder, { index, by }))
     const records = frozenRecords(freeze(state), founding.freezing)
     await journal.saveSnapshot({ index, term, confState }, records, 0)
     // After this index the old group may have committed different entries.
@@ -80,10 +85,14 @@ function founderOf({ identity, name, addresses }: Founding, index: number): Memb
 }
 
 /** Marks all old members as removed: their ids are rejected in the new group, but their names stay known. */
-function successors(before: MemberTable, founder: MemberEntry, index: number): MemberTable {
+function successors(
+  before: MemberTable,
+  founder: MemberEntry,
+  { index, by }: Removal,
+): MemberTable {
   const table = new Map<DeviceId, MemberEntry>()
   for (const member of before.values()) {
-    const removal = { removedAt: index, removedBy: founder.id, changedAt: index }
+    const removal = { removedAt: index, removedBy: by, changedAt: index }
     table.set(member.id, member.removedAt === null ? { ...member, ...removal } : member)
   }
   return table.set(founder.id, founder)

@@ -18,6 +18,7 @@ export interface Options extends ImportOptions {
   readonly address?: string
   readonly ref?: string
   readonly bring?: boolean
+  readonly recover?: boolean
   readonly by?: string
   readonly confirm?: string
   readonly compared?: boolean
@@ -66,11 +67,11 @@ export async function showCode({ api, context: { out }, options }: Request): Pro
 }
 
 export async function addDevice({ api, context, options }: Request): Promise<void> {
-  const { code, address, ref, bring } = options
+  const { code, address, ref, bring, recover } = options
   if (code === undefined || (address === undefined) === (ref === undefined)) {
     throw usageError('Give --code, and either --address or --ref.')
   }
-  const request = { code, address, ref, ...(bring && { notes: 'bring' as const }) }
+  const request = { code, address, ref, recover, ...(bring && { notes: 'bring' as const }) }
   const added = await api.call('POST /v1/devices', {}, request).catch((error: ApiError) => {
     if (error.kind !== 'newcomer-has-notes') throw error
     throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)

@@ -38,6 +38,8 @@ export interface InvitingPorts extends Pick<CodePorts, 'clock' | 'random' | 'log
   readonly parent: Parent | null
   /** Called if the dialed device is hosting (reverse pairing), which makes this device the joiner. */
   joinByCode(entry: JoinByCode): Promise<AddResult>
+  /** Recovers the group, and then repeats the request. */
+  recoverAndInvite(request: InviteRequest): Promise<AddResult>
 }
 
 /** What this device needs to join the group of the member whose code was typed here. */
@@ -56,6 +58,8 @@ export interface InviteRequest {
   readonly code: string
   /** The user has agreed to migrate the joiner's notes into the group. */
   readonly bring: boolean
+  /** The user has agreed to a recovery, if the group is deadlocked by a copy [E12]. */
+  readonly recover: boolean
   /** The joiner's name, if discovery currently sees it. */
   readonly discoveredName: string | null
 }
@@ -86,7 +90,7 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   const { joiner } = paired.value
   const { present } = joiner
   if (joiner.isHost) return ports.joinByCode({ paired: paired.value, credential, addresses, bring })
-  const blocker = member.self.writeBlocker()
+  const blocker = member.self.groupBlocker()
   if (blocker !== null) {
     paired.value.abandon()
     return fail(blocker)
@@ -104,6 +108,10 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
       ),
     )
   }
+  if (request.recover && needsRecovery(member, joiner, bring)) {
+    paired.value.abandon()
+    return ports.recoverAndInvite(request)
+  }
   const error = await invitationBlocker(member, paired.value, bring)
   if (error !== null) {
     paired.value.abandon()
@@ -113,6 +121,12 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   if (!confirmed.ok) return fail(toApiError(confirmed.error))
   const { abandon } = paired.value
   return admitJoiner(ports, { ...paired.value, reject: abandon }, bring)
+}
+
+/** Whether only the vote of a retired id is missing to add the joiner. */
+function needsRecovery(member: PairingMember, joiner: JoinerInfo, bring: boolean): boolean {
+  const isWelcome = checkJoinerFormat(member, joiner) === null && (bring || !joiner.hasNotes)
+  return isWelcome && member.outdatedMembers.isDeadlocked
 }
 
 /** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader that could remove it. */
@@ -261,7 +275,7 @@ async function waitForJoiner(
   const record = () => member.machine.state.members.get(id)
   const isRemoved = () => record() === undefined || record()?.removedAt !== null
   // Stop waiting if this device can no longer write. It may have to be added again itself, which is blocked while it adds another.
-  const isStopped = () => member.self.writeBlocker() !== null
+  const isStopped = () => member.self.groupBlocker() !== null
   while (!(await member.conditions.until(() => hasSpoken(record()) || isRemoved(), leaderlessMs))) {
     if (member.self.isRemoved) {
       return failWith(

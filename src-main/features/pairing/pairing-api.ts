@@ -25,6 +25,8 @@ export interface AddDevice {
   readonly address: string | null
   readonly code: string
   readonly bring: boolean
+  /** See `InviteRequest`. */
+  readonly recover?: boolean | undefined
 }
 
 type Member = PairingMember &
@@ -48,6 +50,7 @@ export interface PairingPorts extends Omit<CodePorts, 'addresses' | 'member' | '
   readonly channel: ChannelOf
   readonly memberships: Memberships
   join(joining: JoinRequest): Promise<Outcome<null, Text>>
+  recover(): Promise<Outcome<unknown, Text>>
   readonly discovery: DiscoveryState
 }
 
@@ -223,7 +226,7 @@ export class PairingApi {
 
   /** Shows a code on a member, for a new device that cannot be reached; `respond` admits the device that entered it. */
   async host(): Result<PairingState> {
-    const error = (await this.#ports.memberships.settled()).self.writeBlocker()
+    const error = (await this.#ports.memberships.settled()).self.groupBlocker()
     if (error !== null) return fail(error)
     if (this.#joiner.close().state === 'joining') return fail(beingAdded)
     return this.#listenFor(() => this.#hosting.open())
@@ -237,13 +240,13 @@ export class PairingApi {
    * Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. If that device shows
    * its code as a member (see `host`), this one joins it instead.
    */
-  async add({ ref, address, code, bring }: AddDevice): Promise<AddResult> {
+  async add({ ref, address, code, bring, recover = false }: AddDevice): Promise<AddResult> {
     const { discovery } = this.#ports
     if (discovery.isDiscovering) await discovery.search()
     const member = await this.#ports.memberships.settled()
     // A removed or fenced device may still type a member's code to join again. `invite` keeps it from adding a device.
     const isRejected = (member.self.isRemoved || member.self.isFenced) && !member.self.isLeaving
-    const error = isRejected ? null : member.self.writeBlocker()
+    const error = isRejected ? null : member.self.groupBlocker()
     if (error !== null) return fail(error)
     const found = discovery.addressesOf(ref, address)
     if (!found.ok) return found
@@ -251,7 +254,13 @@ export class PairingApi {
     return this.#runAddition(async () => {
       await this.#replaceTakenPort()
       const discoveredName = discovery.nameAt(addresses)
-      return invite(this.#invitingPorts(member), { addresses, code, bring, discoveredName })
+      return invite(this.#invitingPorts(member), {
+        addresses,
+        code,
+        bring,
+        recover,
+        discoveredName,
+      })
     })
   }
 
@@ -290,6 +299,11 @@ export class PairingApi {
       joinByCode: (entry) => {
         this.#hosting.close()
         return this.#joiner.joinByCode(entry)
+      },
+      recoverAndInvite: async (request) => {
+        const recovered = await this.#ports.recover()
+        if (!recovered.ok) return failWith('not-now', recovered.error)
+        return invite(this.#invitingPorts(memberships.current), { ...request, recover: false })
       },
     }
   }

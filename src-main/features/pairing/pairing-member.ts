@@ -21,13 +21,13 @@ import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 export interface PairingMember {
   readonly selfId: DeviceId
   readonly identity: Identity
-  readonly self: Pick<LocalMember, 'leaderId' | 'isRemoved' | 'isFenced' | 'writeBlocker'>
+  readonly self: Pick<LocalMember, 'leaderId' | 'isRemoved' | 'isFenced' | 'groupBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly roster: Pick<Roster, 'members' | 'memberIds' | 'addressBook' | 'joinStageOf'>
   readonly group: Pick<Group, 'add' | 'remove' | 'canChange'>
   readonly memberAddresses: Pick<MemberAddresses, 'link'>
   readonly network: Pick<PeerNetwork, 'isOnline'>
-  readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
+  readonly outdatedMembers: Pick<OutdatedMembers, 'has' | 'isDeadlocked'>
   readonly conditions: ConditionWaiter
   readonly attachments: Pick<Attachments, 'dataFiles'>
   outdatedGuests(): readonly OutdatedGuest[]

@@ -1,5 +1,5 @@
 import type { ClusterId, DeviceId } from '../../../src-shared/base/ids.ts'
-import type { MemberRecord } from '../../../src-shared/members/member.ts'
+import { copyRemover, type MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Snapshot } from '../../consensus/raft/entry.ts'
 import {
   isLocal,
@@ -22,6 +22,13 @@ export interface KnownIncarnation extends Incarnation {
   readonly acknowledged: number
   /** An older copy has come since. */
   readonly isFenced?: boolean
+  /** See `namesCopies`. */
+  readonly namesCopies?: boolean
+}
+
+/** Whether the release knows `copyRemover`. Those up to 0.6.0 do not. */
+export function namesCopies({ version }: Pick<Hello, 'version'>): boolean {
+  return !/^0\.[0-6]\./.test(version)
 }
 
 export interface Judging {
@@ -38,7 +45,7 @@ export type HelloVerdict =
 /** Decides whether to accept a peer. A device that is not in the member table does not even learn our id. */
 export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging): HelloVerdict {
   const { self, members, incarnations } = judging
-  if (hello.cluster !== self.clusterId) return reject('foreign-cluster')
+  if (hello.cluster !== self.clusterId) return judgeForeign(hello, proof, judging)
   if (hello.id === self.nodeId) return reject(hello.session === self.session ? 'self' : 'clone')
   const record = members.find((member) => member.id === hello.id)
   if (record === undefined) return reject('unknown-member')
@@ -49,6 +56,20 @@ export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging):
   if (before !== undefined && isLogTruncated(hello, before)) return reject('forgetful', self.nodeId)
   if (record.removedAt !== null) return { kind: 'reject', bye: removedBye(self.nodeId, record) }
   return { kind: 'welcome', record }
+}
+
+/**
+ * A group that recovered because of a copy has kept its founder's key [E10], so the other holder of the retired id still reaches it.
+ * That device knows the founder only by its former id.
+ */
+function judgeForeign(hello: Hello, proof: ChannelProof, { self, members }: Judging): HelloVerdict {
+  const record = members.find(({ id, pin }) => id === hello.id && pin === proof.pin)
+  const ownPin = members.find(({ id }) => id === self.nodeId)?.pin
+  const former = hello.members.find(({ pin, removedAt }) => pin === ownPin && removedAt === null)
+  // An older release would turn read-only.
+  if (record?.removedBy !== copyRemover || former === undefined || !namesCopies(hello))
+    return reject('foreign-cluster')
+  return { kind: 'reject', bye: removedBye(former.id, record) }
 }
 
 /** Sent to a removed device when it connects, or when its removal closes the link. */

@@ -33,7 +33,7 @@ export function Advanced() {
       <Button blocked={isStranded ? null : notNeeded} onClick={() => setOpen(true)}>
         {t('Recover with this copy…')}
       </Button>
-      {isStranded ? <JoinerCode reason="stranded" /> : null}
+      {isStranded && status.copy === undefined ? <JoinerCode reason="stranded" /> : null}
       {isOpen ? <RecoverDialog onClose={() => setOpen(false)} /> : null}
     </details>
   )

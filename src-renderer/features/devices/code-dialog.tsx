@@ -11,6 +11,7 @@ import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { CodeField, isWhole } from './code-field.tsx'
+import { isDeadlocked } from './devices-store.ts'
 import { SyncProgress } from './parts.tsx'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
@@ -32,12 +33,13 @@ type Step =
 /** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
 export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps) {
   const { call } = useBridge()
+  const recover = isDeadlocked(useStatus())
   const [code, setCode] = useState('')
   const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
   const add = async (bring: boolean): Promise<void> => {
     setStep({ kind: 'connecting' })
-    const added = await call('devices/add', { address, code, bring }).catch((error: unknown) =>
-      fail<CallError>({ kind: 'failed', message: errorMessage(error) }),
+    const added = await call('devices/add', { address, code, bring, recover }).catch(
+      (error: unknown) => fail<CallError>({ kind: 'failed', message: errorMessage(error) }),
     )
     if (added.ok) return setStep({ kind: 'added', id: added.value.id })
     if (added.error.kind === 'newcomer-has-notes')

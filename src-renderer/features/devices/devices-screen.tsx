@@ -10,7 +10,7 @@ import type { PageProps } from '../../workspace/feature.tsx'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
 import { Checkup } from './checkup.tsx'
-import { changesDisabledReason, useNearby } from './devices-store.ts'
+import { changesDisabledReason, isDeadlocked, useNearby } from './devices-store.ts'
 import { introText } from './intro-text.ts'
 import { JoinerCode } from './joiner-code.tsx'
 import { MemberCard } from './member-card.tsx'
@@ -27,7 +27,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
   useNearby() // from the start, so that the list is there when it is needed
   const members = status?.members.filter((member) => !member.removed) ?? []
   const blocked = changesDisabledReason(status)
-  const isRemoved = status?.device.role === 'removed'
+  const isOut = status?.device.role === 'removed' || status?.copy === 'older'
   // A stranded device offers its code under Advanced, because joining takes it out of its group.
   const isStranded = members.length > 1 && status?.cluster.leaderId === null
   const isNew = members.length === 1 && status?.notes.total === 0
@@ -47,8 +47,8 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
       <section className="devices" tabIndex={0} aria-label={t('Devices')} ref={focusWhenShown}>
         <div className="devices-content">
-          {isRemoved ? (
-            <RemovedPart sentence={fieldText(status, 'sentence')} />
+          {isOut ? (
+            <RemovedPart status={status} />
           ) : (
             <>
               {leadsWithJoin && (!isStranded || isJoining(status)) ? join : null}
@@ -59,9 +59,13 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
               )}
               {blocked === null || status === null || isJoining(status) ? null : (
                 <p className="devices-blocked" role="status">
-                  {t('You can’t add, rename or remove devices right now. {reason}', {
-                    reason: blocked,
-                  })}
+                  {isDeadlocked(status)
+                    ? t(
+                        'Your other device was opened from an older copy of its data, and can no longer sync. When you add a device, this one starts a new group with all its notes. Then add each computer that has a copy.',
+                      )
+                    : t('You can’t add, rename or remove devices right now. {reason}', {
+                        reason: blocked,
+                      })}
                 </p>
               )}
               {status?.awaitedUpdate === undefined ? null : (
@@ -79,7 +83,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                   blocked={blocked}
                 />
               ) : null}
-              <AddDevice blocked={blocked} isNew={isNew} />
+              <AddDevice blocked={isDeadlocked(status) ? null : blocked} isNew={isNew} />
               {leadsWithJoin || isStranded ? null : join}
               <PhonesPart />
               <RemovedDevices status={status} />
@@ -103,7 +107,14 @@ function RemovedDevices({ status }: { readonly status: Status | null }) {
       <h3>{t('Removed')}</h3>
       <ul className="removed-list">
         {removed.map((member) => (
-          <li key={member.id}>{member.name}</li>
+          <li key={member.id}>
+            {member.isCopied
+              ? t(
+                  '{name}, because a computer came with an older copy of its data. Add each computer again with a new code.',
+                  { name: member.name },
+                )
+              : member.name}
+          </li>
         ))}
       </ul>
     </section>

@@ -58,4 +58,14 @@ export function changesDisabledReason(status: Status | null): string | null {
   return fieldText(status, 'trouble')
 }
 
+/** Every other device has come back as a copy, so that adding one needs a recovery. */
+export function isDeadlocked(status: Status | null): boolean {
+  const others = status?.members.filter(({ removed, isSelf }) => !removed && !isSelf) ?? []
+  return (
+    status?.cluster.leaderId === null &&
+    others.length > 0 &&
+    others.every(({ isCopied }) => isCopied)
+  )
+}
+
 export const [usePairing, providePairing] = createService<Pairing>()

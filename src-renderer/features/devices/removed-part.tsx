@@ -1,27 +1,30 @@
 import { useState } from 'react'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
-import { useStatus } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
+import { Advanced } from './advanced.tsx'
 import { DestructiveDialog } from './destructive-dialog.tsx'
 import { JoinerCode } from './joiner-code.tsx'
 
-/** Shown on a removed device: lists its unsent edits, and offers to rejoin or erase. */
-export function RemovedPart({ sentence }: { readonly sentence: string }) {
-  const { call } = useBridge()
+/** Shown on a device that was removed, or is an older copy: lists its unsent edits, and offers to rejoin. */
+export function RemovedPart({ status }: { readonly status: Status }) {
   const unsent = useCall('devices/unsent', null).data ?? []
-  const files = useStatus()?.replacements?.filter(({ noteId }) => noteId === undefined) ?? []
-  const [isErasing, setErasing] = useState(false)
-  const erase = async (confirm: string): Promise<Outcome<string, string>> => {
-    const erased = await attempt(call('devices/erase', { confirm }))
-    return erased.ok ? ok(t('All notes were deleted from this device.')) : erased
-  }
+  const files = status.replacements?.filter(({ noteId }) => noteId === undefined) ?? []
   return (
     <>
-      <p className="devices-lead">{sentence}</p>
+      <p className="devices-lead">{fieldText(status, 'sentence')}</p>
+      {status.copy === 'current' || status.copy === 'older' ? (
+        <p>
+          {t(
+            'This happens after a migration assistant or a system backup has copied the data folder. Two computers can’t sync as one device, so each one that you still use is added as a device of its own.',
+          )}
+        </p>
+      ) : null}
       {unsent.length + files.length === 0 ? null : (
         <section className="devices-section">
           <h3>{t('Unsynced edits')}</h3>
@@ -48,6 +51,20 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
         </section>
       )}
       <JoinerCode reason="removed" />
+      {status.device.role === 'removed' ? <ErasePart /> : <Advanced />}
+    </>
+  )
+}
+
+function ErasePart() {
+  const { call } = useBridge()
+  const [isErasing, setErasing] = useState(false)
+  const erase = async (confirm: string): Promise<Outcome<string, string>> => {
+    const erased = await attempt(call('devices/erase', { confirm }))
+    return erased.ok ? ok(t('All notes were deleted from this device.')) : erased
+  }
+  return (
+    <>
       <section className="devices-section">
         <h3>{t('Delete notes from this device')}</h3>
         <p>

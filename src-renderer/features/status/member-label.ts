@@ -35,7 +35,8 @@ export function leaderLabel(status: Status): string {
 
 /** Only the sentence tells that the missing devices can no longer sync. */
 function asksForRecovery(sentence: Message | undefined): boolean {
-  if (sentence?.code === 'status.recover-needed') return true
+  if (sentence?.code === 'status.recover-needed' || sentence?.code === 'status.deadlock-advice')
+    return true
   const parts = Object.values(sentence?.params ?? {})
   return parts.some((part) => typeof part === 'object' && asksForRecovery(part))
 }

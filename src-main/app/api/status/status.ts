@@ -11,6 +11,7 @@ import type {
   Status,
   WaitingContent,
 } from '../../../../src-shared/ipc/status.ts'
+import { copyRemover } from '../../../../src-shared/members/member.ts'
 import { waitsForGroup } from '../../../core/attachments/errors.ts'
 import { failureText } from '../../../core/cluster/failure.ts'
 import { removalConsequences } from '../../../core/cluster/removal.ts'
@@ -115,6 +116,7 @@ function statusOf(input: StatusInput): Status {
       oldest,
     },
     ...textField('trouble', failure),
+    ...copyField(member),
     ...textField('caution', caution),
     ...textField('loss', loss),
     ...(input.upgrade ? textField('upgrade', upgradeMessage(input.upgrade)) : {}),
@@ -129,6 +131,12 @@ function statusOf(input: StatusInput): Status {
     details: detailsOf(input, hardState, diagnostics),
     diagnostics,
   }
+}
+
+function copyField({ self }: StatusParts): Pick<Status, 'copy'> {
+  if (self.isFenced) return { copy: 'older' }
+  if (self.copySuspicion === null) return {}
+  return { copy: self.copySuspicion === 'certain' ? 'current' : 'possible' }
 }
 
 /** The files whose new content waits. To a script, a canvas or a base is such a file even if it is a note. */
@@ -185,7 +193,8 @@ function groupView(input: GroupInput, pending: number): GroupView {
   const joining = joiningOf(input)
   const sharing = sharingIds(member)
   const away = member.roster.memberIds().filter((id) => member.roster.isOnline(id) === false)
-  const by = member.self.removal?.by ?? null
+  const { isRemoved, removal, copySuspicion } = member.self
+  const by = removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
     members: member.roster.members().map((each) => ({
@@ -204,7 +213,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
     pending,
     carried: pending > 0 ? countCarried(member) : 0,
     failure: failureText(member.self.failure),
-    removed: member.self.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
+    removed: isRemoved ? { by: byName, hasLeft: by === member.selfId, copySuspicion } : null,
   }
 }
 
@@ -236,6 +245,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
   return sortedMembers(member.machine.state.members).map((record) => {
     const { id, name, removedAt } = record
     const isSelf = id === selfId
+    const isCopied = record.removedBy === copyRemover || member.outdatedMembers.has(id)
     const matchIndex = replication.heldIndex(id) ?? (isSelf ? member.machine.index : null)
     const knownAddresses = network.addressesOf(id)
     const version = isSelf ? input.version : roster.versionOf(id)
@@ -252,6 +262,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       ...(isUnreachable(id) ? { isApart: true } : {}),
       ...(joining.includes(id) ? { isJoining: true } : {}),
       ...(sharing.includes(id) ? { isSharing: true } : {}),
+      ...(isCopied ? { isCopied } : {}),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
       lastSeen: member.confirmed.lastSeen(id),
       ...(version === null ? {} : { version }),

@@ -124,7 +124,10 @@ export class LogFollower {
     open.applied.note = applied.note ?? open.applied.note
     const isOurs = command.client === this.#ports.client
     // `removed`: this device is no longer a member of the group.
-    if (isOurs && result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
+    if (isOurs && result.kind === 'removed') {
+      if (!this.#ports.outlivesRemoval?.()) settleWaiters(open, { kind: 'removed' })
+      return
+    }
     if (open.document.pending.carried !== undefined)
       return this.#onCommandWithParcels(open, applied)
     if (!isOurs) return

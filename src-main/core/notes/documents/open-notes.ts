@@ -28,6 +28,8 @@ import type { Proposer } from './proposer.ts'
 
 export interface DocumentsPorts {
   readonly client: DeviceId
+  /** The device is removed, but still takes edits [E12]. One that the group refuses then stays saved here. */
+  outlivesRemoval?(): boolean
   /** The applied state; read-only. */
   readonly state: () => NotesState
   readonly proposer: Proposer

@@ -125,6 +125,8 @@ export const device: Command = {
         '--address <host:port>': 'the address that it shows',
         '--ref <ref>': 'its reference from "quire device nearby", in place of --address',
         '--bring': 'also add the notes that the new device already has',
+        '--recover':
+          'first start a new group, if a copied data folder has left this one without a majority',
       },
     }),
     verb(

@@ -8,7 +8,12 @@ import { addressSchema, codeLengthMax } from '../../../../src-shared/ipc/schemas
 import { call, fallible, nothing, route } from '../operation.ts'
 
 const code = string.trim().min(1).max(codeLengthMax)
-const addition = z.strictObject({ address: addressSchema, code, bring: boolean })
+const addition = z.strictObject({
+  address: addressSchema,
+  code,
+  bring: boolean,
+  recover: boolean.optional(),
+})
 
 export const pairingOperations = [
   call('devices/nearby', nothing, (_, { pairing }) => pairing.nearby()).route(
@@ -56,11 +61,12 @@ export const pairingOperations = [
         address: addressSchema.optional(),
         code,
         notes: z.literal('bring').optional(),
+        recover: boolean.optional(),
       })
       .refine(({ ref, address }) => !ref !== !address, 'expected either ref or address'),
     output: object(() => ({ deviceId: string })),
     isCreated: true,
-    run: ({ ref = null, address = null, code, notes }, { pairing }) =>
-      pairing.add({ ref, address, code, bring: notes === 'bring' }),
+    run: ({ ref = null, address = null, code, notes, recover }, { pairing }) =>
+      pairing.add({ ref, address, code, bring: notes === 'bring', recover }),
   }),
 ] as const
