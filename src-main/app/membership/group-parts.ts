@@ -13,6 +13,7 @@ import { DigestRecount } from '../../core/state/digest-recount.ts'
 import { StateComparison } from '../../core/state/state-comparison.ts'
 import type { HashesVerdict } from '../../core/state/state-hashes.ts'
 import { StateRepair } from '../../core/state/state-repair.ts'
+import { isQueued } from '../../features/pairing/invitation-file.ts'
 import { voterLimitOf } from '../../logic/replicated/members/table.ts'
 import { quarantineNotes } from '../doctor/quarantine-notes.ts'
 import type { NoteParts } from './note-parts.ts'
@@ -32,7 +33,7 @@ export interface GroupListeners {
 export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
   const { options, files, machine, self, selfId, conditions } = parts
   const { roster, replica, network, peers, replication } = parts
-  const { clock, log, events } = options
+  const { clock, log, events, beginning } = options
   const shared = {
     selfId,
     peers,
@@ -82,6 +83,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
   const { logServer, logFetcher } = createCatchUp({
     ...parts,
     log,
+    isQueued: beginning.kind === 'join' && isQueued(beginning.members, selfId),
     journal: files.journal,
     taken: (from, index) => parts.progress.confirm(from, index),
     broken: listeners.halt,

@@ -1,5 +1,6 @@
 /** Stores the invitation of a device that is joining a group, so that the join can continue after a restart. */
 import { z } from 'zod'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { invitationFile } from '../../core/data-dir/layout.ts'
 import { deviceNameSchema, membersSchema } from '../../network/identity/schemas.ts'
@@ -23,6 +24,11 @@ export const storedInvitationFile: JsonFile<StoredInvitation> = {
     .object({ host: deviceNameSchema, members: membersSchema, isHeard: z.boolean() })
     .transform(({ host, members, isHeard }) => ({ host, members, isCommitted: isHeard })),
   encode: ({ host, members, isCommitted }) => ({ host, members, isHeard: isCommitted }),
+}
+
+/** An invitation lists the joiner among the members, unless it was sent before the commit. */
+export function isQueued(members: readonly MemberRecord[], joiner: DeviceId): boolean {
+  return members.every(({ id }) => id !== joiner)
 }
 
 export function saveInvitation(disk: Disk, stored: StoredInvitation): Promise<void> {

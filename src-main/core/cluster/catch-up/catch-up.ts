@@ -1,5 +1,6 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { isMemberOf } from '../../../consensus/raft/entry.ts'
 import type { Journal, Log } from '../../../consensus/replica/ports.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
@@ -16,6 +17,8 @@ import { LogServer } from './log-server.ts'
 export interface CatchUpPorts {
   readonly selfId: DeviceId
   readonly self: LocalMember
+  /** This membership began with an addition that was queued, so it may never meet a leader [E32]. */
+  readonly isQueued: boolean
   readonly machine: Pick<StateMachine, 'state' | 'isWaiting'>
   readonly roster: Pick<Roster, 'otherRecords'>
   readonly replica: Replica
@@ -37,9 +40,11 @@ export function createCatchUp(ports: CatchUpPorts): {
 } {
   const { selfId, self, machine, roster, network, peers, guests } = ports
   const isInLog = (id: DeviceId): boolean => machine.state.members.get(id)?.removedAt === null
-  /** A new device gets its log from the leader, and one whose state is in doubt must not spread it. */
-  const takesPart = (): boolean =>
-    isInLog(selfId) && !self.isRemoved && !self.isClosed && !isDifference(self.failure)
+  /** A device whose state is in doubt must not spread it. */
+  const isFit = (): boolean => !self.isRemoved && !self.isClosed && !isDifference(self.failure)
+  const takesPart = (): boolean => isInLog(selfId) && isFit()
+  /** Any other new device gets its log from the leader. */
+  const mayTake = (): boolean => takesPart() || (ports.isQueued && isFit())
   /** Includes members that only a peer has named so far. The address book alone would include a removed outgoing voter [G8]. */
   const partners = (): readonly DeviceId[] =>
     roster
@@ -54,6 +59,7 @@ export function createCatchUp(ports: CatchUpPorts): {
     mayGiveTo: (id) =>
       takesPart() && (guests.isAdmitted(id) || (isInLog(id) && partners().includes(id))),
     withheldUpTo: (id) => (guests.isAdmitted(id) ? deletionsIn(machine.state).upTo : 0),
+    addedAt: (id) => machine.state.members.get(id)?.addedAt ?? 0,
   })
   const logFetcher = new LogFetcher({
     ...ports,
@@ -61,7 +67,8 @@ export function createCatchUp(ports: CatchUpPorts): {
       online: () => partners().filter((id) => network.isOnline(id)),
       request: peers.request,
     },
-    isNeeded: () => !hasOnlineLeader() && takesPart() && !machine.isWaiting,
+    isNeeded: () => !hasOnlineLeader() && mayTake() && !machine.isWaiting,
+    accepts: (confState) => isMemberOf(confState, BigInt(selfId)),
   })
   return { logServer, logFetcher }
 }

@@ -1,5 +1,6 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { ConfState } from '../../../consensus/raft/entry.ts'
 import type { MessageOf } from '../../../consensus/raft/message.ts'
 import type { Committed, Taking } from '../../../consensus/raft/take-committed.ts'
 import { decodeMessage } from '../../../consensus/raft/wire/message.ts'
@@ -36,6 +37,8 @@ export interface LogFetcherPorts {
   readonly log: Log
   /** No leader is in reach, and this member is fit to take entries. */
   isNeeded(): boolean
+  /** Whether raft would take a snapshot with this configuration. Absent: it takes any. */
+  accepts?(confState: ConfState): boolean
   /** The peer has given the log up to `index`, so it holds that much. */
   taken(from: DeviceId, index: number): void
   /** The peer has nothing more. */
@@ -53,6 +56,7 @@ export class LogFetcher {
   readonly #backOffUntil = new Map<DeviceId, number>()
   readonly #slow = new Set<DeviceId>()
   #ticksAlone = 0
+  #isLevel = false
 
   constructor(ports: LogFetcherPorts) {
     this.#ports = ports
@@ -64,6 +68,11 @@ export class LogFetcher {
       peers: this.#answering,
       isWanted: (from, index) => this.#mayTakeFrom(from) && index > this.#commit,
     })
+  }
+
+  /** The peer that responded last had nothing more. */
+  get isLevel(): boolean {
+    return this.#isLevel
   }
 
   /** The peer may have been updated or repaired. */
@@ -133,6 +142,7 @@ export class LogFetcher {
       if (isOlderRelease) this.#backOffUntil.set(from, Number.POSITIVE_INFINITY)
       return false
     }
+    this.#isLevel = response.value === null
     if (response.value === null) {
       this.#slow.delete(from)
       this.#ports.caughtUp?.()
@@ -154,6 +164,8 @@ export class LogFetcher {
 
   async #fetchSnapshot(from: DeviceId, offer: MessageOf<'MsgSnap'>): Promise<Taking | 'failed'> {
     if (offer.snapshot === null) return 'failed'
+    // An earlier release offers one from before this device was added.
+    if (this.#ports.accepts?.(offer.snapshot.metadata.confState) === false) return 'failed'
     const staged = await this.#snapshots.fetch(from, offer.snapshot.metadata)
     if (staged === 'interrupted') return 'ignored'
     if (staged === 'failed') return staged

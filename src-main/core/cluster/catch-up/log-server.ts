@@ -39,6 +39,8 @@ export interface LogServerPorts {
   mayGiveTo(id: DeviceId): boolean
   /** Up to this index, the log may hold deleted text that this peer should not download; 0: it gets all. */
   withheldUpTo(id: DeviceId): number
+  /** The index of the member's addition; 0 for a guest. A member rejects an earlier snapshot. */
+  addedAt(id: DeviceId): number
 }
 
 /** An open reader keeps its files, so a transfer outlasts newer snapshots. */
@@ -69,11 +71,13 @@ export class LogServer {
   }
 
   #read(to: DeviceId, after: number): PeerReply | Promise<PeerReply> {
-    const { replica, withheldUpTo } = this.#ports
+    const { replica, withheldUpTo, addedAt } = this.#ports
     const committed = replica.appliedAfter(after, BigInt(to), appendBytesMax)
     const isSnapshot = committed?.type === 'MsgSnap'
     const withheld = after === 0 || isSnapshot ? withheldUpTo(to) : 0
     if (withheld > 0) return this.#offerSnapshot(to, withheld)
+    const isTooEarly = isSnapshot && (committed.snapshot?.metadata.index ?? 0) < addedAt(to)
+    if (isTooEarly) return this.#offerSnapshot(to, addedAt(to))
     if (!isSnapshot) this.#end(to)
     return ok(committed && encodeMessage(committed))
   }
