@@ -56,7 +56,17 @@ const progress = object(() => ({ unit: z.enum(['bytes', 'changes']), done: int, 
 
 export type PairingState = Public<typeof pairingState>
 export const pairingState = namedObject('Pairing', () => ({
-  state: z.enum(['closed', 'waiting', 'asking', 'joining', 'joined', 'burnt', 'expired', 'failed']),
+  state: z.enum([
+    'closed',
+    'waiting',
+    'asking',
+    'joining',
+    'queued',
+    'joined',
+    'burnt',
+    'expired',
+    'failed',
+  ]),
   /** This device is a member and shows the code for a new device. In state `asking` the user must accept or reject. */
   isHost: z.literal(true).optional(),
   ...codeFields(),

@@ -112,6 +112,21 @@ const renameProgress = object(() => ({
  */
 const copy = z.enum(['current', 'possible', 'older'])
 
+/** An addition that waits for a majority, as either of its two devices sees it. */
+export type QueuedAddition = Public<typeof queuedAddition>
+const queuedAddition = object(() => ({
+  /** The id that the new device has as a member. */
+  id: string,
+  /** The other of the two devices. */
+  name: string,
+  /** `added`: it is committed, and the new device has not been seen since. */
+  state: z.enum(['waiting', 'added', 'ended']),
+  /** When a waiting one lapses, ISO 8601 UTC. */
+  expiresAt: stringOrNull,
+  detail: string,
+  detailI18n: translation,
+}))
+
 export const deviceStatus = namedObject('Status', () => ({
   device: z.object({ id: string, name: string, role }),
   cluster: z.object({
@@ -149,6 +164,8 @@ export const deviceStatus = namedObject('Status', () => ({
   replacements: reportLines.optional(),
   /** The rename of a notebook or a tag that this device is busy with. Absent: none. */
   renaming: renameProgress.optional(),
+  /** Absent: none. */
+  queuedAdditions: z.array(queuedAddition).optional(),
   /** The notes that wait to be indexed, rounded down to thousands. Queries are slower meanwhile, but complete. Absent: 0. */
   unindexedNotes: int.optional(),
   diagnostics,

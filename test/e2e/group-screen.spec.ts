@@ -46,6 +46,7 @@ test('adding a device by code reports a wrong code and asks about its existing n
     address: '127.0.0.1:47111',
     code: '1234567890',
     bring: true,
+    queue: true,
   })
 })
 
@@ -209,7 +210,7 @@ test('a removed device behind a firewall types the code of a member, and brings 
   await page.getByRole('button', { name: 'Join…' }).click()
   await page.keyboard.type('123456')
   await page.keyboard.press('Enter')
-  const request = { address: '127.0.0.1:47111', code: '123456', bring: true }
+  const request = { address: '127.0.0.1:47111', code: '123456', bring: true, queue: true }
   await expect.poll(() => device.proxy.requests('devices/add')).toContainEqual(request)
 })
 
@@ -224,6 +225,44 @@ test('without a majority the actions that need one are grayed and say why', asyn
   const rename = page.getByRole('button', { name: 'Rename Desktop' })
   await expect(rename).toHaveAttribute('aria-disabled', 'true')
   await expect(rename).toHaveAttribute('title', /online/)
+})
+
+test('without a majority an addition waits, says for what, and can be canceled', async ({
+  page,
+  device,
+}) => {
+  const detail = 'Pi will be added when Desktop and Laptop are online together.'
+  const waiting = {
+    id: '44',
+    name: 'Pi',
+    state: 'waiting',
+    expiresAt: '2031-05-04T12:00:00Z',
+    detail,
+  }
+  await device.add({ body: 'hello' })
+  await device.proxy.setStatus(groups.noMajority)
+  device.proxy.responses['devices/nearby'] = () => [nearbyPi]
+  device.proxy.responses['devices/add'] = async () => {
+    await device.proxy.setStatus({ ...groups.noMajority, queuedAdditions: [waiting] })
+    return ok({ id: '44', queued: true })
+  }
+  device.proxy.responses['pairing/cancel-queued'] = async () => {
+    await device.proxy.setStatus({ ...groups.noMajority, queuedAdditions: [] })
+    return ok(null)
+  }
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await page.getByRole('button', { name: 'Add…' }).click()
+  await page.keyboard.type('123456')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('dialog', { name: 'Code accepted' })).toContainText(detail)
+  await page.getByRole('button', { name: 'Done' }).click()
+  const line = page.getByRole('region', { name: 'Pairing with Pi' })
+  await expect(line).toContainText(detail)
+  await expect(line).toContainText(/Waits until .*2031/)
+  await line.getByRole('button', { name: 'Cancel pairing' }).click()
+  await expect(line).toBeHidden()
+  expect(device.proxy.requests('pairing/cancel-queued')).toEqual([{ id: '44' }])
 })
 
 test('a converted device shows its notice until it is dismissed, and the dialog says what an older device leaves behind', async ({

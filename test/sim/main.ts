@@ -20,6 +20,7 @@ const simulations: Readonly<
   histories,
   joining: (options) => group(options, 'joining'),
   mutants,
+  traveling: (options) => group(options, 'traveling'),
 }
 
 function optionsOf(args: readonly string[]): ReadonlyMap<string, string> {

@@ -1,8 +1,14 @@
 import { runGuests } from './guests/run.ts'
 import { runJoining } from './joining/run.ts'
+import { runTraveling } from './joining/traveling.ts'
 import { runSeed } from './run.ts'
 
 /** The simulations that share one runner and one report. */
-export const worlds = { group: runSeed, guests: runGuests, joining: runJoining } as const
+export const worlds = {
+  group: runSeed,
+  guests: runGuests,
+  joining: runJoining,
+  traveling: runTraveling,
+} as const
 
 export type WorldName = keyof typeof worlds

@@ -230,6 +230,7 @@ export class DeviceParts {
       ...ports,
       isDiscovering: ports.discovery,
       member: current,
+      entering: () => memberships.entering?.member ?? null,
       mayJoin: () => mayJoin(current()),
       expectsPeers: () => this.pairing.expectsPeers,
       announced: () => this.pairing.announcement(),
@@ -243,6 +244,7 @@ export class DeviceParts {
       recover: () => recoverGroup(memberships),
       discovery,
       name,
+      onQueueChange: changed,
       onPortChange: () => {
         settings.save({ peerPort: listener.port })
         this.events.emit({ name: 'device', event: { id: this.id } })
@@ -301,10 +303,12 @@ export class DeviceParts {
     })
     const renaming = this.memberships.current.links.progress()
     const phoneNames = this.phones.names()
+    const queuedAdditions = this.pairing.queue.list()
     return {
       ...status,
       ...(phoneNames.length > 0 && { phoneNames }),
       ...(renaming && { renaming }),
+      ...(queuedAdditions.length > 0 && { queuedAdditions }),
       backup: this.backup.backups.status,
       mirror: this.mirror.status,
     }

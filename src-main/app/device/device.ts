@@ -126,6 +126,7 @@ export class Device {
     this.#parts.isClosed = true
     const { discovery, memberships, events, settings } = this.#parts
     this.pairing.stop()
+    await this.pairing.queue.close()
     this.clips.cancelAll()
     this.guests.disconnectAll()
     await Promise.all([this.backup.backups.close(), this.mirror.close(), this.phones.close()])

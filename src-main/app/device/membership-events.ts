@@ -43,6 +43,7 @@ function onStatusChanged(parts: DeviceParts): void {
   parts.events.status()
   parts.activity.check()
   parts.pairing.refresh()
+  parts.pairing.queue.check()
   if (parts.memberships.current.roster.memberIds().length > 1) parts.memberships.dismissUpgrade()
   const memberName = parts.memberships.current.machine.state.members.get(parts.id)?.name
   if (memberName !== undefined && memberName !== parts.settings.current.name)
@@ -74,4 +75,5 @@ function onReplaced(
   parts.events.notes([...before.machine.state.notes.keys(), ...now.machine.state.notes.keys()])
   parts.events.status()
   parts.discovery.announce()
+  parts.pairing.queue.check()
 }

@@ -16,6 +16,7 @@ import {
 } from '../../core/notes/renaming/rename-log.ts'
 import { namesDir } from '../../core/notes/stored-list.ts'
 import { storedInvitationFile } from '../../features/pairing/invitation-file.ts'
+import { queueFile } from '../../features/pairing/queue/queue-file.ts'
 import { upgradeNoticeFile } from '../../features/upgrade/upgrade-notice.ts'
 import { decodeEntry } from '../../logic/replicated/command-codec.ts'
 import { identityFile, newerIdentityVersion } from '../../network/identity/identity.ts'
@@ -34,6 +35,7 @@ const required: readonly JsonFile<unknown, never>[] = [
   settingsFile,
   intentFile,
   storedInvitationFile,
+  queueFile,
   peerRecordsFile,
   chosenFile,
   parentFile,

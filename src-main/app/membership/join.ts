@@ -7,6 +7,7 @@ import { forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
 import { readParent, writeParent } from '../../core/data-dir/parent-file.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import {
+  isQueued,
   readInvitation,
   type StoredInvitation,
   saveInvitation,
@@ -24,11 +25,14 @@ import type { Membership } from './membership.ts'
 
 /** Fallback interval for checking a join; normally an event ends the wait. */
 const joinPollMs = 60_000
+/** How long a queued joiner waits for its leader's confirmation that it has caught up, and then until it asks again. */
+const levelTicks = 20
+const levelPollMs = 250
 
 /**
  * The new membership catches up beside the old one, which is not touched until the group has committed a command from the new
  * one. The error is a message for the user. If the group does not answer, the join continues in the background (`entering`),
- * also after a restart.
+ * also after a restart. So does a queued one from the start.
  */
 export async function joinGroup(
   memberships: CurrentMembership,
@@ -40,6 +44,7 @@ export async function joinGroup(
     return fail(message('joining.switching', 'This device is already switching to another group.'))
   try {
     const { member, host, ended } = await begin(memberships, joining)
+    if (joining.invitation.queueToken !== undefined) return ok(null)
     const progress = () => joinProgressOf(member)
     const isOver = await reportJoinProgress({ clock, over: ended, idleMs, progress, emit })
     return isOver ? ended : fail(noResponseMessage(host))
@@ -136,9 +141,22 @@ async function awaitEntry(
   while (!(await joining.conditions.until(isOver, joinPollMs))) {
     if (joining.self.isClosed) return leftOff
   }
+  if (!stored.isCommitted && isQueued(stored.members, joining.selfId)) await catchUp(joining)
+  if (joining.self.isClosed) return leftOff
   if (memberships.entering?.member !== joining || memberships.isSwitching) return leftOff
   if (isRevoked(joining)) return stay(memberships, joining, host)
   return memberships.switch(moveIn(memberships, joining, stored))
+}
+
+/** The entry that spoke for a queued joiner may be weeks old. Its notes are to be compared with what the group has today. */
+async function catchUp(joining: Membership): Promise<void> {
+  const { self, replica, logFetcher, conditions } = joining
+  while (!self.isClosed && !isRevoked(joining)) {
+    const isLevel =
+      self.leaderId === null ? logFetcher.isLevel : (await replica.read(levelTicks)).ok
+    if (isLevel) return
+    await conditions.until(() => false, levelPollMs)
+  }
 }
 
 /** The group does not have this device any more, so the current membership goes on. */

@@ -29,7 +29,7 @@ export interface Membership
     Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
     Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived'>,
     Pick<FeatureParts, 'past' | 'majority' | 'ticker'>,
-    Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals'> {
+    Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals' | 'logFetcher'> {
   readonly lifecycle: Lifecycle
   readonly reports: Reports
 }

@@ -172,12 +172,7 @@ export class GroupChanges {
           message('group.rejoin', 'That device was removed. Add it again with a new code.'),
         )
       }
-      if (this.#ports.members().length >= membersMax) {
-        return failWith(
-          'not-now',
-          message('group.full', 'A group can have at most {max} devices.', { max: membersMax }),
-        )
-      }
+      if (this.#ports.members().length >= membersMax) return failWith('not-now', groupFull)
       const steps = [step('ConfChangeAddLearnerNode', member.id)]
       return this.#propose(steps, { ...member, by }, () => this.#isMember(member.id))
     })
@@ -380,6 +375,10 @@ export class GroupChanges {
 }
 
 export const notLeader: PeerError = { kind: 'not-leader', message: 'This device isn’t the leader.' }
+
+export const groupFull = message('group.full', 'A group can have at most {max} devices.', {
+  max: membersMax,
+})
 
 export const tooFewOnline = message(
   'group.too-few-online',

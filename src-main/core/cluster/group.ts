@@ -5,6 +5,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { MaxVoters, VoterLimitSetting } from '../../../src-shared/members/member.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import type { RenameDevice, SetVoterLimit } from '../../logic/replicated/members/command.ts'
+import { hasSpoken } from '../../logic/replicated/members/table.ts'
 import type { PeerError } from '../../network/transport/member-messages.ts'
 import type { PeerReply } from '../../network/transport/peer-requests.ts'
 import { type ApiError, failWith } from '../requests/errors.ts'
@@ -35,7 +36,7 @@ export interface GroupPorts extends GroupAccess {
 const requestTimeoutMs = 12_000
 /** How long a leaving member that got no reply waits to see its removal in the log. */
 const removedMs = 1_000
-/** Attempts to propose a rename or a voter limit, and the wait for each. */
+/** Attempts to propose a device's command, and the wait for each. */
 const renameTries = 4
 const renameMs = 2_000
 /** Most leaders that one request is sent to. */
@@ -61,6 +62,18 @@ export class Group {
   async add(member: NewMember): ChangeResult {
     const response = await this.#requestFromLeader('group/add', member)
     return this.#whenApplied(response, () => this.#isMember(member.id))
+  }
+
+  /** Announces the format of a member that is not there to do it, so that no leader removes it as silent [E32]. */
+  async announceFor(id: DeviceId, reads: number): ChangeResult {
+    const { conditions, record, proposeEntry, wall } = this.#ports
+    const entries = encodeCommand({ kind: 'device.reads', client: id, reads, at: wall() })
+    const isDone = () => hasSpoken(record(id)) || !this.#isMember(id)
+    for (let tries = 0; entries.ok && tries < renameTries; tries++) {
+      proposeEntry(entries.value[0])
+      if (await conditions.until(isDone, renameMs)) return ok(null)
+    }
+    return failWith('not-now', tooFewOnline)
   }
 
   /** `successor`: the learner that becomes a voter in the same change; null: the leader picks one if needed. */

@@ -10,7 +10,7 @@ import {
   recoveredLines,
   statusLines,
 } from './device-lines.ts'
-import { quoteTitle } from './printable.ts'
+import { printableField, quoteTitle } from './printable.ts'
 
 export interface Options extends ImportOptions {
   readonly wait?: boolean
@@ -19,6 +19,7 @@ export interface Options extends ImportOptions {
   readonly ref?: string
   readonly bring?: boolean
   readonly recover?: boolean
+  readonly queue?: boolean
   readonly by?: string
   readonly confirm?: string
   readonly compared?: boolean
@@ -56,7 +57,8 @@ export async function showCode({ api, context: { out }, options }: Request): Pro
   for (let printed = ''; ; await wait(pollMs)) {
     const pairing = await api.call('GET /v1/pairing')
     const { state, detail } = pairing
-    if (state === 'joined') return print(detail ?? 'This device has joined the group.')
+    if (state === 'joined' || state === 'queued')
+      return print(detail ?? 'This device has joined the group.')
     if (state !== 'waiting' && state !== 'joining') {
       throw new CommandError(detail ?? 'The code is no longer valid. Get a new one and try again.')
     }
@@ -67,20 +69,35 @@ export async function showCode({ api, context: { out }, options }: Request): Pro
 }
 
 export async function addDevice({ api, context, options }: Request): Promise<void> {
-  const { code, address, ref, bring, recover } = options
+  const { code, address, ref, bring, recover, queue } = options
   if (code === undefined || (address === undefined) === (ref === undefined)) {
     throw usageError('Give --code, and either --address or --ref.')
   }
-  const request = { code, address, ref, recover, ...(bring && { notes: 'bring' as const }) }
+  const request = { code, address, ref, recover, queue, ...(bring && { notes: 'bring' as const }) }
   const added = await api.call('POST /v1/devices', {}, request).catch((error: ApiError) => {
     if (error.kind !== 'newcomer-has-notes') throw error
     throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)
   })
   // The device is added, also if its name cannot be had.
   const status = await api.call('GET /v1/status').catch(() => null)
+  if (added.queued) {
+    const queued = status?.queuedAdditions?.find(({ id }) => id === added.deviceId)
+    return context.out.result(added, [printableField(queued?.detail ?? 'The addition waits.')])
+  }
   const name = status?.members.find(({ id }) => id === added.deviceId)?.name
   const device = name === undefined ? 'the device' : `the device ${quoteTitle(name)}`
   context.out.result(added, [`Added ${device} as ${added.deviceId}.`])
+}
+
+export async function invite({ api, context, options: { queue } }: Request): Promise<void> {
+  const pairing = await api.call('POST /v1/pairing/host', { queue })
+  context.out.result(pairing, codeLines(pairing))
+}
+
+export async function cancelQueued({ api, args: [named = ''] }: Request): Promise<unknown> {
+  const { queuedAdditions = [] } = await api.call('GET /v1/status')
+  const id = findId(queuedAdditions, named)
+  return api.call('DELETE /v1/pairing/queue/{id}', { id })
 }
 
 /** Accepts or declines the device that waits to join. */
@@ -138,9 +155,12 @@ export async function runIfConfirmed(
 
 export async function idOf(api: ApiClient, named = ''): Promise<string> {
   const { members } = await api.call('GET /v1/status')
-  const ids = members
-    .filter(({ id, name, removed }) => !removed && (id === named || name === named))
-    .map(({ id }) => id)
+  const present = members.filter(({ removed }) => !removed)
+  return findId(present, named)
+}
+
+function findId(devices: readonly { id: string; name: string }[], named: string): string {
+  const ids = devices.filter(({ id, name }) => id === named || name === named).map(({ id }) => id)
   const [id] = ids
   if (id === undefined) {
     throw new CommandError(

@@ -14,6 +14,7 @@ export function statusLines(status: Status): readonly string[] {
     ...members
       .filter(({ removed }) => !removed)
       .map((member) => memberLine(member, status.notes.total)),
+    ...(status.queuedAdditions ?? []).map(({ detail }) => printableField(detail)),
     voting.sentence,
     outbox.pending === 0
       ? null

@@ -16,15 +16,11 @@ import {
   windowMs,
 } from '../../network/identity/pairing.ts'
 import { PairingWindow } from '../../network/identity/pairing-window.ts'
+import { chooseAdmission } from './admission.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
-import {
-  admitJoiner,
-  checkJoinerFormat,
-  historyWarning,
-  type InvitingPorts,
-  isDisconnectedMember,
-} from './inviting.ts'
+import { historyWarning, type InvitingPorts, isDisconnectedMember } from './inviting.ts'
 import { burntMessage } from './join-messages.ts'
+import { checkJoinerFormat } from './joiner-format.ts'
 
 export interface HostingPorts extends CodePorts {
   invitingPorts(): InvitingPorts
@@ -60,11 +56,11 @@ export class Hosting {
     )
   }
 
-  /** Each call shows a new code and invalidates the previous one. */
-  open(): Outcome<PairingState, ApiError> {
+  /** Each call shows a new code and invalidates the previous one. `mayQueue`: without a majority, let the addition wait. */
+  open(mayQueue = false): Outcome<PairingState, ApiError> {
     const { clock, random, listener, member } = this.#ports
     const { self, identity } = member()
-    if (self.leaderId === null) {
+    if (self.leaderId === null && !mayQueue) {
       return failWith(
         'not-now',
         message(
@@ -84,7 +80,7 @@ export class Hosting {
       pairingBlocker: () => null,
       describe: () => this.#describeSelf(),
       join: async () => fail('This device is adding a device and can’t join another group.'),
-      admit: (request) => this.#onJoinRequest(request),
+      admit: (request) => this.#onJoinRequest(request, mayQueue),
       changed: (state) => {
         if (this.#window === window) this.#onWindowChange(state)
       },
@@ -125,7 +121,7 @@ export class Hosting {
     return { id: selfId, name: name(), addresses: addresses(), pin, hasNotes: false, isHost: true }
   }
 
-  async #onJoinRequest(request: PendingJoin): Promise<void> {
+  async #onJoinRequest(request: PendingJoin, mayQueue: boolean): Promise<void> {
     const { name, member, invitingPorts, runAddition } = this.#ports
     const { joiner, bring } = request
     const { present } = joiner
@@ -157,10 +153,12 @@ export class Hosting {
     this.#setState('joining', message('pairing.adding', 'Adding {name}…', params))
     let isAdmissionStarted = false
     const admitted = await runAddition(async () => {
-      const can = await member().group.canChange()
-      isAdmissionStarted = can.ok
-      return can.ok ? admitJoiner(invitingPorts(), request, bring) : can
+      const admit = await chooseAdmission(invitingPorts(), joiner, mayQueue)
+      isAdmissionStarted = admit.ok
+      return admit.ok ? admit.value(invitingPorts(), request, bring) : admit
     })
+    // The status says what a queued addition waits for.
+    if (admitted.ok && admitted.value.queued) return this.#setState('queued')
     if (admitted.ok)
       return this.#setState('joined', message('pairing.added', '{name} was added.', params))
     if (!isAdmissionStarted) request.reject(admitted.error.message)

@@ -1,41 +1,22 @@
-/**
- * Pairing on the device where the user types the code. Normally this is a member, which connects to the joiner, proves the code, adds
- * the joiner to the group and sends it an invitation. If the code turns out to be a member's, this device joins instead.
- */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, sentences, textField, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import type { Parent } from '../../core/data-dir/parent-file.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
-import { dataNotesFormat } from '../../logic/replicated/format.ts'
-import { hasSpoken } from '../../logic/replicated/members/table.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { type Credential, newCredential } from '../../network/identity/credential.ts'
-import { updateFirst } from '../../network/identity/error-messages.ts'
 import { pairWith } from '../../network/identity/pair-with.ts'
-import type {
-  JoinerInfo,
-  PairedJoiner,
-  PendingJoin,
-  PresentGroup,
-} from '../../network/identity/pairing.ts'
+import type { JoinerInfo, PairedJoiner, PresentGroup } from '../../network/identity/pairing.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
 import { dialFirstAvailable, pairingDialer } from '../../network/transport/pairing-link.ts'
+import { type AddResult, type AdmissionPorts, chooseAdmission } from './admission.ts'
 import type { CodePorts } from './code-ports.ts'
+import { checkJoinerFormat } from './joiner-format.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
 
-export type AddResult = Outcome<{ readonly deviceId: DeviceId }, ApiError>
-
-export interface InvitingPorts extends Pick<CodePorts, 'clock' | 'random' | 'log'> {
+export interface InvitingPorts extends AdmissionPorts, Pick<CodePorts, 'clock'> {
   readonly channel: ChannelOf
-  /** This device's current addresses. */
-  readonly addresses: readonly string[]
-  readonly member: PairingMember
   readonly name: string
-  /** The group that ours was recovered from. */
-  readonly parent: Parent | null
   /** Called if the dialed device is hosting (reverse pairing), which makes this device the joiner. */
   joinByCode(entry: JoinByCode): Promise<AddResult>
   /** Recovers the group, and then repeats the request. */
@@ -50,6 +31,8 @@ export interface JoinByCode {
   readonly addresses: readonly string[]
   /** The user has agreed to migrate this device's notes into the group. */
   readonly bring: boolean
+  /** This device may be made to wait for a majority. */
+  readonly queue: boolean
 }
 
 export interface InviteRequest {
@@ -60,14 +43,11 @@ export interface InviteRequest {
   readonly bring: boolean
   /** The user has agreed to a recovery, if the group is deadlocked by a copy [E12]. */
   readonly recover: boolean
+  /** Without a majority, let the addition wait instead of refusing it. */
+  readonly queue: boolean
   /** The joiner's name, if discovery currently sees it. */
   readonly discoveredName: string | null
 }
-
-/** Without a leader a join cannot progress; the user is told so after this time. */
-const leaderlessMs = 10_000
-/** How long to wait for the joiner to switch memberships, so that it is ready when the user sees success. */
-const takeoverMs = 60_000
 
 /**
  * Adds a joiner; runs on any member. Checks the code, then the consent to bring the joiner's notes, then that the group can
@@ -77,7 +57,7 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   const { random, clock, member } = ports
   // This device may turn out to be the joiner, and a new membership needs a new key.
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
-  const { addresses, code, bring } = request
+  const { addresses, code, bring, queue } = request
   const [address = ''] = addresses
   const dialOne = pairingDialer(ports.channel(credential), clock)
   const dial = dialFirstAvailable(dialOne, addresses, clock)
@@ -89,7 +69,8 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   }
   const { joiner } = paired.value
   const { present } = joiner
-  if (joiner.isHost) return ports.joinByCode({ paired: paired.value, credential, addresses, bring })
+  if (joiner.isHost)
+    return ports.joinByCode({ paired: paired.value, credential, addresses, bring, queue })
   const blocker = member.self.groupBlocker()
   if (blocker !== null) {
     paired.value.abandon()
@@ -112,15 +93,16 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
     paired.value.abandon()
     return ports.recoverAndInvite(request)
   }
-  const error = await invitationBlocker(member, paired.value, bring)
-  if (error !== null) {
+  const error = invitationBlocker(member, paired.value, bring)
+  const admit = error === null ? await chooseAdmission(ports, joiner, queue) : fail(error)
+  if (!admit.ok) {
     paired.value.abandon()
-    return fail(error)
+    return fail(error ?? withValidCode(admit.error))
   }
   const confirmed = await paired.value.confirm({ id: member.selfId, name: ports.name, bring })
   if (!confirmed.ok) return fail(toApiError(confirmed.error))
   const { abandon } = paired.value
-  return admitJoiner(ports, { ...paired.value, reject: abandon }, bring)
+  return admit.value(ports, { ...paired.value, reject: abandon }, bring)
 }
 
 /** Whether only the vote of a retired id is missing to add the joiner. */
@@ -133,29 +115,6 @@ function needsRecovery(member: PairingMember, joiner: JoinerInfo, bring: boolean
 export function mayJoin({ roster, self }: PairingMember): boolean {
   const { isRemoved, leaderId } = self
   return isRemoved || leaderId === null || roster.members().every(({ isSelf }) => isSelf)
-}
-
-/** Adds an approved joiner, sends it the invitation, and waits until it has joined. */
-export async function admitJoiner(
-  ports: InvitingPorts,
-  paired: Pick<PendingJoin, 'joiner' | 'complete' | 'reject'>,
-  bring: boolean,
-): Promise<AddResult> {
-  const { member } = ports
-  const { id, name, addresses, pin } = paired.joiner
-  // The group may have switched its format while the user was asked.
-  const outdated = checkJoinerFormat(member, paired.joiner)
-  const added =
-    outdated !== null
-      ? fail(outdated)
-      : await member.group.add({ id, name, addresses: [...addresses], pin })
-  if (!added.ok) {
-    paired.reject(added.error.message)
-    return added
-  }
-  const response = sendInvitation(ports, paired, bring)
-  const reply = await waitForJoiner(member, paired.joiner, response)
-  return reply.ok ? ok({ deviceId: id }) : reply
 }
 
 function firewallError(name: string): ApiError {
@@ -194,25 +153,12 @@ export function historyWarning({ name, hasNotes, reads }: JoinerInfo): Message |
   )
 }
 
-/** Why the joiner must be updated before it can join; null if it reads the format that the group uses. */
-export function checkJoinerFormat(
-  { machine, attachments }: PairingMember,
-  { name, reads = 1, outdatedPhone }: JoinerInfo,
-): ApiError | null {
-  // A group may hold a canvas or a base as a note before the entry that raises its format is applied.
-  const format = Math.max(
-    machine.state.format,
-    attachments.dataFiles.size > 0 ? dataNotesFormat : 1,
-  )
-  return reads >= format ? null : userError('not-now', updateFirst(outdatedPhone ?? name))
-}
-
 /** Why the joiner cannot be added now; null if it can. These checks do not consume the code. */
-async function invitationBlocker(
+function invitationBlocker(
   member: PairingMember,
   { joiner }: PairedJoiner,
   bring: boolean,
-): Promise<ApiError | null> {
+): ApiError | null {
   const outdated = checkJoinerFormat(member, joiner)
   if (outdated !== null) return outdated
   if (joiner.hasNotes && !bring) {
@@ -225,92 +171,15 @@ async function invitationBlocker(
     const error = userError('newcomer-has-notes', sentences(text, warning))
     return warning === null ? error : { ...error, ...textField('warning', warning) }
   }
-  const can = await member.group.canChange()
-  if (can.ok) return null
-  // Only our own members are unreachable. The joiner answered, and the same code may be typed again.
-  const kind = can.error.kind === 'unavailable' ? 'not-now' : can.error.kind
+  return null
+}
+
+/** Only our own members are unreachable. The joiner answered, and the same code may be typed again. */
+function withValidCode(error: ApiError): ApiError {
   return userError(
-    kind,
+    error.kind === 'unavailable' ? 'not-now' : error.kind,
     message('pairing.code-still-valid', '{cause} The code is still valid.', {
-      cause: causeOf(can.error),
+      cause: causeOf(error),
     }),
   )
-}
-
-/** The joiner's reply to its invitation. `error` is null unless it cannot join. */
-interface InvitationReply {
-  error: string | null
-}
-
-/** Removes the joiner at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
-function sendInvitation(
-  { member, log, addresses, parent }: InvitingPorts,
-  paired: Pick<PairedJoiner, 'joiner' | 'complete'>,
-  bring: boolean,
-): InvitationReply {
-  const response: InvitationReply = { error: null }
-  const { clusterId } = member.identity
-  const { id } = paired.joiner
-  // Our own addresses in the log may be from another network.
-  const members = member.roster
-    .addressBook()
-    .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
-  const completeOrRemove = async (): Promise<void> => {
-    const joined = await paired.complete({ clusterId, id, members, bring, parent })
-    if (joined.ok) return
-    response.error = joined.error.message
-    log.warn(`app: ${id} was added to the group but failed to join: ${response.error}`)
-    await member.group.remove(id, null)
-  }
-  void completeOrRemove()
-  return response
-}
-
-/** Resolves when the joiner has responded as a member. Fails if it was removed again, or if this device can no longer commit. */
-async function waitForJoiner(
-  member: PairingMember,
-  { id, name }: PairedJoiner['joiner'],
-  response: InvitationReply,
-): Promise<Outcome<null, ApiError>> {
-  const record = () => member.machine.state.members.get(id)
-  const isRemoved = () => record() === undefined || record()?.removedAt !== null
-  // Stop waiting if this device can no longer write. It may have to be added again itself, which is blocked while it adds another.
-  const isStopped = () => member.self.groupBlocker() !== null
-  while (!(await member.conditions.until(() => hasSpoken(record()) || isRemoved(), leaderlessMs))) {
-    if (member.self.isRemoved) {
-      return failWith(
-        'removed',
-        message('pairing.host-left', 'This device left its group before {name} responded.', {
-          name,
-        }),
-      )
-    }
-    if (member.self.leaderId !== null && !isStopped()) continue
-    return failWith(
-      'unavailable',
-      message(
-        'pairing.added-no-majority',
-        '{name} was added, but not enough devices are online. It will finish joining when they are back.',
-        { name },
-      ),
-    )
-  }
-  if (isRemoved()) {
-    const cause = response.error
-    const text =
-      cause === null
-        ? message(
-            'pairing.newcomer-silent',
-            '{name} didn’t respond, so it wasn’t added. Its notes are unchanged; show a new code there to try again.',
-            { name },
-          )
-        : message('pairing.newcomer-failed', '{name} wasn’t added. It reported: {cause}', {
-            name,
-            cause,
-          })
-    return failWith('not-now', text)
-  }
-  const hasSwitched = () => member.roster.joinStageOf(id) === 'complete'
-  await member.conditions.until(() => hasSwitched() || isStopped(), takeoverMs)
-  return ok(null)
 }

@@ -11,6 +11,22 @@ export function noResponseMessage(host: string): Message {
   )
 }
 
+export function queuedMessage(host: string): Message {
+  return message(
+    'joining.queued',
+    '{host} will add this device when enough of your devices are online together. Joining then finishes as soon as this device meets one of them. You can keep writing.',
+    { host },
+  )
+}
+
+export function stillQueuedMessage(host: string): Message {
+  return message(
+    'joining.still-queued',
+    'This device is waiting to join the group of {host}. Cancel that under Devices first.',
+    { host },
+  )
+}
+
 export function revokedMessage(host: string): Message {
   return message(
     'joining.cancelled',

@@ -14,8 +14,9 @@ import { nameList } from '../../core/cluster/status-sentence.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { type Credential, newCredential } from '../../network/identity/credential.ts'
-import { updateFirst, wrongCode } from '../../network/identity/error-messages.ts'
+import { updateFirst, wrongCode, wrongInvitation } from '../../network/identity/error-messages.ts'
 import {
+  type Host,
   type Invitation,
   type JoinerInfo,
   joiningMs,
@@ -24,11 +25,13 @@ import {
   windowMs,
 } from '../../network/identity/pairing.ts'
 import { PairingWindow } from '../../network/identity/pairing-window.ts'
+import type { AddResult } from './admission.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
-import { type AddResult, type JoinByCode, mayJoin } from './inviting.ts'
+import { type JoinByCode, mayJoin } from './inviting.ts'
 import * as messages from './join-messages.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { ActiveJoin, JoinRequest } from './pairing-member.ts'
+import type { AdditionQueue } from './queue/addition-queue.ts'
 
 export interface JoinerPorts extends CodePorts {
   /** The shell command that opens this machine's firewall for Quire; null if no firewall is known to be on. */
@@ -46,6 +49,7 @@ export interface JoinerPorts extends CodePorts {
    * or with an error message.
    */
   join(joining: JoinRequest): Promise<Outcome<null, Text>>
+  readonly queue: Pick<AdditionQueue, 'enqueue' | 'awaitedHost'>
   /** The join that continues in the background, if any. */
   activeJoin(): ActiveJoin | null
 }
@@ -92,11 +96,11 @@ export class Joiner {
       pin: credential.pin,
       isLong,
       pairingBlocker: () => this.#joinBlocker()?.text ?? null,
-      describe: () => this.#describeSelf(id, credential.pin),
+      describe: () => this.#describeSelf(id, credential.pin, true),
       join: async (invitation, { id: hostId, name: host }) => {
         if (this.#isMemberOf(invitation, hostId)) return fail(messages.alreadyMemberMessage(host))
-        const joined = await this.#join(invitation, host, credential)
-        if (!joined.ok) void this.#showJoinResult()
+        const joined = await this.#join(invitation, { id: hostId, name: host }, credential)
+        if (!joined.ok || invitation.queueToken !== undefined) void this.#showJoinResult()
         return joined
       },
       changed: (state) => {
@@ -116,11 +120,11 @@ export class Joiner {
 
   /** Reverse pairing: the user typed a member's code on this device, which now asks to join. */
   async joinByCode(entry: JoinByCode): Promise<AddResult> {
-    const { paired, credential, addresses, bring } = entry
+    const { paired, credential, addresses, bring, queue } = entry
     // The protocol calls the device that shows the code `joiner`. Here that is the host.
     const { id: hostId, name: host } = paired.joiner
     const error = this.#ports.hasSecondAddition() ? messages.alsoAdding : this.#pairingBlocker()
-    const info = this.#describeSelf(newDeviceId(this.#ports.random), credential.pin)
+    const info = this.#describeSelf(newDeviceId(this.#ports.random), credential.pin, queue)
     const isRelinking = info.present?.others.includes(hostId) ?? false
     if (error !== null || (info.hasNotes && !bring && !isRelinking)) {
       paired.abandon()
@@ -142,8 +146,12 @@ export class Joiner {
       return ok({ deviceId: this.#ports.member().selfId })
     }
     const { invitation } = response.value
-    const joined = await this.#join(invitation, host, credential)
+    const joined = await this.#join(invitation, paired.joiner, credential)
     paired.joined(joined.ok ? null : englishOf(joined.error))
+    if (joined.ok && invitation.queueToken !== undefined) {
+      this.#showQueued(host)
+      return ok({ deviceId: invitation.id, queued: true })
+    }
     if (joined.ok) {
       this.#setState(pairingState('joined', messages.joinedMessage(host)))
       return ok({ deviceId: invitation.id })
@@ -155,17 +163,32 @@ export class Joiner {
 
   #join(
     invitation: JoinRequest['invitation'],
-    host: string,
+    { id: hostId, name: host }: Pick<Host, 'id' | 'name'>,
     credential: Credential,
   ): Promise<Outcome<null, Text>> {
     const onProgress = (progress: JoiningProgress) => this.#setState({ ...this.#state, progress })
-    return this.#ports.join({ invitation, host, credential, idleMs: joiningMs, onProgress })
+    const join = () =>
+      this.#ports.join({ invitation, host, credential, idleMs: joiningMs, onProgress })
+    const { id, queueToken: token, members } = invitation
+    if (token === undefined) return join()
+    const record = members.find((member) => member.id === hostId)
+    if (!record?.pin) return Promise.resolve(fail(wrongInvitation(host)))
+    const peer = { name: host, addresses: record.addresses, pin: record.pin }
+    const reads = announcedFormat(this.#ports.member().outdatedGuests())
+    return this.#ports.queue.enqueue({ id, hostId: null, token, peer, reads }, join)
+  }
+
+  #showQueued(host: string): void {
+    this.#setState(pairingState('queued', messages.queuedMessage(host)))
+    this.#ports.onChange()
+    void this.#showJoinResult()
   }
 
   /** Call at startup: shows the state of a join that an earlier run left unfinished. */
   resume(): void {
     const activeJoin = this.#ports.activeJoin()
     if (activeJoin === null) return
+    if (this.#ports.queue.awaitedHost !== null) return this.#showQueued(activeJoin.host)
     this.#setState(pairingState('failed', messages.noResponseMessage(activeJoin.host)))
     void this.#showJoinResult()
   }
@@ -176,7 +199,7 @@ export class Joiner {
     if (activeJoin === null) return
     const joined = await activeJoin.ended
     // Do not overwrite a newer state, such as a new code.
-    if (this.#state.state !== 'failed') return
+    if (this.#state.state !== 'failed' && this.#state.state !== 'queued') return
     if (joined.ok) this.#setState(pairingState('joined', messages.joinedMessage(activeJoin.host)))
     else this.#setState(pairingState('failed', joined.error))
   }
@@ -211,6 +234,8 @@ export class Joiner {
   #pairingBlocker(): Message | null {
     if (this.#state.state === 'joining')
       return message('joining.in-progress', 'This device is already being added.')
+    const { awaitedHost } = this.#ports.queue
+    if (awaitedHost !== null) return messages.stillQueuedMessage(awaitedHost)
     const member = this.#ports.member()
     if (mayJoin(member)) return null
     const others = member.roster.members().filter(({ isSelf }) => !isSelf)
@@ -245,7 +270,8 @@ export class Joiner {
     )
   }
 
-  #describeSelf(id: DeviceId, pin: string): JoinerInfo {
+  /** A device that is still in a group does not wait for another: its own may get a majority again meanwhile. */
+  #describeSelf(id: DeviceId, pin: string, mayQueue: boolean): JoinerInfo {
     const { name, listener, hasNotes } = this.#ports
     const guests = this.#ports.member().outdatedGuests()
     const notes = {
@@ -257,7 +283,7 @@ export class Joiner {
     const { selfId, identity, roster, self } = this.#ports.member()
     const { isRemoved, isFenced } = self
     const others = roster.memberIds().filter((each) => each !== selfId)
-    if (others.length === 0 || isRemoved || isFenced) return info
+    if (others.length === 0 || isRemoved || isFenced) return mayQueue ? { ...info, mayQueue } : info
     return { ...info, present: { clusterId: identity.clusterId, id: selfId, others } }
   }
 
@@ -297,6 +323,8 @@ export class Joiner {
         return withAddress('joining', messages.addingMessage(state.host.name))
       case 'joined':
         return withAddress('joined', messages.joinedMessage(state.host.name))
+      case 'queued':
+        return pairingState('queued', messages.queuedMessage(state.host.name))
       case 'linked':
         return withAddress('joined', messages.reconnectedMessage(state.host.name))
       case 'burnt':

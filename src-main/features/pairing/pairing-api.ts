@@ -10,14 +10,17 @@ import { type ApiError, failWith, type Result } from '../../core/requests/errors
 import type { Credential } from '../../network/identity/credential.ts'
 import type { Announcement } from '../../network/mdns/discovery.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
+import type { AddResult } from './admission.ts'
 import type { CodePorts } from './code-ports.ts'
 import { Hosting } from './hosting.ts'
-import { type AddResult, type InvitingPorts, invite } from './inviting.ts'
+import { type InvitingPorts, invite } from './inviting.ts'
+import { stillQueuedMessage } from './join-messages.ts'
 import { Joiner } from './joiner.ts'
 import { Listening } from './listening.ts'
 import { hasNotes } from './migration/migrate-notes.ts'
 import type { NewGroup } from './migration/new-group.ts'
 import type { ActiveJoin, JoinRequest, PairingMember } from './pairing-member.ts'
+import { AdditionQueue, type AdditionQueuePorts } from './queue/addition-queue.ts'
 
 export interface AddDevice {
   /** Give either `ref` (from `nearby`) or `address` ("HOST:PORT"). */
@@ -27,6 +30,8 @@ export interface AddDevice {
   readonly bring: boolean
   /** See `InviteRequest`. */
   readonly recover?: boolean | undefined
+  /** Without a majority, let the addition wait instead of refusing it. */
+  readonly queue?: boolean | undefined
 }
 
 type Member = PairingMember &
@@ -38,10 +43,13 @@ interface Memberships extends Pick<InvitingPorts, 'parent'> {
   readonly entering: (ActiveJoin & { readonly member: Member }) | null
   /** Resolves to the current membership, after any switch to another has finished. */
   settled(): Promise<Member>
+  readonly isSwitching: boolean
   abandonJoin(): Promise<void>
 }
 
-export interface PairingPorts extends Omit<CodePorts, 'addresses' | 'member' | 'onChange'> {
+export interface PairingPorts
+  extends Omit<CodePorts, 'addresses' | 'member' | 'onChange'>,
+    Pick<AdditionQueuePorts, 'disk' | 'onQueueChange'> {
   /** The user has not configured a peer port, so any free one may be used. */
   readonly isPortAutomatic: boolean
   /** `port` itself if it is free, else another. */
@@ -64,6 +72,7 @@ const beingAdded: ApiError = userError(
 
 /** Passes each call to the joining or the adding side, and decides when the peer port is open and with which key. */
 export class PairingApi {
+  readonly queue: AdditionQueue
   readonly #ports: PairingPorts
   readonly #joiner: Joiner
   readonly #hosting: Hosting
@@ -84,8 +93,16 @@ export class PairingApi {
         discovery.announce()
       },
     }
+    this.queue = new AdditionQueue({
+      ...ports,
+      onQueueChange: () => {
+        ports.onQueueChange()
+        shared.onChange()
+      },
+    })
     this.#joiner = new Joiner({
       ...shared,
+      queue: this.queue,
       firewallCommand: () => discovery.firewall()?.command ?? null,
       hasNotes: () => hasNotes(member()),
       isAdding: () => this.#additionCount > 0,
@@ -107,6 +124,7 @@ export class PairingApi {
 
   /** Resumes an interrupted join, and opens the peer port if it is needed. */
   async start(): Promise<void> {
+    await this.queue.start()
     this.#joiner.resume()
     await this.#listening.refresh()
     // The port was probed only on loopback at startup, so another program may still hold it on the network.
@@ -225,11 +243,11 @@ export class PairingApi {
   }
 
   /** Shows a code on a member, for a new device that cannot be reached; `respond` admits the device that entered it. */
-  async host(): Result<PairingState> {
+  async host(mayQueue = false): Result<PairingState> {
     const error = (await this.#ports.memberships.settled()).self.groupBlocker()
     if (error !== null) return fail(error)
     if (this.#joiner.close().state === 'joining') return fail(beingAdded)
-    return this.#listenFor(() => this.#hosting.open())
+    return this.#listenFor(() => this.#hosting.open(mayQueue))
   }
 
   async respond(isApproved: boolean): Promise<PairingState> {
@@ -240,7 +258,14 @@ export class PairingApi {
    * Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. If that device shows
    * its code as a member (see `host`), this one joins it instead.
    */
-  async add({ ref, address, code, bring, recover = false }: AddDevice): Promise<AddResult> {
+  async add({
+    ref,
+    address,
+    code,
+    bring,
+    recover = false,
+    queue = false,
+  }: AddDevice): Promise<AddResult> {
     const { discovery } = this.#ports
     if (discovery.isDiscovering) await discovery.search()
     const member = await this.#ports.memberships.settled()
@@ -259,6 +284,7 @@ export class PairingApi {
         code,
         bring,
         recover,
+        queue,
         discoveredName,
       })
     })
@@ -277,13 +303,15 @@ export class PairingApi {
 
   /**
    * Why this device may not add another, or null. If it is joining another group, it would leave the new member behind. A join in which
-   * no leader has responded is abandoned instead.
+   * no leader has responded is abandoned instead, unless it is queued.
    */
   async #addBlocker(): Promise<ApiError | null> {
     const { memberships } = this.#ports
     const { entering } = memberships
     const hasResponded = entering !== null && entering.member.self.leaderId !== null
     if (this.#joiner.state.state === 'joining' || hasResponded) return beingAdded
+    const { awaitedHost } = this.queue
+    if (awaitedHost !== null) return userError('not-now', stillQueuedMessage(awaitedHost))
     if (entering !== null) await memberships.abandonJoin()
     return null
   }
@@ -293,6 +321,7 @@ export class PairingApi {
     return {
       ...this.#ports,
       member,
+      queue: this.queue,
       name: name(),
       addresses: listener.addresses,
       parent: memberships.parent,

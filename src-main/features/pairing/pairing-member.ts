@@ -21,10 +21,16 @@ import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 export interface PairingMember {
   readonly selfId: DeviceId
   readonly identity: Identity
-  readonly self: Pick<LocalMember, 'leaderId' | 'isRemoved' | 'isFenced' | 'groupBlocker'>
+  readonly self: Pick<
+    LocalMember,
+    'leaderId' | 'isRemoved' | 'isFenced' | 'isLeaving' | 'groupBlocker'
+  >
   readonly machine: Pick<StateMachine, 'state'>
-  readonly roster: Pick<Roster, 'members' | 'memberIds' | 'addressBook' | 'joinStageOf'>
-  readonly group: Pick<Group, 'add' | 'remove' | 'canChange'>
+  readonly roster: Pick<
+    Roster,
+    'members' | 'memberIds' | 'addressBook' | 'joinStageOf' | 'versionOf'
+  >
+  readonly group: Pick<Group, 'add' | 'announceFor' | 'remove' | 'canChange'>
   readonly memberAddresses: Pick<MemberAddresses, 'link'>
   readonly network: Pick<PeerNetwork, 'isOnline'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has' | 'isDeadlocked'>

@@ -107,12 +107,17 @@ async function prove(
   })
 }
 
-/** Sends the invitation. Fails only if the joiner rejects it: without a response it may still have joined. */
+/** Sends the invitation. A joiner that is added may have joined without a response; a queued one must confirm. */
 export async function sendInvitation(
   session: PairingSession,
   invitation: Invitation,
 ): Promise<Outcome<null, PairingError>> {
   session.send({ kind: 'invitation', invitation })
+  if (invitation.queueToken !== undefined) {
+    const stored = await expectReply(session, ['joined'], joiningMs)
+    session.close()
+    return stored.ok ? ok(null) : stored
+  }
   const received = await session.next(joiningMs)
   session.close()
   if (!received.ok || received.value.kind !== 'refused') return ok(null)

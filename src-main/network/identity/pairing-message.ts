@@ -8,7 +8,7 @@ import {
   messageBytesMax,
   pairingErrorKinds,
 } from './pairing.ts'
-import { textSchema } from './schemas.ts'
+import { queueTokenSchema, textSchema } from './schemas.ts'
 
 /** Applies to shares as well. */
 const proofBytesMax = 256
@@ -38,6 +38,8 @@ const messageSchema = z.discriminatedUnion('kind', [
     })),
   z.object({ kind: z.literal('invitation'), invitation: invitationSchema }),
   z.object({ kind: z.literal('confirmed') }),
+  z.object({ kind: z.literal('queue-check'), token: queueTokenSchema, isCanceled: z.boolean() }),
+  z.object({ kind: z.literal('queue-state'), isCanceled: z.boolean() }),
   z.object({ kind: z.enum(['abandon', 'joined']) }),
   z.object({
     kind: z.literal('refused'),

@@ -43,7 +43,7 @@ export interface OpenPairing {
   readonly pairingBlocker: () => string | null
   /** Describes this device after a correct code. The id must stay the same while the window is open. */
   readonly describe: () => JoinerInfo
-  /** Our addition is committed: start the new membership. The error is for the person at the member. */
+  /** Our addition is committed or queued: start the new membership. The error is for the person at the member. */
   readonly join: (invitation: Invitation, host: Host) => Promise<Outcome<null, Text>>
   readonly changed: (state: PairingWindowState) => void
   /** Set only on a member that admits others: handles a join request after a correct code. Resolves when the exchange ends. */
@@ -208,7 +208,7 @@ export class PairingWindow {
     }
     const joined = await this.#options.join(invitation, host)
     if (joined.ok) {
-      this.#become({ kind: 'joined', host })
+      this.#become({ kind: invitation.queueToken === undefined ? 'joined' : 'queued', host })
       session.send({ kind: 'joined' })
       return
     }

@@ -14,6 +14,9 @@
  *   invitation {cluster…}  ->                       starts its new membership; forgets it when nothing comes for a minute
  *                          <-  joined
  *
+ * If too few members are online, the invitation may come before the commit, with a `queueToken`. `joined` then says that the joiner
+ * has stored it, and queue-check.ts keeps the two in touch.
+ *
  * A device that is already in the member's group and only lost contact gets `linked {host}` instead of `confirm`.
  *
  * Where a firewall keeps the member out, the member shows the code and the joiner types it. Up to `welcome` all is the same;
@@ -39,6 +42,7 @@ import {
   membersMax,
   membersSchema,
   pinSchema,
+  queueTokenSchema,
   withoutAbsent,
 } from './schemas.ts'
 
@@ -146,6 +150,8 @@ export const joinerSchema = z
     outdatedPhone: lenient(nameSchema),
     /** This device shows the code to admit others, so the device that typed the code is the joiner. */
     isHost: lenient(z.literal(true)),
+    /** It can wait for an addition that is queued. */
+    mayQueue: lenient(z.literal(true)),
     /** The group that it is in now; absent: none, or an older version that does not say. */
     present: lenient(presentGroupSchema),
   })
@@ -156,13 +162,15 @@ export type JoinerInfo = Readonly<z.infer<typeof joinerSchema>>
 export const hostSchema = z.object({ id: deviceIdSchema, name: nameSchema, bring: z.boolean() })
 export type Host = Readonly<z.infer<typeof hostSchema>>
 
-/** What the joiner needs to find the others. Sent once its addition is committed. */
+/** What the joiner needs to find the others. Sent once its addition is committed, or queued. */
 export const invitationSchema = z.object({
   clusterId: clusterIdSchema,
   /** The id under which it was added. */
   id: deviceIdSchema,
   bring: z.boolean(),
   members: membersSchema,
+  /** The addition is queued, so `members` lacks the joiner. */
+  queueToken: queueTokenSchema.optional(),
   /** The group that this one was recovered from, and how far their logs are the same; null: none, or not known. */
   parent: z.object({ clusterId: clusterIdSchema, index: countSchema }).nullable().catch(null),
 })
@@ -194,7 +202,7 @@ export interface PairingError extends Translatable<'message'> {
 export interface PairedJoiner {
   readonly joiner: JoinerInfo
   confirm(host: Host): Promise<Outcome<null, PairingError>>
-  /** Call after the addition is committed. Fails only if the joiner rejects it, not if it is silent. */
+  /** Fails if the joiner rejects it. Silence is a failure only if the addition is queued. */
   complete(invitation: Invitation): Promise<Outcome<null, PairingError>>
   abandon(): void
   /** Tells the device that it is already in our group. The code is spent, and the device keeps its old identity. */
@@ -237,6 +245,7 @@ export type PairingWindowState =
     }
   | { readonly kind: 'joining'; readonly host: Host }
   | { readonly kind: 'joined'; readonly host: Host }
+  | { readonly kind: 'queued'; readonly host: Host }
   /** A joiner has proven this member's code and asks to join. */
   | { readonly kind: 'asked'; readonly joiner: JoinerInfo }
   /** The host is in the group that this device is in already. */

@@ -20,6 +20,8 @@ export function textSchema(lengthMax: number): z.ZodString {
 export const countSchema = z.int().min(0)
 export const deviceIdSchema = z.string().refine(isDeviceId)
 export const clusterIdSchema = z.string().regex(/^[0-9a-f]{32}$/)
+export const queueTokenBytes = 16
+export const queueTokenSchema = z.string().regex(/^[0-9a-f]{32}$/)
 export const pinSchema = z.string().regex(/^[0-9a-f]{64}$/)
 export const deviceNameSchema = textSchema(deviceNameLengthMax)
 export const addressesSchema = z.array(textSchema(addressLengthMax)).max(addressesMax)

@@ -19,6 +19,7 @@ import {
   memberProtocol,
   type Protocol,
   pairingProtocol,
+  queueProtocol,
   upgrader,
 } from './upgrade.ts'
 
@@ -44,6 +45,8 @@ export interface Incoming {
   vouched(): void
 }
 
+type Acceptor = (link: PairingLink) => void
+
 /** Authorizes and receives incoming connections of members. */
 export interface MemberGate {
   /** Whether the key is in the member table. Tombstones count, so that a removed device can learn of its removal. */
@@ -63,6 +66,7 @@ export class PeerListener {
   readonly #upgraders = {
     [memberProtocol]: upgrader(memberProtocol),
     [pairingProtocol]: upgrader(pairingProtocol),
+    [queueProtocol]: upgrader(queueProtocol),
   }
   #rejections = { minute: 0, count: 0 }
   readonly #sockets = new Set<Socket>()
@@ -73,7 +77,8 @@ export class PeerListener {
   #open: { readonly server: Server; readonly channel: SecureChannel } | null = null
   #port: number
   #gate: MemberGate | null = null
-  #acceptPairing: ((link: PairingLink) => void) | null = null
+  /** For the protocols of devices that are not members. */
+  readonly #acceptors = new Map<Protocol, Acceptor | null>()
 
   constructor(options: ListenerOptions) {
     this.#options = options
@@ -145,8 +150,13 @@ export class PeerListener {
   }
 
   /** Null refuses all pairing connections. */
-  admitPairing(acceptor: ((link: PairingLink) => void) | null): void {
-    this.#acceptPairing = acceptor
+  admitPairing(acceptor: Acceptor | null): void {
+    this.#acceptors.set(pairingProtocol, acceptor)
+  }
+
+  /** Null refuses all questions about a queued addition. */
+  admitQueueChecks(acceptor: Acceptor | null): void {
+    this.#acceptors.set(queueProtocol, acceptor)
   }
 
   async close(): Promise<void> {
@@ -210,7 +220,7 @@ export class PeerListener {
   #capacityError(protocol: Protocol): string | null {
     if (protocol === memberProtocol)
       return this.#gate === null ? 'this device is not in a group yet' : null
-    return this.#acceptPairing === null ? 'pairing is not open' : null
+    return this.#acceptors.get(protocol) ? null : 'pairing is not open'
   }
 
   #passOn(
@@ -224,7 +234,7 @@ export class PeerListener {
       return
     }
     const proven = () => this.#strangers.delete(address)
-    this.#acceptPairing?.(pairingLink({ ...end, address, proven }))
+    this.#acceptors.get(protocol)?.(pairingLink({ ...end, address, proven }))
   }
 
   /** Rationed, or a stranger could push everything else out of the log's files. */

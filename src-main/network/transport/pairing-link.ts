@@ -8,7 +8,7 @@ import type { DialPairing, PairingLink } from '../identity/pairing.ts'
 import { formatAddress, parseAddress } from './address.ts'
 import type { ChannelProof, SecureChannel } from './channel.ts'
 import { patienceMsMax } from './limits.ts'
-import { dialUpgrade, pairingProtocol } from './upgrade.ts'
+import { dialUpgrade, pairingProtocol, queueProtocol } from './upgrade.ts'
 
 /** Adapts a WebSocket to PairingLink: whole messages in order, and one close event. */
 export function pairingLink(end: {
@@ -98,6 +98,24 @@ export function pairingDialer(channel: SecureChannel, clock: Clock): DialPairing
     if (/ 503$/.test(dialed.error)) return fail(userError('closed', noCodeAt(address)))
     return fail(userError('unreachable', nobodyAt(address)))
   }
+}
+
+/** Connects to the other device of a queued addition. Null: none of the addresses has a device with its key. */
+export async function dialQueuePeer(
+  channel: SecureChannel,
+  clock: Clock,
+  peer: { readonly addresses: readonly string[]; readonly pin: string },
+): Promise<PairingLink | null> {
+  for (const address of peer.addresses) {
+    const parsed = parseAddress(address)
+    if (!parsed.ok) continue
+    const to = { address: parsed.value, protocol: queueProtocol } as const
+    const dialed = await dialUpgrade(channel, clock, to)
+    if (!dialed.ok) continue
+    if (dialed.value.proof.pin === peer.pin) return pairingLink({ ...dialed.value, address })
+    dialed.value.socket.terminate()
+  }
+  return null
 }
 
 function noCodeAt(address: string): Message {

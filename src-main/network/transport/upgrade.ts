@@ -18,10 +18,11 @@ import {
 /** WebSocket subprotocols. Increment the number on an incompatible change. */
 export const memberProtocol = 'quire-peer.1'
 export const pairingProtocol = 'quire-pairing.1'
-export type Protocol = typeof memberProtocol | typeof pairingProtocol
+export const queueProtocol = 'quire-queue.1'
+export type Protocol = typeof memberProtocol | typeof pairingProtocol | typeof queueProtocol
 /** Raw bytes without WebSocket framing (pipes.ts). */
 export const bytesProtocol = 'quire-bytes.1'
-const protocols = [memberProtocol, pairingProtocol, bytesProtocol] as const
+const protocols = [memberProtocol, pairingProtocol, queueProtocol, bytesProtocol] as const
 
 /** How long the peer has to answer our close before the socket is destroyed, in ms. */
 const closeTimeout = 2_000

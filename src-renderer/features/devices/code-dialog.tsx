@@ -29,6 +29,7 @@ type Step =
   /** The new device has notes: ask the user whether to bring them along. The code stays valid. */
   | { readonly kind: 'has-notes'; readonly warning: string | null }
   | { readonly kind: 'added'; readonly id: DeviceId }
+  | { readonly kind: 'queued'; readonly id: DeviceId }
 
 /** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
 export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps) {
@@ -38,10 +39,11 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
   const add = async (bring: boolean): Promise<void> => {
     setStep({ kind: 'connecting' })
-    const added = await call('devices/add', { address, code, bring, recover }).catch(
+    const added = await call('devices/add', { address, code, bring, recover, queue: true }).catch(
       (error: unknown) => fail<CallError>({ kind: 'failed', message: errorMessage(error) }),
     )
-    if (added.ok) return setStep({ kind: 'added', id: added.value.id })
+    if (added.ok)
+      return setStep({ kind: added.value.queued ? 'queued' : 'added', id: added.value.id })
     if (added.error.kind === 'newcomer-has-notes')
       return setStep({ kind: 'has-notes', warning: fieldText(added.error, 'warning') ?? null })
     setCode('')
@@ -53,6 +55,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
     if (isWhole(code)) void add(purpose === 'join')
   }
   if (step.kind === 'added') return <CatchingUp id={step.id} onClose={onClose} />
+  if (step.kind === 'queued') return <Queued id={step.id} onClose={onClose} />
   if (step.kind === 'has-notes') {
     return (
       <Confirm
@@ -106,6 +109,28 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
           </Button>
         </DialogActions>
       </form>
+    </Dialog>
+  )
+}
+
+/** The code was right, and the addition waits for a majority. */
+function Queued({ id, onClose }: { readonly id: DeviceId; readonly onClose: () => void }) {
+  const addition = useStatus()?.queuedAdditions?.find((candidate) => candidate.id === id)
+  return (
+    <Dialog title={t('Code accepted')} onClose={onClose}>
+      <div className="dialog-body" role="status">
+        {addition === undefined ? null : <p>{fieldText(addition, 'detail')}</p>}
+        <p>
+          {t(
+            'You won’t need another code. If your other devices are lost for good, recover under Advanced, then add the new device again.',
+          )}
+        </p>
+      </div>
+      <DialogActions>
+        <Button variant="main" {...first} onClick={onClose}>
+          {t('Done')}
+        </Button>
+      </DialogActions>
     </Dialog>
   )
 }

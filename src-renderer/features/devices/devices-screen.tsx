@@ -10,11 +10,17 @@ import type { PageProps } from '../../workspace/feature.tsx'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
 import { Checkup } from './checkup.tsx'
-import { changesDisabledReason, isDeadlocked, useNearby } from './devices-store.ts'
+import {
+  addingDisabledReason,
+  changesDisabledReason,
+  isDeadlocked,
+  useNearby,
+} from './devices-store.ts'
 import { introText } from './intro-text.ts'
 import { JoinerCode } from './joiner-code.tsx'
 import { MemberCard } from './member-card.tsx'
 import { PhonesPart } from './phones/phones-part.tsx'
+import { QueuedAdditions } from './queued-additions.tsx'
 import { RemovedPart } from './removed-part.tsx'
 import { VotingPart } from './voting-part.tsx'
 import './adding.css'
@@ -47,6 +53,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
       <section className="devices" tabIndex={0} aria-label={t('Devices')} ref={focusWhenShown}>
         <div className="devices-content">
+          <QueuedAdditions />
           {isOut ? (
             <RemovedPart status={status} />
           ) : (
@@ -59,13 +66,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
               )}
               {blocked === null || status === null || isJoining(status) ? null : (
                 <p className="devices-blocked" role="status">
-                  {isDeadlocked(status)
-                    ? t(
-                        'Your other device was opened from an older copy of its data, and can no longer sync. When you add a device, this one starts a new group with all its notes. Then add each computer that has a copy.',
-                      )
-                    : t('You can’t add, rename or remove devices right now. {reason}', {
-                        reason: blocked,
-                      })}
+                  {describeBlocked(status, blocked)}
                 </p>
               )}
               {status?.awaitedUpdate === undefined ? null : (
@@ -83,7 +84,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                   blocked={blocked}
                 />
               ) : null}
-              <AddDevice blocked={isDeadlocked(status) ? null : blocked} isNew={isNew} />
+              <AddDevice blocked={addingDisabledReason(status)} isNew={isNew} />
               {leadsWithJoin || isStranded ? null : join}
               <PhonesPart />
               <RemovedDevices status={status} />
@@ -95,6 +96,17 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
       </section>
     </>
   )
+}
+
+function describeBlocked(status: Status, reason: string): string {
+  if (isDeadlocked(status)) {
+    return t(
+      'Your other device was opened from an older copy of its data, and can no longer sync. When you add a device, this one starts a new group with all its notes. Then add each computer that has a copy.',
+    )
+  }
+  return addingDisabledReason(status) === null
+    ? t('You can’t rename or remove devices right now. {reason}', { reason })
+    : t('You can’t add, rename or remove devices right now. {reason}', { reason })
 }
 
 function RemovedDevices({ status }: { readonly status: Status | null }) {

@@ -32,7 +32,11 @@ export function createPairing(bridge: WindowBridge): Pairing {
     get: store.get,
     subscribe: store.subscribe,
     showCode: async (how) => {
-      const opened = await attempt(bridge.call(`pairing/${how}`, null))
+      const opened = await attempt(
+        how === 'open'
+          ? bridge.call('pairing/open', null)
+          : bridge.call('pairing/host', { queue: true }),
+      )
       if (opened.ok) store.set(opened.value)
       return opened.ok ? null : opened.error
     },
@@ -47,15 +51,19 @@ export function useNearby(): readonly Nearby[] {
   return useCall('devices/nearby', null, { refetchInterval: pollMs }).data ?? []
 }
 
-/** Why the group cannot be changed now, shown on disabled actions; null if it can. */
-export function changesDisabledReason(status: Status | null): string | null {
+/** Why no device can be added now, shown on disabled actions; null if one can. Without a majority, the addition waits. */
+export function addingDisabledReason(status: Status | null): string | null {
   if (status === null) return t('Checking your devices…')
   if (isJoining(status)) return t('Joining…')
   if (status.device.role === 'removed') return t('This device was removed from its group.')
-  if (status.cluster.leaderId === null) {
-    return t('Not enough devices are online.')
-  }
   return fieldText(status, 'trouble')
+}
+
+/** The same for the other changes of the group. */
+export function changesDisabledReason(status: Status | null): string | null {
+  const isLeaderless =
+    status?.cluster.leaderId === null && !isJoining(status) && status.device.role !== 'removed'
+  return isLeaderless ? t('Not enough devices are online.') : addingDisabledReason(status)
 }
 
 /** Every other device has come back as a copy, so that adding one needs a recovery. */

@@ -68,6 +68,8 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
   const isOpen = pairing?.state === 'waiting' || pairing?.state === 'joining'
   // A member must leave its group before it can join another.
   if (reason === null && !isOpen) return null
+  // `QueuedAdditions` says what this device waits for.
+  if (pairing?.state === 'queued') return null
   const { title, label } = invitations[reason ?? 'alone']
   return (
     <section className="devices-section">

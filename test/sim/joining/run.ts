@@ -26,6 +26,10 @@ export async function runJoining(seed: number, log?: (line: string) => void): Pr
   await heal(world)
   await rejoin(world)
   if (world.violations.length === 0) await reunite(world)
+  return reportOf(seed, world)
+}
+
+export function reportOf(seed: number, world: JoiningWorld): Report {
   const { schedule, violations, words, crashes, cuts } = world
   return {
     seed,

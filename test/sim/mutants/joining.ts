@@ -91,6 +91,20 @@ export const joiningMutants: readonly Mutant[] = [
     world: 'joining',
   },
   {
+    name: 'nobody speaks for a queued newcomer',
+    file: 'src-main/features/pairing/queue/next-step.ts',
+    from: "if (isMember) return { kind: 'announce' }",
+    to: 'if (isMember) return null',
+    world: 'traveling',
+  },
+  {
+    name: 'a queued newcomer that canceled after the commit stays in the group',
+    file: 'src-main/features/pairing/queue/next-step.ts',
+    from: "    if (isMember && isHost) return { kind: 'remove' }\n",
+    to: '',
+    world: 'traveling',
+  },
+  {
     name: 'two devices add each other at once',
     file: 'src-main/features/pairing/joiner.ts',
     from: 'if (!isAdding()) return this.#pairingBlocker()',

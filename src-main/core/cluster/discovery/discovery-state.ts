@@ -37,6 +37,8 @@ export interface DiscoveryStatePorts {
   /** Whether multicast discovery is enabled. */
   readonly isDiscovering: boolean
   member(): DiscoveringMember
+  /** The membership that is being joined. It may wait for weeks, while the members' addresses change. */
+  entering(): DiscoveringMember | null
   /** Whether this device may join another group without leaving its own first. */
   mayJoin(): boolean
   /** The group has other members, or a code is shown. */
@@ -130,6 +132,11 @@ export class DiscoveryState {
     return this.#listDiscovered().find((found) => found.addresses.some(isThere))?.name ?? null
   }
 
+  /** The addresses of all discovered devices of this name. */
+  addressesNamed(name: string): readonly string[] {
+    return this.#listDiscovered().flatMap((found) => (found.name === name ? found.addresses : []))
+  }
+
   /** The addresses of the device that the user selected or typed. */
   addressesOf(ref: string | null, address: string | null): Outcome<readonly string[], ApiError> {
     if (ref !== null) {
@@ -218,9 +225,10 @@ export class DiscoveryState {
       random,
       log,
       found: ({ clusterId, addresses }) => {
-        const { identity, network } = this.#ports.member()
-        if (clusterId !== identity.clusterId) return
-        for (const address of addresses) network.hint(address)
+        for (const member of [this.#ports.member(), this.#ports.entering()]) {
+          if (member?.identity.clusterId !== clusterId) continue
+          for (const address of addresses) member.network.hint(address)
+        }
       },
       changed,
     })

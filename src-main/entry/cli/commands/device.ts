@@ -5,9 +5,11 @@ import { type Command, CommandError } from '../command.ts'
 import { connectIfRunning, connectToRunning } from '../connection.ts'
 import {
   addDevice,
+  cancelQueued,
   decide,
   idOf,
   importFile,
+  invite,
   type Options,
   type Request,
   removeDevice,
@@ -17,13 +19,7 @@ import {
   showCode,
   showStatus,
 } from '../device-actions.ts'
-import {
-  codeLines,
-  findingLines,
-  nearbyLines,
-  outboxLines,
-  recoveredLines,
-} from '../device-lines.ts'
+import { findingLines, nearbyLines, outboxLines, recoveredLines } from '../device-lines.ts'
 import { dataNotesFlag } from '../notes.ts'
 import {
   addPhone,
@@ -34,11 +30,13 @@ import {
 } from '../phone-actions.ts'
 import { importOptions } from './import.ts'
 
+const queueOption = { '--queue': 'if too few devices are online, let the addition wait for them' }
+
 const confirmOption = {
   '--confirm <name>': 'go ahead; without it, only explains what would happen',
 }
 
-type PlainRoute = `GET /v1/${'discovery' | 'doctor' | 'outbox'}` | 'POST /v1/pairing/host'
+type PlainRoute = `GET /v1/${'discovery' | 'doctor' | 'outbox'}`
 type Action = (request: Request) => Promise<void>
 
 /** A verb that needs a running device. `example` is what follows the verb. */
@@ -127,13 +125,18 @@ export const device: Command = {
         '--bring': 'also add the notes that the new device already has',
         '--recover':
           'first start a new group, if a copied data folder has left this one without a majority',
+        ...queueOption,
       },
     }),
     verb(
       'invite',
       'show a code here, for a new device behind a firewall to enter with "add"',
-      report('POST /v1/pairing/host', codeLines),
+      invite,
+      { options: queueOption },
     ),
+    verb('cancel <device>', 'cancel an addition that waits for a majority', change(cancelQueued), {
+      example: 'Home',
+    }),
     verb('welcome', 'accept the device that entered the invitation code', change(decide(true))),
     verb('turn-away', 'decline the device that entered the invitation code', change(decide(false))),
     verb(

@@ -5,7 +5,9 @@ import { ok } from '../../../../src-shared/base/outcome.ts'
 import { codeFields, nearby, pairingState } from '../../../../src-shared/ipc/devices.ts'
 import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { addressSchema, codeLengthMax } from '../../../../src-shared/ipc/schemas.ts'
-import { call, fallible, nothing, route } from '../operation.ts'
+import { call, fallible, nothing, route, write } from '../operation.ts'
+import { flag } from '../parameters.ts'
+import { deviceParams, oneDevice } from './devices.ts'
 
 const code = string.trim().min(1).max(codeLengthMax)
 const addition = z.strictObject({
@@ -13,7 +15,9 @@ const addition = z.strictObject({
   code,
   bring: boolean,
   recover: boolean.optional(),
+  queue: boolean.optional(),
 })
+const hosting = z.strictObject({ queue: boolean }).nullable()
 
 export const pairingOperations = [
   call('devices/nearby', nothing, (_, { pairing }) => pairing.nearby()).route(
@@ -39,11 +43,13 @@ export const pairingOperations = [
     'Cancel the code',
     { output: pairingState },
   ),
-  fallible('pairing/host', nothing, (_, { pairing }) => pairing.host()).route(
-    'POST /v1/pairing/host',
-    'On a member: show a code for a new device to enter',
-    { output: pairingState, isCreated: true },
-  ),
+  fallible('pairing/host', hosting, (request, { pairing }) => pairing.host(request?.queue)),
+  route('POST /v1/pairing/host', 'On a member: show a code for a new device to enter', {
+    params: { queue: flag },
+    output: pairingState,
+    isCreated: true,
+    run: ({ queue }, { pairing }) => pairing.host(queue === true),
+  }),
   call('pairing/answer', z.strictObject({ welcome: boolean }), ({ welcome }, { pairing }) =>
     pairing.respond(welcome),
   ).route('POST /v1/pairing/answer', 'Accept or decline the device that asks to join', {
@@ -51,7 +57,9 @@ export const pairingOperations = [
   }),
   fallible('devices/add', addition, async (request, { pairing }) => {
     const added = await pairing.add({ ref: null, ...request })
-    return added.ok ? ok({ id: added.value.deviceId }) : added
+    if (!added.ok) return added
+    const { deviceId, ...rest } = added.value
+    return ok({ id: deviceId, ...rest })
   }),
   route('POST /v1/devices', 'Add the device that shows a code', {
     // Not strict: a script may pass on the joiner's whole response to POST /v1/pairing.
@@ -62,11 +70,21 @@ export const pairingOperations = [
         code,
         notes: z.literal('bring').optional(),
         recover: boolean.optional(),
+        queue: boolean.optional(),
       })
       .refine(({ ref, address }) => !ref !== !address, 'expected either ref or address'),
-    output: object(() => ({ deviceId: string })),
+    output: object(() => ({ deviceId: string, queued: z.literal(true).optional() })),
     isCreated: true,
-    run: ({ ref = null, address = null, code, notes, recover }, { pairing }) =>
-      pairing.add({ ref, address, code, bring: notes === 'bring', recover }),
+    isPending: ({ queued }) => queued === true,
+    run: ({ ref = null, address = null, code, notes, recover, queue }, { pairing }) =>
+      pairing.add({ ref, address, code, bring: notes === 'bring', recover, queue }),
+  }),
+  write('pairing/cancel-queued', oneDevice, async ({ id }, device) => {
+    await device.member()
+    return device.pairing.queue.cancel(id)
+  }).route('DELETE /v1/pairing/queue/{id}', 'Cancel an addition that waits for a majority', {
+    params: deviceParams,
+    output: object(() => ({ id: string })),
+    present: (_, { id }) => ({ id }),
   }),
 ] as const

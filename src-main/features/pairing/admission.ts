@@ -1,0 +1,196 @@
+/** Adds a joiner whose code is proven, now or through the queue, whichever of the two devices showed the code. */
+import { toHex } from '../../../src-shared/base/bytes.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf, englishOf, sentences } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import { majority } from '../../core/cluster/status-sentence.ts'
+import type { Parent } from '../../core/data-dir/parent-file.ts'
+import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { hasSpoken } from '../../logic/replicated/members/table.ts'
+import type {
+  Invitation,
+  JoinerInfo,
+  PairedJoiner,
+  PendingJoin,
+} from '../../network/identity/pairing.ts'
+import { queueTokenBytes } from '../../network/identity/schemas.ts'
+import type { CodePorts } from './code-ports.ts'
+import { checkJoinerFormat } from './joiner-format.ts'
+import type { PairingMember } from './pairing-member.ts'
+import type { AdditionQueue } from './queue/addition-queue.ts'
+
+interface Added {
+  readonly deviceId: DeviceId
+  /** The addition waits for a majority. */
+  readonly queued?: true
+}
+
+export type AddResult = Outcome<Added, ApiError>
+
+export interface AdmissionPorts extends Pick<CodePorts, 'random' | 'log'> {
+  /** This device's current addresses. */
+  readonly addresses: readonly string[]
+  readonly member: PairingMember
+  readonly queue: Pick<AdditionQueue, 'enqueue' | 'blocker'>
+  /** The group that ours was recovered from. */
+  readonly parent: Parent | null
+}
+
+/** Without a leader a join cannot progress; the user is told so after this time. */
+const leaderlessMs = 10_000
+/** How long to wait for the joiner to switch memberships, so that it is ready when the user sees success. */
+const takeoverMs = 60_000
+
+type Admission = typeof admitJoiner
+
+/** How the joiner can be added: now, or else through the queue, if both devices agree to that. Has no side effects. */
+export async function chooseAdmission(
+  { member, queue }: AdmissionPorts,
+  joiner: JoinerInfo,
+  mayQueue: boolean,
+): Promise<Outcome<Admission, ApiError>> {
+  const can = await member.group.canChange()
+  if (can.ok) return ok(admitJoiner)
+  if (!mayQueue || !mayGetMajority(member)) return can
+  if (joiner.mayQueue) {
+    const blocker = queue.blocker()
+    return blocker === null ? ok(queueJoiner) : failWith('not-now', blocker)
+  }
+  const cannotWait = message(
+    'pairing.cannot-queue',
+    '{name} can’t wait for them, because it runs an older version of Quire or is still in a group.',
+    { name: joiner.name },
+  )
+  return failWith(can.error.kind, sentences(causeOf(can.error), cannotWait))
+}
+
+/** A voter that has come back as an old copy never votes again. */
+function mayGetMajority({ roster, outdatedMembers }: PairingMember): boolean {
+  const voters = roster.members().filter(({ role }) => role === 'voter')
+  return voters.filter(({ id }) => !outdatedMembers.has(id)).length >= majority(voters.length)
+}
+
+/** Sends the invitation before the commit. The queue does the rest. */
+async function queueJoiner(
+  ports: AdmissionPorts,
+  paired: Pick<PendingJoin, 'joiner' | 'complete' | 'reject'>,
+  bring: boolean,
+): Promise<AddResult> {
+  const { id, name, addresses, pin, reads = 1 } = paired.joiner
+  const token = toHex(ports.random.bytes(queueTokenBytes))
+  const entry = { id, hostId: ports.member.selfId, token, peer: { name, addresses, pin }, reads }
+  const queued = await ports.queue.enqueue(entry, async () => {
+    const stored = await paired.complete({ ...invitationFor(ports, id, bring), queueToken: token })
+    return stored.ok ? stored : fail(causeOf(stored.error))
+  })
+  if (queued.ok) return ok({ deviceId: id, queued: true })
+  paired.reject(englishOf(queued.error))
+  return failWith('not-now', queued.error)
+}
+
+/** Adds an approved joiner, sends it the invitation, and waits until it has joined. */
+async function admitJoiner(
+  ports: AdmissionPorts,
+  paired: Pick<PendingJoin, 'joiner' | 'complete' | 'reject'>,
+  bring: boolean,
+): Promise<AddResult> {
+  const { member } = ports
+  const { id, name, addresses, pin } = paired.joiner
+  // The group may have switched its format while the user was asked.
+  const outdated = checkJoinerFormat(member, paired.joiner)
+  const added =
+    outdated !== null
+      ? fail(outdated)
+      : await member.group.add({ id, name, addresses: [...addresses], pin })
+  if (!added.ok) {
+    paired.reject(added.error.message)
+    return added
+  }
+  const response = sendInvitation(ports, paired, bring)
+  const reply = await waitForJoiner(member, paired.joiner, response)
+  return reply.ok ? ok({ deviceId: id }) : reply
+}
+
+/** The joiner's reply to its invitation. `error` is null unless it cannot join. */
+interface InvitationReply {
+  error: string | null
+}
+
+function invitationFor(ports: AdmissionPorts, id: DeviceId, bring: boolean): Invitation {
+  const { member, addresses, parent } = ports
+  // Our own addresses in the log may be from another network.
+  const members = member.roster
+    .addressBook()
+    .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
+  return { clusterId: member.identity.clusterId, id, members, bring, parent }
+}
+
+/** Removes the joiner at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
+function sendInvitation(
+  ports: AdmissionPorts,
+  paired: Pick<PairedJoiner, 'joiner' | 'complete'>,
+  bring: boolean,
+): InvitationReply {
+  const { member, log } = ports
+  const response: InvitationReply = { error: null }
+  const { id } = paired.joiner
+  const completeOrRemove = async (): Promise<void> => {
+    const joined = await paired.complete(invitationFor(ports, id, bring))
+    if (joined.ok) return
+    response.error = joined.error.message
+    log.warn(`app: ${id} was added to the group but failed to join: ${response.error}`)
+    await member.group.remove(id, null)
+  }
+  void completeOrRemove()
+  return response
+}
+
+/** Resolves when the joiner has responded as a member. Fails if it was removed again, or if this device can no longer commit. */
+async function waitForJoiner(
+  member: PairingMember,
+  { id, name }: PairedJoiner['joiner'],
+  response: InvitationReply,
+): Promise<Outcome<null, ApiError>> {
+  const record = () => member.machine.state.members.get(id)
+  const isRemoved = () => record() === undefined || record()?.removedAt !== null
+  // Stop waiting if this device can no longer write. It may have to be added again itself, which is blocked while it adds another.
+  const isStopped = () => member.self.groupBlocker() !== null
+  while (!(await member.conditions.until(() => hasSpoken(record()) || isRemoved(), leaderlessMs))) {
+    if (member.self.isRemoved) {
+      return failWith(
+        'removed',
+        message('pairing.host-left', 'This device left its group before {name} responded.', {
+          name,
+        }),
+      )
+    }
+    if (member.self.leaderId !== null && !isStopped()) continue
+    return failWith(
+      'unavailable',
+      message(
+        'pairing.added-no-majority',
+        '{name} was added, but not enough devices are online. It will finish joining when they are back.',
+        { name },
+      ),
+    )
+  }
+  if (isRemoved()) {
+    const cause = response.error
+    const text =
+      cause === null
+        ? message(
+            'pairing.newcomer-silent',
+            '{name} didn’t respond, so it wasn’t added. Its notes are unchanged; show a new code there to try again.',
+            { name },
+          )
+        : message('pairing.newcomer-failed', '{name} wasn’t added. It reported: {cause}', {
+            name,
+            cause,
+          })
+    return failWith('not-now', text)
+  }
+  const hasSwitched = () => member.roster.joinStageOf(id) === 'complete'
+  await member.conditions.until(() => hasSwitched() || isStopped(), takeoverMs)
+  return ok(null)
+}
