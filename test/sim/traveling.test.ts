@@ -2,11 +2,16 @@ import { expect, test } from 'vitest'
 import { membersMax } from '../../src-main/core/cluster/group-changes.ts'
 import { roundMs } from '../../src-main/features/pairing/queue/addition-queue.ts'
 import { waitingDaysMax } from '../../src-main/features/pairing/queue/queue-entries.ts'
+import { newCredential } from '../../src-main/network/identity/credential.ts'
+import { sendQueueCheck } from '../../src-main/network/identity/queue-check.ts'
+import { dialQueuePeer } from '../../src-main/network/transport/pairing-link.ts'
 import { dayMs } from '../../src-shared/time/local-time.ts'
 import { membersOn } from '../app/support/operations.ts'
+import { seededRandom } from '../support/seeded-random.ts'
 import { statusOf } from './joining/rejoin.ts'
 import { runTraveling, Travels } from './joining/traveling.ts'
 import { JoiningWorld } from './joining/world.ts'
+import { virtualClock } from './virtual-clock.ts'
 
 /** The laptop is at home, in a group with what is at work. */
 async function atHome({ machinesAtWork = 1, options = {} } = {}) {
@@ -183,6 +188,21 @@ test('a member that shows the code queues the addition only if both sides ask fo
   await travels.go('work')
   await travels.go('home')
   expect(home.device.id).toBe(deviceId)
+})
+
+test('only the token cancels an addition, and the token goes only to the paired key', async () => {
+  const { world, travels, laptop, home } = await atHome()
+  const channel = world.wires.channel(home.incarnation, home.host, newCredential(seededRandom(1)))
+  const clock = virtualClock(world.schedule, home.incarnation, { driftPercent: 0, wallOffMs: 0 })
+  const addresses = [laptop.device.peerAddress]
+  const { pin } = (await laptop.device.member()).identity.credential
+  const dial = (pin) => world.ask(dialQueuePeer(channel, clock, { addresses, pin }), 5_000)
+  expect(await dial(pin), 'nothing is queued').toBe(null)
+  await travels.queue()
+  expect(await dial('0'.repeat(64))).toBe(null)
+  const check = { token: '0'.repeat(32), isCanceled: true }
+  expect(await world.ask(sendQueueCheck(await dial(pin), clock, check), 9_000)).toBe(null)
+  expect(await travels.queuedOn(laptop)).toMatchObject([{ state: 'waiting' }])
 })
 
 test('additions that wait count towards the size of a group', async () => {

@@ -174,3 +174,25 @@ test('an invalid command prints usage help and leaves an empty folder empty', as
   expect((await run(empty, 'status')).code).toBe(exitCodes.notRunning)
   await rm(empty, { recursive: true })
 })
+
+test('without a majority, add --queue lets the addition wait, and cancel ends it', async () => {
+  const [laptop, work, home] = [await served('Laptop'), await served('Work'), await served('Home')]
+  await house.pair(laptop.device, work.device)
+  await house.settled([laptop.device, work.device])
+  await work.stop()
+  const waiting = run(home.dir, 'code', '--wait')
+  const { code, address } = await until('the code', async () => {
+    const pairing = await home.device.pairing.state()
+    return pairing.state === 'waiting' && home.device.pairing.port !== null && pairing
+  })
+  const added = await run(laptop.dir, 'add', '--address', address, '--code', code, '--queue')
+  const line = 'Home will be added when Laptop and Work are online together.'
+  expect(added).toMatchObject({ code: exitCodes.done, output: [line] })
+  expect((await waiting).text).toContain('Laptop will add this device')
+  expect((await run(laptop.dir, 'status')).output).toContain(line)
+  expect((await run(home.dir, 'cancel', 'Laptop')).output).toEqual(['Done.'])
+  await until('the laptop knows', async () => {
+    return (await run(laptop.dir, 'status')).text.includes('Home canceled the pairing.')
+  })
+  expect((await run(laptop.dir, 'invite', '--queue')).text).toMatch(/^Code \d{6}/)
+})
