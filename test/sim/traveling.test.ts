@@ -48,6 +48,7 @@ test('an addition waits, outlasts the leader’s patience, and finishes without 
   expect(await statusOf(world, home.device)).toMatchObject({
     device: { id, role: 'learner' },
     cluster: { leaderId: null },
+    sentence: expect.not.stringContaining('Joining'),
   })
   expect((await home.device.pairing.state()).state).toBe('joined')
   for (const machine of [laptop, home]) {

@@ -218,6 +218,8 @@ export class CurrentMembership {
     }
     const handed = before.documents.handover()
     const versionFloor = before.documents.versionFloor
+    // A queued join may finish without a leader, and then has none to wait for.
+    const awaitsLeader = joining === this.entering?.member && joining.self.leaderId !== null
     await before.lifecycle.close()
     await joining.lifecycle.close()
     const backup = await takeOver(disk, how.archiveName, how.isErasing)
@@ -226,7 +228,7 @@ export class CurrentMembership {
     assert(identity.ok && identity.value !== null, 'the new membership brought its identity')
     const opened = await this.openOn(disk, identity.value, { kind: 'found' }, versionFloor)
     assert(opened.ok, 'what was just closed opens again')
-    if (joining === this.entering?.member) opened.value.arrivals.onSwitched()
+    if (awaitsLeader) opened.value.arrivals.onSwitched()
     this.#member = opened.value
     this.entering = null
     this.#upgrade = null

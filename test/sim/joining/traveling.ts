@@ -1,5 +1,6 @@
 /** Runs one seed: a laptop travels between work and home, and adds the desktop at home, which is never on together with the others. */
 import { waitingDaysMax } from '../../../src-main/features/pairing/queue/queue-entries.ts'
+import { joiningMs } from '../../../src-main/network/identity/pairing.ts'
 import { dayMs } from '../../../src-shared/time/local-time.ts'
 import { membersOn } from '../../app/support/operations.ts'
 import type { Report } from '../run.ts'
@@ -105,6 +106,9 @@ async function pairDespiteKills(travels: Travels): Promise<string | null> {
   const first = await travels.queue()
   if (first !== null) return first
   await restartAll(travels)
+  // No code is shown until an attempt whose host went silent has timed out.
+  const pairing = await world.ask(home.device?.pairing.state(), 1_000)
+  if (pairing?.state === 'joining') await world.run(joiningMs)
   for (const machine of [home, laptop]) {
     for (const { id } of await travels.queuedOn(machine))
       await world.ask(machine.device?.pairing.queue.cancel(id), 5_000)

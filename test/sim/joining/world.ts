@@ -215,7 +215,7 @@ export class JoiningWorld {
     if (identity === '' || this.isMaimed) return
     const { now } = this.schedule
     for (const { device } of this.remaining) {
-      const members = (await device?.status())?.members ?? []
+      const members = (await device?.status())?.members.filter(({ removed }) => !removed) ?? []
       const votes = members.some(({ id, role }) => role === 'voter' && identity.includes(`"${id}"`))
       if (votes && this.schedule.now === now) this.accuse('who votes has taken over', name)
     }
