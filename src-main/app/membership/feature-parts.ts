@@ -73,6 +73,7 @@ export function createFeatureParts(parts: NoteParts) {
     changed: () => events.files(),
   })
   const debounced = new DebouncedStatus({
+    isRemoved: () => parts.self.isRemoved,
     clock,
     byIndex,
     applied: () => machine.index,

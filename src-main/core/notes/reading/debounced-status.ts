@@ -10,6 +10,8 @@ export interface DebouncedStatusPorts {
   readonly clock: Clock
   readonly byIndex: NotesByIndex
   applied(): number
+  /** No edit of a removed device is about to sync. */
+  isRemoved?(): boolean
   /** Notes with something pending here. */
   pending(): Iterable<OpenNote>
   /** The numbers of pending edits that the status reports. */
@@ -52,7 +54,7 @@ export class DebouncedStatus {
   /** Whether a command of the note has been pending for a second. */
   isWaiting(open: OpenNote): boolean {
     const since = waitingSince(open)
-    return since !== null && since <= this.#cutoff
+    return since !== null && (since <= this.#cutoff || this.#ports.isRemoved?.() === true)
   }
 
   /** The number of notes for which `isWaiting` is true. */
