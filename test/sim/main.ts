@@ -14,6 +14,7 @@ const simulations: Readonly<
 > = {
   alone,
   carrying,
+  copied: (options) => group(options, 'copied'),
   editing,
   group: (options) => group(options),
   guests: (options) => group(options, 'guests'),

@@ -1,10 +1,12 @@
 import { runGuests } from './guests/run.ts'
+import { runCopied } from './joining/copied.ts'
 import { runJoining } from './joining/run.ts'
 import { runTraveling } from './joining/traveling.ts'
 import { runSeed } from './run.ts'
 
 /** The simulations that share one runner and one report. */
 export const worlds = {
+  copied: runCopied,
   group: runSeed,
   guests: runGuests,
   joining: runJoining,

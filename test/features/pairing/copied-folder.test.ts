@@ -2,6 +2,7 @@
 import { cp } from 'node:fs/promises'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { filesOf } from '../../app/guest/saved/home.ts'
 import {
   applied,
   errorOf,
@@ -11,7 +12,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
-import { membersOn } from '../../app/support/operations.ts'
+import { membersOn, notesOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 
@@ -119,6 +120,23 @@ test('in a group of two, the old laptop is added before the new computer has sta
   await replace(daily, id, 'bread', 'rye bread')
   await house.pair(desk, daily, true)
   await expectEverywhere([desk, daily, old], id)
+})
+
+test('what the new computer deletes, renames and attaches while it is out comes along', async () => {
+  const { desk, newDir, id } = await migrated('Desk', 'NAS')
+  const daily = await house.start('Laptop', newDir)
+  await until('it is told', async () => (await copyOf(daily)) === 'current')
+  value(await daily.notes.create({ body: 'Plan', tags: ['home'] }, atOnce))
+  value(await daily.notes.edit(id, { tags: ['home'] }, atOnce))
+  value(await notesOn(daily).renameAll({ what: 'tag', from: 'home', to: 'flat' }, atOnce))
+  await notesOn(daily).trash(id, atOnce)
+  await notesOn(daily).purge(id, atOnce)
+  value(await daily.files.put('map.txt', [Buffer.from('map')], atOnce))
+  await house.pair(desk, daily, true)
+  await until('the desk has it all', async () => {
+    const notes = (await desk.notes.all()).map(({ title, tags }) => `${title}: ${tags}`)
+    return notes.join() === 'Plan: flat' && (await filesOf(desk)).length === 1
+  })
 })
 
 test('a device that the user removes still turns read-only', async () => {

@@ -8,6 +8,7 @@ import {
   type KnownIncarnation,
 } from '../../../src-main/network/transport/hello-verdict.ts'
 import { logIndexMax, termLeapMax } from '../../../src-main/network/transport/limits.ts'
+import { copyRemover } from '../../../src-shared/members/member.ts'
 import { clusterA, clusterB, credentialFor, heartbeat, hello, member } from './examples.ts'
 
 const self = { clusterId: clusterA, nodeId: '1', boot: 4, session: '1'.padStart(32, '0') }
@@ -44,6 +45,22 @@ test('[24] another cluster is rejected without learning our identity', () => {
     reason: 'foreign-cluster',
     from: null,
   })
+})
+
+test('[E12] a group that recovered after a copy tells only its original, under the id that this one knows', () => {
+  const former = { ...member('7'), pin: member('1').pin }
+  const original = { cluster: clusterB, version: '0.7.0', members: [former, member('2')] }
+  const retired = (removedBy: string) => ({
+    members: [member('1'), { ...member('2'), removedAt: 9, removedBy }],
+  })
+  const told = { reason: 'removed', from: '7', index: 9, by: copyRemover }
+  expect(judge(hello('2', original), retired(copyRemover))).toEqual(told)
+  const untold = [
+    judge(hello('2', original), retired('1')),
+    judge(hello('2', original), { ...retired(copyRemover), proof: key(pinned) }),
+    judge(hello('2', { ...original, version: '0.6.0' }), retired(copyRemover)),
+  ]
+  for (const bye of untold) expect(bye).toMatchObject({ reason: 'foreign-cluster', from: null })
 })
 
 test('a device unknown to the log is rejected without learning our identity', () => {

@@ -20,6 +20,13 @@ export const memberMutants: readonly Mutant[] = [
     tests: copies,
   },
   {
+    name: 'the removal of a copied id does not name its cause',
+    file: 'src-main/core/cluster/group-changes.ts',
+    from: 'going.isCopied ? copyRemover : from',
+    to: 'from',
+    tests: ['test/sim/copied.test.ts'],
+  },
+  {
     name: 'a leader that has just started says who belongs to the group',
     file: 'src-main/core/cluster/group-changes.ts',
     from: '      const confirmed = await this.#confirm()\n      if (!confirmed.ok) return confirmed\n      if (!this.#isMember(id)) return ok(null)\n',
