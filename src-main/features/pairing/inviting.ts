@@ -97,7 +97,8 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   const admit = error === null ? await chooseAdmission(ports, joiner, queue) : fail(error)
   if (!admit.ok) {
     paired.value.abandon()
-    return fail(error ?? withValidCode(admit.error))
+    const cause = member.outdatedMembers.isDeadlocked ? deadlocked : admit.error
+    return fail(error ?? withValidCode(cause))
   }
   const confirmed = await paired.value.confirm({ id: member.selfId, name: ports.name, bring })
   if (!confirmed.ok) return fail(toApiError(confirmed.error))
@@ -175,6 +176,14 @@ function invitationBlocker(
 }
 
 /** Only our own members are unreachable. The joiner answered, and the same code may be typed again. */
+const deadlocked: ApiError = userError(
+  'not-now',
+  message(
+    'pairing.deadlocked',
+    'Your other device came back as an older copy, so there is no majority. Add --recover, or “recover” in the API, to start a new group first.',
+  ),
+)
+
 function withValidCode(error: ApiError): ApiError {
   return userError(
     error.kind === 'unavailable' ? 'not-now' : error.kind,

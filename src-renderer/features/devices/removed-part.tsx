@@ -21,7 +21,7 @@ export function RemovedPart({ status }: { readonly status: Status }) {
       {status.copy === 'current' || status.copy === 'older' ? (
         <p>
           {t(
-            'This happens after a migration assistant or a system backup has copied the data folder. Two computers can’t sync as one device, so each one that you still use is added as a device of its own.',
+            'This usually happens after a migration assistant or a system backup has copied the data folder. Two computers can’t sync as one device, so each one that you still use is added as a device of its own.',
           )}
         </p>
       ) : null}

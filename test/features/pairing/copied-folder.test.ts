@@ -112,6 +112,11 @@ test('in a group of two, the old laptop is added before the new computer has sta
     expect((await desk.pairing.add({ ...request, ...refused })).ok).toBe(false)
     expect((await desk.status()).cluster.id).toBe(group)
   }
+  const unasked = await desk.pairing.add({ ...request, recover: false })
+  expect(errorOf(unasked)).toMatchObject({
+    kind: 'not-now',
+    message: expect.stringContaining('--recover'),
+  })
   const { deviceId } = value(await desk.pairing.add(request))
   await until('it has joined', () => old.id === deviceId)
 
