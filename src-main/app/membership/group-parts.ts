@@ -1,4 +1,5 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { AbsenceReports } from '../../core/cluster/absence-reports.ts'
 import { Arrivals } from '../../core/cluster/arrivals.ts'
 import { createCatchUp } from '../../core/cluster/catch-up/catch-up.ts'
 import { CommitExchange } from '../../core/cluster/commit-exchange.ts'
@@ -16,7 +17,7 @@ import { StateRepair } from '../../core/state/state-repair.ts'
 import { isQueued } from '../../features/pairing/invitation-file.ts'
 import { voterLimitOf } from '../../logic/replicated/members/table.ts'
 import { quarantineNotes } from '../doctor/quarantine-notes.ts'
-import type { NoteParts } from './note-parts.ts'
+import type { FeatureParts } from './feature-parts.ts'
 
 /** The parts that change who is in the group, and that check this member's state against the others'. */
 export type GroupParts = Readonly<ReturnType<typeof createGroupParts>>
@@ -30,7 +31,7 @@ export interface GroupListeners {
   halt(error: unknown): void
 }
 
-export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
+export function createGroupParts(parts: FeatureParts, listeners: GroupListeners) {
   const { options, files, machine, self, selfId, conditions } = parts
   const { roster, replica, network, peers, replication } = parts
   const { clock, log, events, beginning } = options
@@ -161,6 +162,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     group,
     outdatedMembers,
     arrivals,
+    absences: createAbsenceReports(parts),
     commitExchange,
     logServer,
     logFetcher,
@@ -170,4 +172,18 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     repair,
     recount,
   }
+}
+
+function createAbsenceReports(parts: FeatureParts): AbsenceReports {
+  const { selfId, peers, files, self, replica, roster, confirmed, chosenVoters } = parts
+  return new AbsenceReports({
+    selfId,
+    peers,
+    hours: files.hours,
+    leaderId: () => self.leaderId,
+    voters: () => replica.confState.voters.map(String),
+    members: () => roster.members(),
+    hasMet: (id) => confirmed.lastSeen(id) !== null,
+    isChosen: (id) => chosenVoters.chosenAt(id) !== undefined,
+  })
 }

@@ -64,6 +64,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       if (online) member.commitExchange.onConnected(id)
       if (online) member.comparison.onConnected(id)
       if (online) member.chosenVoters.onConnected(id)
+      if (online) member.absences.onConnected(id)
       if (!online) member.confirmed.save()
       member.carrier.onConnectionChange(id)
       member.presence.onConnectionChange(id, online)

@@ -45,6 +45,7 @@ export function createTicks(member: Parts): Ticks {
     formatNotice.tick()
     countHours(member)
     member.chosenVoters.tick()
+    member.absences.tick()
     report()
     if (isLeader()) member.changes.settleRoles()
     if (replication.tick(silenceTicks)) events.status()

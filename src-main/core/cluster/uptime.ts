@@ -8,7 +8,7 @@ import { dayHours } from './roles.ts'
 
 /** One week, so that the record covers both workdays and the weekend. */
 export const hoursRetained = 7 * 24
-/** A peer counts as offline only after this device has run for this many hours without it: after a weekend, peers may wake later. */
+/** A peer counts as offline only after some device has run for this many hours without it: after a weekend, peers may wake later. */
 export const noticedHoursMin = 3
 export const hourMs = 3_600_000
 
@@ -59,6 +59,17 @@ export interface UptimeView {
   isHere(id: DeviceId): boolean
 }
 
+/** What one member knows of the others' absence. Times are whole hours before now. */
+export interface Absences {
+  /** The last hours in which it ran. */
+  readonly ran: readonly number[]
+  /** The `silence` of each member that it has met. */
+  readonly silences: readonly (readonly [DeviceId, number])[]
+  /** The voters, sorted, and for how long they have been these. */
+  readonly voters: readonly DeviceId[]
+  readonly unchanged: number
+}
+
 /**
  * Uptime record: the hours in which this device ran, its last contact with each peer, and since when the voters are unchanged.
  * Uses only the local clock; peers report durations. It only selects voters, so a wrong clock at worst swaps a voter too early
@@ -71,6 +82,8 @@ export class Uptime {
   readonly #ports: UptimePorts
   /** Each peer's uptime, as last reported by that peer or by the leader. */
   readonly #reported = new Map<DeviceId, HoursOn>()
+  /** The last hours in which each peer ran, as it has reported them. */
+  readonly #peersRan = new Map<DeviceId, readonly number[]>()
   #counted: UptimeRecord
   readonly #file: RewrittenFile
 
@@ -132,7 +145,37 @@ export class Uptime {
     const { lastContact } = this.#counted
     const at = this.#now() - hours - 1
     const known = lastContact[id]
-    if (known !== undefined && known < at) lastContact[id] = at
+    if (known === undefined || known >= at) return
+    lastContact[id] = at
+    this.#file.scheduleWrite()
+  }
+
+  /** A member that this device has never met is left out: its silence only counts from when this device learned of it. */
+  absences(hasMet: (id: DeviceId) => boolean): Absences {
+    const { on, lastContact, voters, since } = this.#counted
+    const ago = (at: number): number => Math.max(0, this.#now() - at)
+    const met = Object.keys(lastContact).filter(hasMet)
+    return {
+      ran: on.slice(-noticedHoursMin).map(ago),
+      silences: met.map((id) => [id, this.silence(id) ?? 0]),
+      voters,
+      unchanged: ago(since),
+    }
+  }
+
+  recordAbsences(from: DeviceId, { ran, silences, voters, unchanged }: Absences): void {
+    const now = this.#now()
+    this.#peersRan.set(
+      from,
+      ran.map((hours) => now - hours),
+    )
+    this.recordSilence(from, 0)
+    for (const [id, hours] of silences) this.recordSilence(id, hours)
+    // This device may have learned of the last change long after it was made.
+    const since = now - unchanged
+    if (voters.join() !== this.#counted.voters.join() || since >= this.#counted.since) return
+    this.#counted = { ...this.#counted, since }
+    this.#file.scheduleWrite()
   }
 
   /** Whole hours since the last direct or reported contact with `id`; null for an unknown member. */
@@ -141,11 +184,14 @@ export class Uptime {
     return last === undefined ? null : Math.max(0, this.#now() - last - 1)
   }
 
-  /** Like `silence`, but 0 until this device has run for `noticedHoursMin` hours since the last contact. */
+  /** Like `silence`, but 0 until this device or a peer has run for `noticedHoursMin` hours since the last contact. */
   away(id: DeviceId): number {
     const { lastContact, on } = this.#counted
     const last = lastContact[id] ?? Number.POSITIVE_INFINITY
-    const noticed = on.filter((at) => at > last).length
+    const counts = [on, ...this.#peersRan.values()].map(
+      (hours) => hours.filter((at) => at > last).length,
+    )
+    const noticed = Math.max(...counts)
     return noticed < noticedHoursMin ? 0 : (this.silence(id) ?? 0)
   }
 

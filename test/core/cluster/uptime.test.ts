@@ -163,3 +163,48 @@ test('the uptime file is written with the property names of release 64d3656, and
   incarnation.at += 5 * hourMs
   expect((await incarnation.open()).silence('3')).toBe(4)
 })
+
+/** Device 1 ran for three days without devices 2 and 3. Device 2 was off, and has just learned who votes. */
+async function afterThreeDays() {
+  const daily = new Incarnation()
+  const seldom = new Incarnation()
+  const dailyHours = await daily.open()
+  const seldomHours = await seldom.open()
+  daily.sample(dailyHours)
+  seldom.voters = ['1', '2']
+  seldom.sample(seldomHours)
+  daily.here.clear()
+  daily.pass(dailyHours, 3 * dayHours)
+  seldom.here.clear()
+  seldom.voters = daily.voters
+  seldom.at = daily.at
+  seldom.sample(seldomHours)
+  return { daily, dailyHours, seldom, seldomHours }
+}
+
+test('[E17] a device that was off learns from a peer who has been away, and since when the voters are unchanged', async () => {
+  const { dailyHours, seldomHours } = await afterThreeDays()
+  expect([seldomHours.away('3'), seldomHours.isSettled]).toEqual([0, false])
+  const absences = dailyHours.absences(() => true)
+  seldomHours.recordAbsences('1', { ...absences, ran: absences.ran.slice(1), voters: ['1'] })
+  expect([seldomHours.away('3'), seldomHours.isSettled]).toEqual([0, false])
+  seldomHours.recordAbsences('1', absences)
+  expect([seldomHours.away('3'), seldomHours.isSettled]).toEqual([3 * dayHours - 1, true])
+})
+
+test('[E17] a voter that any peer has met lately is not away, also after a restart', async () => {
+  const { daily, dailyHours, seldom, seldomHours } = await afterThreeDays()
+  seldom.here.add('3')
+  seldom.sample(seldomHours)
+  dailyHours.recordAbsences(
+    '2',
+    seldomHours.absences(() => false),
+  )
+  expect(dailyHours.away('3')).toBeGreaterThan(dayHours)
+  dailyHours.recordAbsences(
+    '2',
+    seldomHours.absences(() => true),
+  )
+  await dailyHours.close()
+  expect([dailyHours.away('3'), (await daily.open()).away('3')]).toEqual([0, 0])
+})

@@ -57,6 +57,13 @@ export const votersMutants: readonly Mutant[] = [
     tests: ['test/core/cluster/uptime.test.ts'],
   },
   {
+    name: 'a leader that was off does not learn who has been away',
+    file: 'src-main/core/cluster/absence-reports.ts',
+    from: 'ports.hours.recordAbsences(from, absences)',
+    to: 'void [from, absences]',
+    tests: stories,
+  },
+  {
     name: 'one voter too many votes for ever',
     file: roles,
     from: '  if (voters.length > targetCount)\n    return isKnownWhoIsOn(group, voters) ? demotion(group, voters) : null\n',

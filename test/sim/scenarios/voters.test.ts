@@ -3,8 +3,17 @@ import { dayHours } from '../../../src-main/core/cluster/roles.ts'
 import type { ApiError } from '../../../src-main/core/requests/errors.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Member } from '../member.ts'
+import type { Profile } from '../profile.ts'
 import type { World } from '../world.ts'
-import { confOf, endWell, forGood, leaderOf, openStory, writeThrough } from './story.ts'
+import {
+  confOf,
+  endWell,
+  forGood,
+  leaderOf,
+  onlyCandidate,
+  openStory,
+  writeThrough,
+} from './story.ts'
 
 const hourMs = 100
 const dayMs = dayHours * hourMs
@@ -25,8 +34,11 @@ async function confsUntil(world: World, member: Member, holds: () => boolean): P
 }
 
 /** A group in which three members vote, including the leader. The others are learners. */
-async function threeOf(founders: number): Promise<{ world: World; leader: Member }> {
-  const world = await openStory({ ...short, founders })
+async function threeOf(
+  founders: number,
+  over: Partial<Profile> = {},
+): Promise<{ world: World; leader: Member }> {
+  const world = await openStory({ ...short, founders, ...over })
   const leader = await leaderOf(world)
   await confsUntil(world, leader, () => world.all.every((each) => votersOf(each).length === 3))
   return { world, leader }
@@ -155,5 +167,54 @@ test('[E17] chosen voters stay: through later choices, a restart of all, and day
   await world.run(2 * dayMs)
   expect(votersOf(await leaderOf(world))).toEqual(ids)
   world.start(away)
+  await endWell(world)
+})
+
+/** Ten seconds must be too short for a visitor to notice an absence by itself. */
+const longHourMs = 5_000
+
+/** Two of three voters have been off for over a day, while the third and a learner ran. Those two have just restarted. */
+async function withTwoVotersOff() {
+  const { world, leader: daily } = await threeOf(4, { hourMs: longHourMs })
+  const [learner] = copiesOf(world, daily)
+  const [visitor, absent] = othersVoting(world, daily)
+  if (!learner || !visitor || !absent) throw new Error('there are four')
+  await world.run(1_000)
+  for (const member of [visitor, absent]) world.crash(member, forGood)
+  await world.run((dayHours + 2) * longHourMs)
+  for (const member of [daily, learner]) world.crash(member, forGood)
+  for (const member of [daily, learner]) world.start(member)
+  return { world, daily, learner, visitor, absent }
+}
+
+test.each(['visitor', 'daily'] as const)(
+  '[E17] a majority of ten seconds makes the swap that is due, with the %s voter as leader',
+  async (elected) => {
+    const story = await withTwoVotersOff()
+    const { world, daily, learner, visitor, absent } = story
+    onlyCandidate(world, story[elected].id)
+    world.start(visitor)
+    await world.run(10_000)
+    world.crash(visitor, forGood)
+    world.network.censor = (message) => message
+    expect(votersOf(daily)).toEqual([daily.id, learner.id, visitor.id].sort())
+    await writeThrough(world, learner)
+    world.start(absent)
+    await endWell(world)
+    expect(absent.standing).toBe('up')
+  },
+)
+
+test('[E17] a short majority does not swap a voter that another has just met', async () => {
+  const { world, daily, learner, visitor, absent } = await withTwoVotersOff()
+  const before = [daily.id, visitor.id, absent.id].sort()
+  for (const member of [daily, learner]) world.crash(member, forGood)
+  for (const member of [visitor, absent]) world.start(member)
+  await world.run(3_000)
+  for (const member of [visitor, absent]) world.crash(member, forGood)
+  onlyCandidate(world, daily.id)
+  for (const member of [daily, learner, visitor]) world.start(member)
+  await world.run(10_000)
+  expect([daily.isLeader, votersOf(daily)]).toEqual([true, before])
   await endWell(world)
 })
