@@ -23,6 +23,7 @@ jobs:
           - npm run sim -- guests --seeds 500
           - npm run sim -- editing --runs 500
           - npm run sim -- carrying --runs 500
+          - npm run sim -- full-disks --runs 500
           - SEED=${{ github.run_number }} npm run test:unit
     steps:
       - uses: actions/checkout@v4

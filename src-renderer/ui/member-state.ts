@@ -8,6 +8,7 @@ interface Member {
   readonly isApart?: boolean
   readonly isJoining?: boolean
   readonly isSharing?: boolean
+  readonly lacksRoom?: { readonly isFull: boolean }
   readonly role: string
   readonly holds: number | null
   readonly lastSeen: string | null
@@ -23,6 +24,7 @@ export function memberState(member: Member, total: number, now: number): string 
       ? t('Offline')
       : t('Offline · last seen {time}', { time: relativeTimePhrase(lastSeen, now) })
   }
+  if (member.lacksRoom) return member.lacksRoom.isFull ? t('Disk full') : t('Low on disk space')
   if (member.isSharing) return t('Sharing edits')
   if (holds === null) return member.role === 'learner' ? t('Catching up') : t('Online')
   return holds >= total

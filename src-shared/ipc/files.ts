@@ -19,6 +19,8 @@ export interface FileInfo {
   readonly on: readonly string[]
   /** It was renamed, deleted or restored on this device, and the group has not committed that yet. */
   readonly isChangePending?: true
+  /** Its bytes are not fetched, because this device has no room for them. */
+  readonly lacksRoom?: true
   /** Only if no holder is known: the device on which the file was added. */
   readonly addedOn?: string
   /** Only for a canvas or a base that is a note. */

@@ -20,6 +20,17 @@ import {
 export type DeviceRole = Public<typeof role>
 const role = z.enum(['leader', 'follower', 'candidate', 'precandidate', 'learner', 'removed'])
 
+/** The disk space that a device lacks. */
+export type RoomShortage = Public<typeof roomShortage>
+const roomShortage = object(() => ({
+  /** How much must be freed, so that its attachments fit and its reserve is whole. */
+  bytes: int,
+  /** The attachments that it has no room for. Files with the same content count once. */
+  files: int,
+  /** It can't save edits either. */
+  isFull: boolean,
+}))
+
 export const memberStatus = namedObject('Member', () => ({
   id: string,
   name: string,
@@ -40,6 +51,8 @@ export const memberStatus = namedObject('Member', () => ({
   isSharing: boolean.optional(),
   /** Its id is retired, or about to be, because a computer came with an older copy of its data. */
   isCopied: boolean.optional(),
+  /** Absent: the member has room, is offline, or runs a release that does not tell. */
+  lacksRoom: roomShortage.optional(),
   addresses: strings,
   /** When this device last heard from the member, ISO 8601 UTC; null if it never has. */
   lastSeen: stringOrNull,

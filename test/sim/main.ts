@@ -2,6 +2,7 @@
 import { alone } from './alone.ts'
 import { carrying } from './carrying.ts'
 import { editing } from './editing.ts'
+import { fullDisks } from './full-disks.ts'
 import { group } from './group.ts'
 import { histories } from './histories.ts'
 import { mutants } from './mutants.ts'
@@ -16,6 +17,7 @@ const simulations: Readonly<
   carrying,
   copied: (options) => group(options, 'copied'),
   editing,
+  'full-disks': fullDisks,
   group: (options) => group(options),
   guests: (options) => group(options, 'guests'),
   histories,

@@ -89,6 +89,7 @@ export const slow = [
   'core/attachments/data-notes/same-names.test.ts',
   'core/attachments/devices.test.ts',
   'core/attachments/fetcher.test.ts',
+  'core/attachments/fetching-room.test.ts',
   'core/attachments/offline-canvases.test.ts',
   'core/attachments/replacements.test.ts',
   'core/attachments/rescue.test.ts',

@@ -1,7 +1,9 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { type DeviceHost, here } from './headless-device.ts'
 
 const size = '96m'
 
@@ -40,6 +42,35 @@ export function canMount(): boolean {
   unmount()
   rmSync(folder, { recursive: true })
   return areThere
+}
+
+export interface PrivateDisk {
+  /** The disk's root, as other processes reach it. */
+  readonly folder: string
+  /** Runs a device where the disk is mounted. */
+  readonly host: DeviceHost
+  close(): void
+}
+
+/** A small disk in a mount namespace of its own, which needs no root and ends with this process. Null where there are none. */
+export async function mountPrivateDisk(folder: string, bytes: number): Promise<PrivateDisk | null> {
+  const isRoot = process.getuid?.() === 0
+  const unshare = isRoot ? ['--mount'] : ['--mount', '--map-root-user']
+  const mount = ['mount', '-t', 'tmpfs', '-o', `size=${bytes}`, 'tmpfs', folder]
+  if (spawnSync('unshare', [...unshare, ...mount]).status !== 0) return null
+  const holder = spawn('unshare', [...unshare, 'sh', '-ec', '"$@"; echo; exec cat', 'sh', ...mount])
+  await once(holder.stdout, 'data')
+  const user = isRoot ? [] : ['--user', '--preserve-credentials']
+  const enter = ['--target', String(holder.pid), '--mount', ...user, process.execPath]
+  return {
+    folder: `/proc/${holder.pid}/root${folder}`,
+    host: {
+      ...here,
+      spawn: (program, args) =>
+        spawn('nsenter', [...enter, program, ...args], { stdio: ['ignore', 'pipe', 'pipe'] }),
+    },
+    close: () => void holder.kill(),
+  }
 }
 
 const fillerName = 'filler'

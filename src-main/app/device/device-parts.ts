@@ -52,6 +52,7 @@ export interface DevicePorts
     | 'vault'
     | 'tickMs'
     | 'limits'
+    | 'measureSpace'
   > {
   readonly dataDir: string
   /** Has a port, but is not listening yet. */

@@ -39,7 +39,9 @@ import type { ChannelOf } from '../../network/transport/channel.ts'
 import { offlineChannel } from '../../network/transport/offline-channel.ts'
 import { tlsChannel } from '../../network/transport/tls-channel.ts'
 import { DiskFailed, type HostDisk } from '../../storage/disk/disk.ts'
+import type { MeasureSpace } from '../../storage/disk/room.ts'
 import { lockAfterCommands, lockDirectory } from '../../storage/host/directory-lock.ts'
+import { measureSpace } from '../../storage/host/disk-space.ts'
 import { openFileLog } from '../../storage/host/file-log.ts'
 import { NodeDisk, slowSyncMs } from '../../storage/host/node-disk.ts'
 import type { DirectoryLock } from '../../storage/host/ownership.ts'
@@ -102,6 +104,7 @@ export interface DeviceOptions {
   readonly guestTable?: GuestTable | undefined
   /** Replacements for the real host ports. The directory is still locked. */
   readonly disk?: HostDisk
+  readonly measureSpace?: MeasureSpace
   readonly clock?: Clock
   readonly random?: Random
   readonly offload?: Offload
@@ -140,7 +143,12 @@ export async function openDevice(
     await lock.release()
   }
   try {
-    const real = { ...options, clock, offload: options.offload ?? threads(clock, log) }
+    const real = {
+      ...options,
+      clock,
+      offload: options.offload ?? threads(clock, log),
+      measureSpace: options.measureSpace ?? (() => measureSpace(dataDir)),
+    }
     const opened = await openLocked({ options: real, disk, log, release })
     if (!opened.ok) {
       await release()
@@ -228,6 +236,7 @@ export async function openLocked(parts: {
     importing: { start: startProcess, ...options.importing },
     tickMs: options.tickMs,
     limits: options.limits,
+    measureSpace: options.measureSpace,
     guestTable: options.guestTable,
     storedPhones: await StoredPhones.open({ disk, clock, log }),
     startPhoneListener: options.startPhoneListener,

@@ -10,6 +10,7 @@ import type { StateMachine } from '../../core/state/machine.ts'
 import { authorIn } from '../../logic/edits/parcels/authors.ts'
 import { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { TransientFailure } from '../../storage/disk/disk.ts'
+import { Room } from '../../storage/disk/room.ts'
 import { History } from '../../storage/history-files/history.ts'
 import type { MemberOptions } from './membership-options.ts'
 
@@ -41,6 +42,11 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
       authorOf: (stamp) => authorIn(machine.state.members)(stamp),
       syncMs: options.limits?.saveMs,
       failed: (error) => log.error(`history: ${String(error)}; it is fetched from another device`),
+    }),
+    room: new Room({
+      measure: options.measureSpace,
+      snapshotIndex: () => files.storage.snapshotMetadata().index,
+      listSnapshots: () => disk.list('snap'),
     }),
     contact: new GroupContact(clock, !self.isGuest),
     /** The shell's warnings, and what was repaired at this start. */

@@ -41,6 +41,7 @@ export interface MembershipsPorts
     | 'isPresenceOn'
     | 'tickMs'
     | 'limits'
+    | 'measureSpace'
     | 'recorder'
   > {
   readonly disk: HostDisk

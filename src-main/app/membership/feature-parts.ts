@@ -31,7 +31,7 @@ export type FeatureParts = Readonly<ReturnType<typeof createFeatureParts>>
 export function createFeatureParts(parts: NoteParts) {
   const { machine, documents, texts, history, replication, peers, roster, byIndex } = parts
   const { disk, clock, log, offload, events } = parts.options
-  const fetcher = new HistoryFetcher({ history, clock, log, peers })
+  const fetcher = new HistoryFetcher({ history, clock, log, peers, room: parts.room })
   const historyView = new HistoryView({
     note: (id) => texts.note(id),
     documents,
@@ -227,6 +227,8 @@ function createAttachments(parts: NoteParts, changed: () => void): Attachments {
     carriers: parts.carriers,
     guests: parts.guests,
     pipes: parts.network,
+    room: parts.room,
+    shortageOf: (id) => parts.roomReports.of(id),
     prefetched: options.prefetched,
     isProvisional: options.isProvisional ?? false,
     isClosed: () => self.isClosed,

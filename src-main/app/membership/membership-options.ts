@@ -22,12 +22,15 @@ import type { PeerNetworkOptions } from '../../network/transport/network.ts'
 import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import type { MeasureSpace } from '../../storage/disk/room.ts'
 
 export interface MemberOptions {
   /** The membership's directory. */
   readonly disk: Disk
   /** The contents of attachments. They belong to the device and outlive a membership. */
   readonly contents: Contents
+  /** Absent: the free space is unknown, as on a phone. */
+  readonly measureSpace?: MeasureSpace | undefined
   readonly prefetched?: FetcherPorts['prefetched']
   readonly clock: Clock
   readonly random: Random

@@ -38,6 +38,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     },
     onStatus: (from, table) => {
       member.ticker.setPeerHeartbeat(table.heartbeatMs ?? 0, from === member.self.leaderId)
+      member.roomReports.receive(from, table)
       if (table.hours !== undefined) return member.files.hours.recordReported(from, table.hours)
       if (from !== member.self.leaderId) return
       member.progress.receive(table)
@@ -65,6 +66,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       if (online) member.comparison.onConnected(id)
       if (online) member.chosenVoters.onConnected(id)
       if (online) member.absences.onConnected(id)
+      if (online) member.progress.hurry()
       if (!online) member.confirmed.save()
       member.carrier.onConnectionChange(id)
       member.presence.onConnectionChange(id, online)

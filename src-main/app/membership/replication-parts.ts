@@ -3,6 +3,7 @@ import { Replica } from '../../consensus/replica/replica.ts'
 import { ChosenVoters } from '../../core/cluster/chosen-voters.ts'
 import { isAloneIn, othersIn } from '../../core/cluster/conf-state.ts'
 import { ProgressReports } from '../../core/cluster/replication/progress-reports.ts'
+import { RoomReports } from '../../core/cluster/room-reports.ts'
 import { Roster } from '../../core/cluster/roster.ts'
 import { Ticker, type TickerPorts } from '../../core/cluster/timing/ticker.ts'
 import type { NetworkEvents } from '../../network/transport/network.ts'
@@ -57,6 +58,14 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     chosenAt: (id) => chosenVoters.chosenAt(id),
     hours,
   })
+  const roomReports: RoomReports = new RoomReports({
+    selfId,
+    clock,
+    isFull: () => self.failure?.kind === 'full',
+    isLinked: (id) => network.isOnline(id),
+    isOnline: (id) => roster.isOnline(id) === true,
+    changed: () => events.status(),
+  })
   const progress: ProgressReports = new ProgressReports({
     selfId,
     replication,
@@ -68,6 +77,7 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     present: () => roster.memberIds(),
     isOnline: (id) => network.isOnline(id),
     isJoining: (id) => roster.isJoining(id),
+    roomOf: (id) => roomReports.of(id),
     broadcast: (table) => network.broadcastStatus(table),
     onReport: (table) => peerRecords.record(table),
     bootOf: (id) =>
@@ -117,6 +127,7 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     ticker,
     roster,
     progress,
+    roomReports,
     network,
     peers,
     /** The devices that pending edits and attachments pass between: the other members, and the guests. */

@@ -4,12 +4,14 @@ import type { EvictedNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
+import type { Room } from '../../storage/disk/room.ts'
 import type { Documents } from '../notes/documents/documents.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { ExchangePorts } from './carried/exchange.ts'
 import type { DroppedChange } from './changes/change.ts'
 import type { FetcherPorts } from './fetcher.ts'
+import type { HoldersPorts } from './holders.ts'
 import type { NamingPorts } from './naming-ports.ts'
 import type { PurgesPorts } from './purges.ts'
 
@@ -20,6 +22,7 @@ export interface AttachmentsPorts
     >,
     Omit<PurgesPorts, 'state'>,
     Pick<FetcherPorts, 'prefetched'>,
+    Pick<HoldersPorts, 'shortageOf'>,
     Pick<ExchangePorts, 'isCutOff' | 'guests'> {
   state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged' | 'format'>
   readonly documents: Pick<
@@ -45,6 +48,7 @@ export interface AttachmentsPorts
   readonly carriers?: Peers
   /** Dedicated connections for large files. */
   readonly pipes: FetcherPorts['pipes']
+  readonly room: Pick<Room, 'spare' | 'guard'>
   memberIds(): readonly DeviceId[]
   /** Loads the texts of notes that were evicted from memory, one note at a time. */
   readEvicted(notes: readonly EvictedNote[]): AsyncIterable<Note>

@@ -22,6 +22,7 @@ import { Conversion } from './data-notes/conversion.ts'
 import { DataFiles } from './data-notes/data-files.ts'
 import { DataWriter } from './data-notes/data-writer.ts'
 import type { ExportedFiles } from './exported-files.ts'
+import type { FileShortage } from './fetch-backlog.ts'
 import { Fetcher } from './fetcher.ts'
 import { FileLookup } from './file-lookup.ts'
 import { FileMarks } from './file-marks.ts'
@@ -113,7 +114,12 @@ export class Attachments {
     this.#writer = new FileWriter(ports, this)
     const toFetch = () => [...records(), ...this.naming.carried.records]
     const carrying = { ...ports, peers: ports.carriers ?? ports.peers }
-    this.#fetcher = new Fetcher({ ...carrying, records: toFetch, onFetched: () => ports.changed() })
+    this.#fetcher = new Fetcher({
+      ...carrying,
+      records: toFetch,
+      onFetched: () => ports.changed(),
+      onRoomChanged: () => ports.changed(),
+    })
     this.#exchange = new Exchange(carrying, {
       naming: this.naming,
       isHere: (hash) => this.#here?.has(hash) ?? false,
@@ -124,6 +130,7 @@ export class Attachments {
       here,
       holders: this.#holders,
       exchange: this.#exchange,
+      lacksRoom: (hash) => this.#fetcher.lacksRoom(hash),
       attachmentRecords: () => this.#lookup.attachmentRecords(),
     })
     this.#purges = new Purges(ports, {
@@ -205,6 +212,11 @@ export class Attachments {
   isReplicating(away: readonly DeviceId[]): boolean {
     const { replacements, changes } = this.naming
     return this.#holders.isAnyLacking(away) || replacements.hasPending || changes.size > 0
+  }
+
+  /** Measures the disk. Null: every missing content fits, and the reserve is whole. */
+  measureShortage(): Promise<FileShortage | null> {
+    return this.#fetcher.measureShortage()
   }
 
   /** Whether some member has never reported which files it holds. */

@@ -19,7 +19,15 @@ export const noSuchFile: ApiError = userError(
   message('attachment.not-found', 'This file doesn’t exist.'),
 )
 
-export function notHere({ path, on, addedOn }: FileInfo): ApiError {
+export function notHere({ path, on, addedOn, lacksRoom }: FileInfo): ApiError {
+  if (lacksRoom && on.length > 0) {
+    return notNow(
+      message('attachment.no-room', 'This device has no room for “{path}”. It is on {devices}.', {
+        path,
+        devices: listOf(on),
+      }),
+    )
+  }
   return notNow(
     on.length === 0
       ? message(

@@ -1,6 +1,7 @@
 /**
  * Transfers the bytes of attachments, which are not in the log. It fetches the contents that this device lacks, one at a time, from any
  * connected peer that has them, and serves the same requests from peers. It slows down while notes are being edited.
+ * It takes small contents first, and none that would take from the disk's reserve [P19].
  */
 import { z } from 'zod'
 import type { Clock } from '../../../src-shared/base/clock.ts'
@@ -18,7 +19,9 @@ import { chunkBytes } from '../../storage/contents/content-file.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import type { IncomingContent } from '../../storage/contents/incoming-content.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
+import { type Room, remeasureBytes } from '../../storage/disk/room.ts'
 import { AnsweringPeers } from '../cluster/answering-peers.ts'
+import { FetchBacklog, type FileShortage } from './fetch-backlog.ts'
 
 export interface FetcherPorts {
   readonly contents: Contents
@@ -26,10 +29,13 @@ export interface FetcherPorts {
   readonly log: Log
   readonly peers: Peers
   readonly pipes: Pick<PeerNetwork, 'pipeFrom' | 'pipeTo'>
+  readonly room: Pick<Room, 'spare'>
   records(): Iterable<FileRecord>
-  /** Selects and orders the files to fetch before any window requests them. By default, all are fetched. */
+  /** Selects and orders the files to fetch before any window requests them. By default, all are fetched, the smallest first. */
   readonly prefetched?: ((records: Iterable<FileRecord>) => Iterable<FileRecord>) | undefined
   onFetched(hash: string): void
+  /** Called when `lacksRoom` has changed for some content. */
+  onRoomChanged(): void
 }
 
 export const chunkRequest = 'files/read'
@@ -64,6 +70,7 @@ export class Fetcher {
   readonly #ports: FetcherPorts
   /** Offers each online peer once it has shown that it responds, so that a frozen one holds up no fetch. */
   readonly #answering: AnsweringPeers
+  readonly #backlog: FetchBacklog
   #cancelTimer: () => void = () => undefined
   #isScanning = false
   /** Whether the running scan must make another pass. */
@@ -80,6 +87,7 @@ export class Fetcher {
   constructor(ports: FetcherPorts) {
     this.#ports = ports
     this.#answering = new AnsweringPeers(ports.peers, ports.clock)
+    this.#backlog = new FetchBacklog(ports.clock)
     const { contents, peers, pipes } = ports
     peers.on(chunkRequest, requestSchema, async ({ hash, from }) =>
       ok(await contents.read(hash, from, from + chunkBytes)),
@@ -135,6 +143,17 @@ export class Fetcher {
     }
   }
 
+  /** Whether the content is missing because it does not fit. */
+  lacksRoom(hash: string): boolean {
+    return this.#backlog.lacksRoom(hash)
+  }
+
+  /** Measures the disk, and fetches what fits by now. */
+  async measureShortage(): Promise<FileShortage | null> {
+    if (await this.#measure()) this.scheduleScan()
+    return this.#backlog.shortage
+  }
+
   /** Throttles fetching for a moment, so that file transfers do not delay edits. */
   throttle(): void {
     this.#editedAt = this.#ports.clock.now()
@@ -166,27 +185,27 @@ export class Fetcher {
     }
   }
 
-  /** Tries each missing content once. Returns false if any is still missing. */
+  /** Tries each missing content once, if it fits. Returns false if any is still missing. */
   async #fetchAll(): Promise<boolean> {
-    const { contents, records, peers, prefetched } = this.#ports
-    const here = await contents.hashes()
-    const missing = new Map<string, number>()
-    for (const { hash, size, state } of records()) {
-      if (state !== 'purged' && !here.has(hash)) missing.set(hash, size)
-    }
-    const queue = new Set(
-      prefetched ? Array.from(prefetched(records()), ({ hash }) => hash) : missing.keys(),
-    )
-    for (const hash of queue) if (!missing.has(hash)) queue.delete(hash)
+    const { peers } = this.#ports
+    const { missing, queue } = await this.#listMissing()
     const nextHash = () =>
       this.#requested.find((hash) => missing.has(hash)) ?? queue.keys().next().value
     let isComplete = true
+    for (const hash of missing.keys()) {
+      if (this.#backlog.fits(hash)) continue
+      isComplete = false
+      missing.delete(hash)
+      queue.delete(hash)
+    }
     while (!this.#isClosed && peers.online().length > 0) {
       const next = nextHash()
       if (next === undefined) break
       const size = missing.get(next) ?? 0
-      this.#large = size < pipedBytesMin ? null : { hash: next, isPreempted: false }
-      if (!(await this.#fetch(next, size))) isComplete = false
+      const fits = this.#backlog.fits(next)
+      this.#large = !fits || size < pipedBytesMin ? null : { hash: next, isPreempted: false }
+      if (!fits || !(await this.#fetch(next, size))) isComplete = false
+      if (fits) await this.#measure()
       missing.delete(next)
       queue.delete(next)
       if (this.#isInterrupted) break // the next round resumes it
@@ -194,6 +213,47 @@ export class Fetcher {
     }
     this.#large = null
     return isComplete && nextHash() === undefined
+  }
+
+  /** `missing`: the sizes of the contents that this device lacks. `queue`: those to fetch unasked, in order. */
+  async #listMissing(): Promise<{ missing: Map<string, number>; queue: Set<string> }> {
+    const { contents, records, prefetched } = this.#ports
+    const here = await contents.hashes()
+    const missing = new Map<string, number>()
+    for (const { hash, size, state } of records()) {
+      if (state !== 'purged' && !here.has(hash)) missing.set(hash, size)
+    }
+    const wanted = prefetched
+      ? Array.from(prefetched(records()), ({ hash }) => hash)
+      : [...missing].sort(([, a], [, b]) => a - b).map(([hash]) => hash)
+    await this.#updateBacklog(missing)
+    return { missing, queue: new Set(wanted.filter((hash) => missing.has(hash))) }
+  }
+
+  /** A partial file counts as room for its content. If room is short, one that cannot be finished now gives way. */
+  async #updateBacklog(missing: ReadonlyMap<string, number>): Promise<void> {
+    const { contents, room, onRoomChanged } = this.#ports
+    let spare = await room.spare('fetched')
+    const mayBeShort = missing.size > 0 && spare < fileBytesMax
+    const partials = new Map(mayBeShort ? await contents.partials() : [])
+    const needed = (hash: string, size: number) => Math.max(0, size - (partials.get(hash) ?? 0))
+    const isShort = [...missing].some(([hash, size]) => needed(hash, size) > spare)
+    for (const hash of isShort ? partials.keys() : []) {
+      const size = missing.get(hash)
+      if (size !== undefined && needed(hash, size) <= spare) continue
+      await contents.discardPartial(hash)
+      partials.delete(hash)
+      spare = await room.spare('fetched')
+    }
+    const left = new Map(Array.from(missing, ([hash, size]) => [hash, needed(hash, size)]))
+    if (this.#backlog.replace(left, spare)) onRoomChanged()
+  }
+
+  /** Returns whether other contents fit than before. */
+  async #measure(): Promise<boolean> {
+    const hasChanged = this.#backlog.setSpare(await this.#ports.room.spare('fetched'))
+    if (hasChanged && !this.#isClosed) this.#ports.onRoomChanged()
+    return hasChanged
   }
 
   get #isInterrupted(): boolean {
@@ -212,6 +272,7 @@ export class Fetcher {
         await this.#read(from, hash, incoming, size)
         if (!incoming.isComplete) continue
         if (await incoming.finish()) {
+          this.#backlog.onFetched(hash, size)
           onFetched(hash)
           return true
         }
@@ -220,12 +281,32 @@ export class Fetcher {
     } catch (error) {
       if (!(error instanceof DiskFailed)) throw error
       log.warn(`files: ${error.message}`)
-      // Edits need the disk space more than a partial file does.
-      if (error.failure === 'full') await incoming?.discard().catch(() => undefined)
+      if (error.failure === 'full') await this.#giveUp(hash, size, incoming)
     } finally {
       incoming?.release()
     }
     return false
+  }
+
+  /** Edits need the disk space more than a partial file does. */
+  async #giveUp(hash: string, size: number, incoming: IncomingContent | null): Promise<void> {
+    await incoming?.discard().catch(() => undefined)
+    this.#backlog.onProgress(hash, size)
+    await this.#measure()
+    if (!this.#backlog.fits(hash)) return
+    this.#backlog.onRefused(size)
+    this.#ports.onRoomChanged()
+  }
+
+  /** Rejects like a full disk once the rest no longer fits, because another program has taken the room. */
+  async #append(incoming: IncomingContent, bytes: Uint8Array, isSynced: boolean): Promise<void> {
+    const { hash, size, at } = incoming
+    await incoming.append(bytes, isSynced)
+    this.#backlog.onProgress(hash, size - incoming.at)
+    const isDue = Math.floor(incoming.at / remeasureBytes) > Math.floor(at / remeasureBytes)
+    if (!isDue || incoming.isComplete) return
+    await this.#measure()
+    if (!this.#backlog.fits(hash)) throw new DiskFailed('full', hash, 'the rest no longer fits')
   }
 
   /** Reads as much as the peer provides, with pipelined requests over the regular link. */
@@ -251,7 +332,7 @@ export class Fetcher {
       const chunk = await inFlight.shift()
       const isNext = chunk?.length === Math.min(chunkBytes, size - incoming.at)
       if (!isNext || chunk === undefined) return
-      await incoming.append(chunk, isThrottled)
+      await this.#append(incoming, chunk, isThrottled)
     }
   }
 
@@ -294,7 +375,10 @@ export class Fetcher {
     }
     try {
       for (let bytes = await next(); bytes !== null; ) {
-        const [following] = await Promise.all([next(), incoming.append(bytes, this.#isThrottled)])
+        const [following] = await Promise.all([
+          next(),
+          this.#append(incoming, bytes, this.#isThrottled),
+        ])
         bytes = following
       }
     } finally {

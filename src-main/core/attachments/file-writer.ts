@@ -7,6 +7,7 @@ import { foldCase } from '../../../src-shared/base/fold.ts'
 import { Lock } from '../../../src-shared/base/lock.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { type FileRecord, type NamedFile, validatePath } from '../../../src-shared/files/file.ts'
+import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
 import type { ByteSource, Content } from '../../storage/contents/contents.ts'
 import { failWith, type Result } from '../requests/errors.ts'
@@ -21,7 +22,7 @@ import type { Naming } from './naming.ts'
 
 type Ports = Pick<
   AttachmentsPorts,
-  'contents' | 'isClosed' | 'proposalBlocker' | 'state' | 'writeBlocker'
+  'contents' | 'isClosed' | 'proposalBlocker' | 'room' | 'state' | 'writeBlocker'
 >
 
 /** The files as this device shows them. */
@@ -193,10 +194,20 @@ export class FileWriter {
 
   /** Stores and pins bytes without a name. The caller must call `unpin` after naming them, or after deciding not to. */
   async store(name: string, bytes: ByteSource): Result<Content> {
-    const added = await this.#ports.contents.add(name, bytes)
+    // Saving a canvas or a base is an edit, which the reserve is for.
+    const source = isEditedInQuire({ path: name }) ? bytes : this.#leavingReserve(name, bytes)
+    const added = await this.#ports.contents.add(name, source)
     if (!added.ok) return fail(addError(name, added.error))
     const error = this.#ports.writeBlocker() // the bytes may have taken minutes to arrive
     if (error !== null) this.unpin(added.value.hash)
     return error === null ? added : fail(error)
+  }
+
+  async *#leavingReserve(name: string, bytes: ByteSource): AsyncIterable<Uint8Array> {
+    const requireRoom = this.#ports.room.guard('own', name)
+    for await (const chunk of bytes) {
+      await requireRoom(chunk.length)
+      yield chunk
+    }
   }
 }

@@ -7,6 +7,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { type FileRecord, isHash } from '../../../src-shared/files/file.ts'
+import type { RoomShortage } from '../../../src-shared/ipc/status.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
 
 export interface HoldersPorts {
@@ -19,6 +20,8 @@ export interface HoldersPorts {
   records(): Iterable<FileRecord>
   /** Hashes of the contents on this device; null until they have been listed. */
   here(): ReadonlySet<string> | null
+  /** The disk space that a member lacks. */
+  shortageOf(id: DeviceId): RoomShortage | null
   /** Called when a peer reports a change in what it holds. */
   changed(): void
 }
@@ -30,6 +33,8 @@ const requestTimeoutMs = 10_000
 const lackingMax = 5_000
 /** Poll interval for a peer that lacks contents. Other peers are polled only after a file command, a new connection or a lost content. */
 export const repollMs = 2_000
+/** The same while nothing changes at a peer that has no room for what it lacks, which may last for months. */
+export const noRoomRepollMs = 30_000
 
 const responseSchema = z.strictObject({
   index: z.int().min(0),
@@ -53,6 +58,8 @@ export class Holders {
   readonly #requestedAt = new Map<DeviceId, number>()
   /** Peers whose report may be out of date. */
   readonly #stale = new Set<DeviceId>()
+  /** The peers whose last report repeated the one before, with the number of files that they had no room for then. */
+  readonly #unchanged = new Map<DeviceId, number>()
   /** Log index of the latest file command. */
   #lastChangeIndex = 0
   /** Cache key of the last check in which this device lacked nothing. */
@@ -171,10 +178,19 @@ export class Holders {
     for (const id of peers.online()) {
       const isKnown = this.#holdsAll(id) && !this.#stale.has(id)
       const requestedAt = this.#requestedAt.get(id) ?? Number.NEGATIVE_INFINITY
-      if (isKnown || clock.now() - requestedAt < repollMs) continue
+      if (isKnown || clock.now() - requestedAt < this.#repollMsOf(id)) continue
       this.#requestedAt.set(id, clock.now())
       void this.#poll(id)
     }
+  }
+
+  #repollMsOf(id: DeviceId): number {
+    const files = this.#ports.shortageOf(id)?.files ?? 0
+    const report = this.#reports.get(id)
+    const isCurrent = !this.#stale.has(id) && (report?.index ?? 0) >= this.#lastChangeIndex
+    const hasNothingToFetch = report?.isAll === false || (report?.lacks.size ?? 0) <= files
+    const isStuck = files > 0 && hasNothingToFetch && this.#unchanged.get(id) === files
+    return isCurrent && isStuck ? noRoomRepollMs : repollMs
   }
 
   async #poll(id: DeviceId): Promise<void> {
@@ -187,6 +203,7 @@ export class Holders {
     this.#reports.set(id, { index, lacks: new Set(lacks), isAll })
     const isSame =
       before?.lacks.size === lacks.length && lacks.every((hash) => before.lacks.has(hash))
+    this.#unchanged.set(id, isSame ? (this.#ports.shortageOf(id)?.files ?? 0) : 0)
     if (!isSame || before.index < this.#lastChangeIndex) this.#ports.changed()
   }
 

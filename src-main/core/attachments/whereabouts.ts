@@ -32,6 +32,7 @@ interface Parts {
   readonly exchange: Exchange
   /** Hashes of the contents on this device; null until they have been listed. */
   here(): ReadonlySet<string> | null
+  lacksRoom(hash: string): boolean
   /** The files without the data notes. */
   attachmentRecords(): Iterable<FileRecord>
 }
@@ -106,6 +107,7 @@ export class Whereabouts {
     const members = this.#ports.memberIds()
     const holders = members.filter((id) => this.#holds(id, record))
     const { hash, size, type, state } = record
+    const isHere = isDataFile(record) || (this.#parts.here()?.has(hash) ?? false)
     const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
     return {
       path: addressOf(record),
@@ -113,9 +115,10 @@ export class Whereabouts {
       size,
       type,
       isTrashed: state === 'trashed',
-      isHere: isDataFile(record) || (this.#parts.here()?.has(hash) ?? false),
+      isHere,
       ...(isDataFile(record) && { note: record.note }),
       ...(record.beforeChanges !== undefined && { isChangePending: true }),
+      ...(!isHere && this.#parts.lacksRoom(hash) && { lacksRoom: true }),
       holders: holders.length,
       members: members.length,
       on: holders.map(deviceName),

@@ -1,7 +1,9 @@
 /** The status sentences, as pure functions. They avoid "quorum", "term" and "learner". */
 import { listOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { RoomShortage } from '../../../src-shared/ipc/status.ts'
 import type { CopySuspicion } from './copy-suspicion.ts'
+import { roomSentence } from './room-sentence.ts'
 
 export interface MemberView {
   readonly id: string
@@ -22,6 +24,8 @@ export interface MemberView {
   readonly isSharing?: boolean
   /** The member is offline, and lacks the bytes of a file. */
   readonly lacksFiles?: boolean
+  /** The disk space that the member lacks. */
+  readonly lacksRoom?: RoomShortage | null
   /** Whole hours without contact. */
   readonly awayHours?: number
 }
@@ -55,11 +59,20 @@ export const recoverAfterHours = 24
 
 /** The one sentence of the sidebar. */
 export function sentence(group: GroupView): Text {
+  const first = syncSentence(group)
+  const shortages = group.members.flatMap((member) =>
+    member.lacksRoom && group.removed === null ? [roomSentence(member, member.lacksRoom)] : [],
+  )
+  return shortages.length === 0 ? first : sentences(first, ...shortages)
+}
+
+function syncSentence(group: GroupView): Text {
   if (group.failure !== null) return group.failure
   const joining = group.members.filter(({ isJoining }) => isJoining)
   if (joining.some(({ isSelf }) => isSelf)) return message('status.joining', 'Joining…')
   if (group.removed !== null) return removedSentence(group.removed, onlyHere(group))
   if (group.members.length <= 1) return savedHere
+  if (isStoppedByFullDisks(group)) return editsSavedSentence(group.pending)
   if (group.leaderId === null) return leaderlessSentence(group)
   const away = group.members.filter(
     (member) => !member.isSelf && member.online === false && !member.isJoining,
@@ -67,9 +80,7 @@ export function sentence(group: GroupView): Text {
   const offline = away.filter(({ isUnreachable }) => !isUnreachable)
   return sentences(
     safetySentence(group),
-    group.isFileReplicating
-      ? (group.fileBlocker ?? message('status.files-syncing', 'Attachments are still syncing.'))
-      : null,
+    group.isFileReplicating ? filesSentence(group) : null,
     joining.length === 0
       ? null
       : message(
@@ -89,6 +100,21 @@ export function sentence(group: GroupView): Text {
 }
 
 const savedHere = message('status.saved-here', 'All notes are saved on this device.')
+
+/** The voters that are online would be a majority, but too few of them can store an edit. */
+function isStoppedByFullDisks({ members }: GroupView): boolean {
+  const voters = members.filter(({ role }) => role === 'voter')
+  const online = voters.filter((voter) => voter.online === true)
+  const writing = online.filter(({ lacksRoom }) => lacksRoom?.isFull !== true)
+  return online.length >= majority(voters.length) && writing.length < majority(voters.length)
+}
+
+/** Attachments that have no room are not syncing; `roomSentence` tells of those. */
+function filesSentence({ fileBlocker, members }: GroupView): Text | null {
+  if (fileBlocker) return fileBlocker
+  if (members.some(({ lacksRoom }) => (lacksRoom?.files ?? 0) > 0)) return null
+  return message('status.files-syncing', 'Attachments are still syncing.')
+}
 
 /** About members that are running but unreachable; null if there are none. */
 function firewallSentence(members: readonly MemberView[]): Message | null {

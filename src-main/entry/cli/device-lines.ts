@@ -55,6 +55,7 @@ function memberLine(member: MemberStatus, total: number): string {
     ...(member.isLeader ? ['leader'] : []),
     ...(member.isSelf ? ['this device'] : []),
     ...(member.isSharing ? ['sharing edits'] : []),
+    ...(member.lacksRoom ? [member.lacksRoom.isFull ? 'disk full' : 'low on disk space'] : []),
     ...(notes === null ? [] : [formatCount(notes, 'note')]),
     ...(member.online || member.isJoining || member.lastSeen === null
       ? []

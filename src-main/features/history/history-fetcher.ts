@@ -10,6 +10,7 @@ import { ok } from '../../../src-shared/base/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { AnsweringPeers } from '../../core/cluster/answering-peers.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
+import type { Room } from '../../storage/disk/room.ts'
 import { fetchedBytesMax, type History } from '../../storage/history-files/history.ts'
 
 export interface HistoryFetcherPorts {
@@ -17,6 +18,7 @@ export interface HistoryFetcherPorts {
   readonly clock: Clock
   readonly log: Log
   readonly peers: Peers
+  readonly room: Pick<Room, 'spare'>
 }
 
 export const historyRequest = 'history/read'
@@ -76,8 +78,10 @@ export class HistoryFetcher {
 
   /** Requests one note's history from each member in turn. Resolves to whether the history is complete afterwards. */
   async fetch(id: NoteId): Promise<boolean> {
+    const bytesMax = await this.#ports.room.spare('own')
+    if (bytesMax <= 0) return false
     for await (const from of this.#answering.each()) {
-      const bytes = await this.#read(from, id)
+      const bytes = await this.#read(from, id, bytesMax)
       if (bytes !== null && (await this.#ports.history.adopt(id, bytes))) return true
     }
     return false
@@ -106,13 +110,14 @@ export class HistoryFetcher {
       if (!isDone) this.scheduleScan(found > 0 ? nextScanMs : idleScanMs)
     } catch (error) {
       this.#logFailure(error)
+      this.scheduleScan(idleScanMs) // The disk may have room by then.
     } finally {
       this.#isScanning = false
     }
   }
 
   /** Downloads a history file in chunks. Resolves to null if the member lacks it, or its response is missing, invalid or too large. */
-  async #read(from: DeviceId, id: NoteId): Promise<Uint8Array | null> {
+  async #read(from: DeviceId, id: NoteId, bytesMax: number): Promise<Uint8Array | null> {
     const chunks: Buffer[] = []
     for (let received = 0; ; ) {
       const response = await this.#answering.request(
@@ -122,7 +127,8 @@ export class HistoryFetcher {
         chunkTimeoutMs,
       )
       const parsed = response.ok ? responseSchema.safeParse(response.value) : null
-      if (parsed?.success !== true || parsed.data === null) return null
+      if (parsed?.success !== true || parsed.data === null || parsed.data.size > bytesMax)
+        return null
       const chunk = Buffer.from(parsed.data.bytes, 'base64')
       chunks.push(chunk)
       received += chunk.length

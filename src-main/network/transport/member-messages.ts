@@ -17,6 +17,8 @@ const hoursSchema = z
   .object({ on: countSchema, of: countSchema.max(hoursMax) })
   .refine(({ on, of }) => on <= of)
 
+const roomSchema = z.object({ bytes: countSchema, files: countSchema, isFull: z.boolean() })
+
 const rowFields = z.object({
   id: deviceIdSchema,
   match: countSchema,
@@ -29,6 +31,8 @@ const rowFields = z.object({
   silence: lenient(countSchema),
   /** The member has not taken over its membership yet. It may still discard its log, so its copy does not count. */
   isJoining: lenient(z.literal(true)),
+  /** The disk space that the member lacks. Absent: none, or unknown. */
+  room: lenient(roomSchema),
 })
 
 const tableFields = z.object({
@@ -38,6 +42,8 @@ const tableFields = z.object({
   heartbeatMs: lenient(z.int().min(1).max(heartbeatMsMax)),
   /** The sender's uptime. A follower sends it without rows. */
   hours: lenient(hoursSchema),
+  /** The disk space that a follower lacks. */
+  room: lenient(roomSchema),
   rows: z.array(rowFields.transform(withoutAbsent)).max(membersMax),
 })
 

@@ -152,6 +152,23 @@ export class Contents {
     }
   }
 
+  /** The sizes of the partial files that `receive` would resume, by hash. */
+  async partials(): Promise<ReadonlyMap<string, number>> {
+    const found = (await this.#disk.list(newDir)).filter(({ name }) => isHash(name))
+    return new Map(found.map(({ name, size }) => [name, size]))
+  }
+
+  /** Removes a partial file, unless it is being received. */
+  async discardPartial(hash: string): Promise<void> {
+    if (this.#receiving.has(hash)) return
+    this.#receiving.add(hash)
+    try {
+      await unlessBusy(removeIfThere(this.#disk, `${newDir}/${hash}`))
+    } finally {
+      this.#receiving.delete(hash)
+    }
+  }
+
   /** The live set, not a copy. */
   hashes(): Promise<ReadonlySet<string>> {
     return this.#list()

@@ -22,6 +22,14 @@ export class IncomingContent {
     this.#file = file
   }
 
+  get hash(): string {
+    return this.#ports.hash
+  }
+
+  get size(): number {
+    return this.#ports.size
+  }
+
   /** Bytes received so far. */
   get at(): number {
     return this.#file.size

@@ -18,7 +18,7 @@ import { linkOf } from '../preview/link-targets.ts'
 import { isRedrawRequested, requestRedraw } from '../preview/revealing.ts'
 import { type FileEmbedder, fragmentOf } from './file-embedder.ts'
 import { nameOf } from './file-store.ts'
-import { type FilePorts, FileWidget } from './file-widget.ts'
+import { type FilePorts, FileWidget, locationLabel } from './file-widget.ts'
 import { preloadSize } from './picture-sizes.ts'
 import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 
@@ -146,6 +146,7 @@ function openFile(file: FileInfo, ports: EmbeddedFilesPorts | undefined): void {
   const name = nameOf(file)
   if (file.isTrashed)
     ports?.notify(t('“{name}” was deleted. You can restore it in Attachments.', { name }))
+  else if (file.lacksRoom) ports?.notify(locationLabel(file))
   else if (!file.isHere) ports?.notify(t('“{name}” hasn’t synced to this device yet.', { name }))
   else if (ports?.store.opens(file)) ports.open(file)
   else ports?.save(file)

@@ -56,6 +56,7 @@ export class FileWidget extends WidgetType {
       this.#found.link === other.#found.link &&
       mine?.hash === theirs?.hash &&
       mine?.isHere === theirs?.isHere &&
+      mine?.lacksRoom === theirs?.lacksRoom &&
       mine?.isTrashed === theirs?.isTrashed &&
       // Holders are shown only until the file arrives. Ignoring them afterwards avoids a redraw during resizing.
       (mine?.isHere === true || mine?.on.join() === theirs?.on.join())
@@ -225,7 +226,13 @@ function player(kind: 'sound' | 'film', url: string, file: FileInfo): HTMLElemen
   return element('span', '', media)
 }
 
-export function locationLabel({ on, addedOn }: FileInfo): string {
+export function locationLabel({ on, addedOn, lacksRoom }: FileInfo): string {
+  if (lacksRoom) {
+    const devices = new Intl.ListFormat(currentLocale()).format(on)
+    return on.length === 0
+      ? t('No room on this device.')
+      : t('No room on this device. It is on {devices}.', { devices })
+  }
   if (on.length === 0) {
     return addedOn === undefined
       ? t('Waiting to sync.')

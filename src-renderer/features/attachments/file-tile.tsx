@@ -5,7 +5,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile, Searchability, UnreadReason } from '../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
-import { formatSize } from '../../editor/media/file-widget.ts'
+import { formatSize, locationLabel } from '../../editor/media/file-widget.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
@@ -162,7 +162,7 @@ function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
     return (
       <div className="file-thumbnail">
         <Icon size={30} strokeWidth={1.4} aria-hidden />
-        {t('Not on this device yet')}
+        {file.lacksRoom ? locationLabel(file) : t('Not on this device yet')}
       </div>
     )
   }

@@ -16,6 +16,7 @@ export function groupStateOf(status: Status): GroupState {
   const isFileWaiting = replacements?.some(({ noteId }) => noteId === undefined)
   if (trouble !== null || device.role === 'removed' || isFileWaiting) return 'trouble'
   if (members.some(({ isSelf, isJoining }) => isSelf && isJoining)) return 'syncing'
+  if (members.some(({ lacksRoom }) => lacksRoom !== undefined)) return 'trouble'
   if (members.length <= 1) return 'well'
   if (cluster.leaderId === null || members.some(isAway)) return 'trouble'
   // Only the sentence tells whether attachments are under way.

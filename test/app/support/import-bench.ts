@@ -23,6 +23,7 @@ import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { withItems } from '../../features/import/items.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { roomy } from '../../support/room.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { Desk, FakeLog, turns } from './desk.ts'
 
@@ -54,6 +55,8 @@ export class ImportBench {
       log: quiet,
       peers: new Peers({ online: () => [], request: async () => fail({ kind: 'unreachable' }) }),
       pipes: { pipeFrom: async () => null, pipeTo: () => null },
+      room: roomy,
+      shortageOf: () => null,
       state: () => machine.state,
       applied: () => machine.index,
       savedCommit: () => Number.POSITIVE_INFINITY,

@@ -18,8 +18,10 @@ import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { turns } from '../../app/support/desk.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { roomy } from '../../support/room.ts'
 
 const log = { debug() {}, info() {}, warn() {}, error() {} }
+const withRoom = { room: roomy, onRoomChanged: () => undefined }
 const film = Buffer.alloc(100 * chunkBytes, 'film')
 
 test('fetching is throttled to one chunk at a time during typing, and speeds up afterwards', async () => {
@@ -44,7 +46,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   const pipes = { pipeFrom: async () => null, pipeTo: () => null }
   const records = () => [record]
   const ports = { contents, clock, log, peers, pipes, records, onFetched: () => undefined }
-  const fetcher = new Fetcher(ports)
+  const fetcher = new Fetcher({ ...ports, ...withRoom })
   const respondToAll = async (): Promise<void> => {
     for (const response of open.splice(0)) response()
     await turns()
@@ -85,7 +87,7 @@ test('a frozen peer does not hold up a file that another has', async () => {
   const pipes = { pipeFrom: async () => null, pipeTo: () => null }
   const records = () => [{ hash, size, state: 'active' } as FileRecord]
   const arriving = new Promise<string>((onFetched) => {
-    new Fetcher({ contents, clock, log, peers, pipes, records, onFetched }).start()
+    new Fetcher({ contents, clock, log, peers, pipes, records, onFetched, ...withRoom }).start()
   })
   clock.advance(scanDebounceMs)
   expect(await arriving).toBe(hash)
@@ -135,6 +137,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
   const seen = { ranges: [] as number[], chunks: 0, arrived: 0 }
   const nobody = new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) })
   new Fetcher({
+    ...withRoom,
     contents: there,
     clock,
     log,
@@ -154,6 +157,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     },
   })
   const fetcher = new Fetcher({
+    ...withRoom,
     contents: here,
     clock,
     log,

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
-import { Holders, repollMs } from '../../../src-main/core/attachments/holders.ts'
+import { Holders, noRoomRepollMs, repollMs } from '../../../src-main/core/attachments/holders.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
+import type { RoomShortage } from '../../../src-shared/ipc/status.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 const hash = 'a'.repeat(64)
@@ -10,7 +11,7 @@ const named = { source: '', path: 'a.png', hash, size: 1, type: 'image/png' }
 const picture: FileRecord = { ...named, state: 'active', client: '1', at: '', changedAt: 5 }
 
 /** Device 1 has the picture, and has heard what device 2 lacks. */
-async function withReport(lacks: readonly string[]) {
+async function withReport(lacks: readonly string[], shortage: RoomShortage | null = null) {
   const members = ['1', '2']
   const records = [picture]
   const request = async () => ok({ index: 5, lacks, isAll: true })
@@ -24,6 +25,7 @@ async function withReport(lacks: readonly string[]) {
     memberIds: () => members,
     records: () => records,
     here: () => new Set([hash]),
+    shortageOf: () => shortage,
     changed: () => undefined,
   })
   holders.onTableChanged(5)
@@ -76,4 +78,15 @@ test.each(['tells of a loss', 'comes back'])(
 test('no file counts as syncing for a device that is away', async () => {
   const { holders } = await withReport([hash])
   expect([holders.isAnyLacking(['2']), holders.isLacking('2')]).toEqual([false, true])
+})
+
+test('a device that has no room for what it lacks is polled less often', async () => {
+  const lacks = [hash]
+  const { holders, poll } = await withReport(lacks, { bytes: 1e6, files: 1, isFull: false })
+  await poll()
+  lacks.pop()
+  for (let ms = repollMs; ms < noRoomRepollMs; ms += repollMs) await poll()
+  expect(holders.has('2', picture)).toBe(false)
+  await poll()
+  expect(holders.has('2', picture)).toBe(true)
 })

@@ -315,3 +315,32 @@ test('an offline device that lacks an attachment is not counted as having all no
     'The text of all notes is on all 3 devices. NAS is offline and will sync later.',
   )
 })
+
+test.each([
+  [
+    { bytes: 41e6, files: 3, isFull: false },
+    'The text of all notes is on both devices. Pi has no room for 3 attachments. Free up 41 MB on it.',
+  ],
+  [
+    { bytes: 999e6, files: 0, isFull: false },
+    'The text of all notes is on both devices. Attachments are still syncing. Pi is low on disk space. Free up 999 MB on it.',
+  ],
+  [
+    { bytes: 1_601e6, files: 1, isFull: true },
+    'Your edits are saved here. Pi can’t sync because its disk is full. Free up 1.7 GB on it.',
+  ],
+])('the status names a device that lacks %o', (lacksRoom, expected) => {
+  const members = [self, other('Pi', { lacksRoom })]
+  expect(sentence(group(members, { isFileReplicating: true }))).toBe(expected)
+})
+
+test('a full disk is blamed for waiting edits only if the majority needs it', () => {
+  const pi = other('Pi', { lacksRoom: { bytes: 1e6, files: 0, isFull: true } })
+  const full = 'Pi can’t sync because its disk is full. Free up 1 MB on it.'
+  expect(sentence(group([self, pi], { pending: 2, leaderId: null }))).toBe(
+    `2 edits are saved here. ${full}`,
+  )
+  expect(sentence(group([self, pi, other('NAS')], { pending: 2 }))).toBe(
+    `2 edits are saved on this device and syncing. ${full}`,
+  )
+})

@@ -30,6 +30,8 @@ interface Member {
 function members(histories: Record<string, ReturnType<typeof openHistory>>) {
   const requests: string[] = []
   const offline = new Set<string>()
+  const disk = { spare: Number.POSITIVE_INFINITY }
+  const room = { spare: async () => disk.spare }
   const all = new Map<string, Member>()
   for (const [id, { history, clock }] of Object.entries(histories)) {
     const peers = new Peers({
@@ -41,11 +43,11 @@ function members(histories: Record<string, ReturnType<typeof openHistory>>) {
         return response.ok ? response : fail({ kind: 'rejected', error: response.error })
       },
     })
-    const fetcher = new HistoryFetcher({ history, clock, log, peers })
+    const fetcher = new HistoryFetcher({ history, clock, log, peers, room })
     all.set(id, { fetcher, peers, history, advance: (ms) => clock.advance(ms) })
   }
   const member = (id: string): Member => all.get(id) as Member
-  return { member, requests, offline }
+  return { member, requests, offline, disk }
 }
 
 function withHistory(body = 'one'): { author: Author; holder: ReturnType<typeof openHistory> } {
@@ -147,4 +149,23 @@ test('the scans go on until more notes than `notesPerScan` have their history', 
     member('3').advance(nextScanMs)
     return (await lacking()) === 0
   })
+})
+
+test('a history that does not fit is not downloaded, and arrives when there is room', async () => {
+  const { author, holder } = withHistory('x'.repeat(2 * chunkBytesMax))
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member, requests, disk } = members({ '2': holder, '3': joiner })
+  const size = (await holder.history.readChunk(noteId, 0, 1))?.size ?? 0
+  const scanWith = async (spare: number): Promise<void> => {
+    disk.spare = spare
+    member('3').advance(idleScanMs)
+    await settle()
+  }
+  member('3').fetcher.scheduleScan(idleScanMs)
+  await scanWith(0)
+  expect(requests).toEqual([])
+  await scanWith(size - 1)
+  expect(requests).toEqual(['2'])
+  await scanWith(size)
+  await until('the history', async () => (await joiner.history.lacking(1)).length === 0)
 })

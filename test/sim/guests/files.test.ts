@@ -70,3 +70,22 @@ test('data notes take none of a guest’s budget for files', () => {
   const budget = { prefetchedBytesMax: 10, openedBytesMax: 0 }
   expect(prefetchedFiles([canvas, picture], budget)).toEqual([picture])
 })
+
+test('[P19] a guest keeps a file that its host has no room for, and the host takes it when it has', async () => {
+  const home = await Home.withNote('- tea\n')
+  const space = { free: 1_000, total: 1e12 }
+  const options = home.optionsOf(home.host)
+  home.optionsOf = () => ({ ...options, measureSpace: async () => space })
+  home.end(home.host, false)
+  home.start(home.host)
+  await home.waitFor(() => home.mayPropose())
+  await add(home, home.guest.current, 'scan.txt', 100)
+  await home.waitFor(async () =>
+    (await home.done(home.host.device.status())).sentence.includes('has no room for 1 attachment'),
+  )
+  await home.restartPhone({ isPowerCut: false })
+  const computer = await home.computer()
+  expect([heldBy(home.guest.current), heldBy(computer)]).toEqual([['scan.txt'], []])
+  space.free = space.total
+  await home.waitFor(() => heldBy(computer).includes('scan.txt'))
+})

@@ -16,6 +16,13 @@ export const filesMutants: readonly Mutant[] = [
     tests: ['test/storage/contents/contents.test.ts'],
   },
   {
+    name: 'fetching takes the reserve',
+    file: 'src-main/storage/disk/room.ts',
+    from: 'space.free - kept - ',
+    to: 'space.free - 0 * kept - ',
+    tests: ['test/sim/full-disks.test.ts'],
+  },
+  {
     name: 'the name of a content is not synced',
     file: contents,
     from: '    await this.#awaitSync(syncDirOrFail(this.#disk, contentsDir))\n',

@@ -10,6 +10,7 @@ import type { ConfirmedMemory } from '../../../core/cluster/replication/confirme
 import type { NotesByIndex } from '../../../core/cluster/replication/notes-by-index.ts'
 import type { ProgressReports } from '../../../core/cluster/replication/progress-reports.ts'
 import type { ReplicationStatus } from '../../../core/cluster/replication/replication-status.ts'
+import type { RoomReports } from '../../../core/cluster/room-reports.ts'
 import type { Roster } from '../../../core/cluster/roster.ts'
 import type { Recovery } from '../../../core/data-dir/recover.ts'
 import type { DerivedCache } from '../../../core/derived/derived-cache.ts'
@@ -33,6 +34,7 @@ export interface StatusParts {
   readonly network: Pick<PeerNetwork, 'addressesOf'>
   readonly confirmed: Pick<ConfirmedMemory, 'lastSeen'>
   readonly roster: Roster
+  readonly roomReports: Pick<RoomReports, 'of'>
   readonly arrivals: Pick<Arrivals, 'joining'>
   readonly chosenVoters: Pick<ChosenVoters, 'chosenAt'>
   readonly replication: Pick<ReplicationStatus, 'heldIndex'>

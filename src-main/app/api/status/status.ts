@@ -204,6 +204,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
       isJoining: joining.includes(each.id),
       isSharing: sharing.includes(each.id),
       lacksFiles: away.includes(each.id) && member.attachments.holders.isLacking(each.id),
+      lacksRoom: member.roomReports.of(each.id),
       awayHours: member.roster.awayHours(each.id),
     })),
     leaderId: member.self.leaderId,
@@ -248,6 +249,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
     const isCopied = record.removedBy === copyRemover || member.outdatedMembers.has(id)
     const matchIndex = replication.heldIndex(id) ?? (isSelf ? member.machine.index : null)
     const knownAddresses = network.addressesOf(id)
+    const lacksRoom = removedAt === null ? member.roomReports.of(id) : null
     const version = isSelf ? input.version : roster.versionOf(id)
     return {
       id,
@@ -263,6 +265,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       ...(joining.includes(id) ? { isJoining: true } : {}),
       ...(sharing.includes(id) ? { isSharing: true } : {}),
       ...(isCopied ? { isCopied } : {}),
+      ...(lacksRoom === null ? {} : { lacksRoom }),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
       lastSeen: member.confirmed.lastSeen(id),
       ...(version === null ? {} : { version }),

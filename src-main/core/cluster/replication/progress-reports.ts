@@ -1,4 +1,5 @@
 import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { RoomShortage } from '../../../../src-shared/ipc/status.ts'
 import type { RaftStatus } from '../../../consensus/raft/raw-node.ts'
 import type { StatusRow, StatusTable } from '../../../network/transport/member-messages.ts'
 import type { Uptime } from '../uptime.ts'
@@ -7,7 +8,7 @@ import type { ReplicationStatus } from './replication-status.ts'
 
 /** A leader reports progress on every change, and at least this often, in ticks. */
 const statusTicks = 5
-/** Other members report their uptime on every change, and at least this often. */
+/** Other members report their uptime and their room on every change, and at least this often. */
 const hoursTicks = 50
 
 export interface ProgressReportsPorts {
@@ -23,6 +24,8 @@ export interface ProgressReportsPorts {
   present(): readonly DeviceId[]
   isOnline(id: DeviceId): boolean
   isJoining(id: DeviceId): boolean
+  /** The disk space that the member lacks. */
+  roomOf(id: DeviceId): RoomShortage | null
   /** The boot counter that the member reported, if any. */
   bootOf(id: DeviceId): number | null
   broadcast(table: StatusTable): void
@@ -55,8 +58,9 @@ export class ProgressReports {
   reportUptime(term: number): void {
     const { hours: uptime, heartbeatMs, broadcast } = this.#ports
     const hours = uptime.local
-    if (!this.#isDue(hours, hoursTicks)) return
-    broadcast({ term, commit: 0, heartbeatMs: heartbeatMs(), hours, rows: [] })
+    const own = { hours, ...this.#roomOf(this.#ports.selfId) }
+    if (!this.#isDue(own, hoursTicks)) return
+    broadcast({ term, commit: 0, heartbeatMs: heartbeatMs(), ...own, rows: [] })
   }
 
   /** Counts a tick. A report is due if its content has changed, or after `everyTicks`. */
@@ -122,18 +126,24 @@ export class ProgressReports {
       if (id !== selfId) return { id, match, online: isOnline(id), boot, ...this.#infoOf(id) }
       // Raft counts a new leader's whole log as held. What its disk does not have yet may be gone after a crash.
       const held = Math.min(match, status.basic.durable)
-      return { id, match: held, online: true, boot, hours: hours.local }
+      return { id, match: held, online: true, boot, hours: hours.local, ...this.#roomOf(id) }
     })
     return { term, commit, heartbeatMs: this.#ports.heartbeatMs(), rows }
   }
 
-  #infoOf(id: DeviceId): Pick<StatusRow, 'hours' | 'silence' | 'isJoining'> {
+  #infoOf(id: DeviceId): Pick<StatusRow, 'hours' | 'silence' | 'isJoining' | 'room'> {
     const hours = this.#ports.hours.of(id)
     const silence = this.#ports.hours.silence(id)
     return {
       ...(hours === null ? {} : { hours }),
       ...(silence === null ? {} : { silence }),
       ...(this.#ports.isJoining(id) ? { isJoining: true } : {}),
+      ...this.#roomOf(id),
     }
+  }
+
+  #roomOf(id: DeviceId): Pick<StatusRow, 'room'> {
+    const room = this.#ports.roomOf(id)
+    return room === null ? {} : { room }
   }
 }

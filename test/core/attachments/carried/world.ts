@@ -1,4 +1,5 @@
 /** Real attachment modules of a few devices around one log. The test decides which devices meet, and which reach the group. */
+
 import { createHash } from 'node:crypto'
 import { Attachments } from '../../../../src-main/core/attachments/attachments.ts'
 import type { Document } from '../../../../src-main/logic/edits/document.ts'
@@ -17,6 +18,7 @@ import { replaceCommand } from '../../../../src-shared/files/replacing.ts'
 import { ManualClock } from '../../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
 import { quiet } from '../../../support/replica-world.ts'
+import { roomy } from '../../../support/room.ts'
 
 /** A command, or the removal of a device. */
 type Entry = Uint8Array | { readonly removed: string }
@@ -178,6 +180,8 @@ export class CarryingDevice {
       contents: new Contents({ disk, warn: () => undefined }),
       conditions: new ConditionWaiter(clock),
       pipes: { pipeFrom: async () => null, pipeTo: () => null },
+      room: roomy,
+      shortageOf: () => null,
       state: () => state,
       applied: () => this.index,
       savedCommit: () => this.index,

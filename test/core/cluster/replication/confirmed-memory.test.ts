@@ -40,6 +40,7 @@ async function run(disk: LyingDisk, more: Partial<ConfirmedMemoryPorts> = {}) {
     memberIds: () => ['1', '2', '3'],
     records: () => [],
     here: () => new Set<string>(),
+    shortageOf: () => null,
     changed() {},
     peers: new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) }),
   })

@@ -40,6 +40,7 @@ test('a new leader does not report entries that are not yet on its disk', async 
     present: () => ['1', '2', '3'],
     isJoining: () => false,
     isOnline: () => true,
+    roomOf: () => null,
     bootOf: () => 1,
     broadcast: (table) => reported.push(table),
     onReport: () => undefined,

@@ -1,0 +1,8 @@
+/** `npm run sim -- full-disks --runs N [--seed N] [--trace]`: groups in which one device has a small disk. */
+
+import { playFullDisk } from './full-disks/run.ts'
+import { playSeeds } from './play-seeds.ts'
+
+export function fullDisks(options: ReadonlyMap<string, string>): Promise<number> {
+  return playSeeds('full-disks', playFullDisk, options)
+}
