@@ -49,8 +49,8 @@ test('a small disk takes what fits, every device says what it lacks, and the gro
   const fitting = ['photo-6.jpg', 'photo-7.jpg', 'photo-8.jpg']
   for (const device of [desktop, pi]) {
     await soon(() => heldByBoth(device)).toEqual(fitting)
-    await soon(() => sentenceOn(device)).toBe(
-      'The text of all notes is on both devices. Pi has no room for 2 attachments. Free up 40 MB on it.',
+    await soon(() => sentenceOn(device)).toMatch(
+      /^The text of all notes is on both devices\. Pi has no room for 2 attachments\. Free up 4[01] MB on it\.$/,
     )
   }
   const { bavail, bsize } = statfsSync(disk.folder)

@@ -17,7 +17,7 @@ import { StateRepair } from '../../core/state/state-repair.ts'
 import { isQueued } from '../../features/pairing/invitation-file.ts'
 import { voterLimitOf } from '../../logic/replicated/members/table.ts'
 import { quarantineNotes } from '../doctor/quarantine-notes.ts'
-import type { FeatureParts } from './feature-parts.ts'
+import type { NoteParts } from './note-parts.ts'
 
 /** The parts that change who is in the group, and that check this member's state against the others'. */
 export type GroupParts = Readonly<ReturnType<typeof createGroupParts>>
@@ -31,7 +31,7 @@ export interface GroupListeners {
   halt(error: unknown): void
 }
 
-export function createGroupParts(parts: FeatureParts, listeners: GroupListeners) {
+export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
   const { options, files, machine, self, selfId, conditions } = parts
   const { roster, replica, network, peers, replication } = parts
   const { clock, log, events, beginning } = options
@@ -174,8 +174,8 @@ export function createGroupParts(parts: FeatureParts, listeners: GroupListeners)
   }
 }
 
-function createAbsenceReports(parts: FeatureParts): AbsenceReports {
-  const { selfId, peers, files, self, replica, roster, confirmed, chosenVoters } = parts
+function createAbsenceReports(parts: NoteParts): AbsenceReports {
+  const { selfId, peers, files, self, replica, roster, chosenVoters } = parts
   return new AbsenceReports({
     selfId,
     peers,
@@ -183,7 +183,7 @@ function createAbsenceReports(parts: FeatureParts): AbsenceReports {
     leaderId: () => self.leaderId,
     voters: () => replica.confState.voters.map(String),
     members: () => roster.members(),
-    hasMet: (id) => confirmed.lastSeen(id) !== null,
+    hasMet: (id) => files.peerRecords.get(id) !== undefined,
     isChosen: (id) => chosenVoters.chosenAt(id) !== undefined,
   })
 }

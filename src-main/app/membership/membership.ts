@@ -66,13 +66,13 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
       () => views,
     ),
   )
-  const features: FeatureParts = createFeatureParts(noteParts)
-  const group = createGroupParts(features, {
+  const group = createGroupParts(noteParts, {
     halt,
     compared: (verdict) => leadership.onCompared(verdict),
     handOver: () => leadership.handOver(),
     left: () => lifecycle.left(),
   })
+  const features: FeatureParts = createFeatureParts(noteParts)
   const parts = { ...features, ...group }
   const views: NoteObserver = derivedViews(features)
   const leadership: Leadership = new Leadership(parts)

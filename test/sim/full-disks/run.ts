@@ -101,10 +101,16 @@ class Story {
     world.count('filled')
     this.#disk.fill()
     await this.#withCrash(async () => world.write(this.#large))
-    world.write(this.#large)
     await this.#requireReported(true)
     await this.#withCrash(async () => this.#disk.clear())
     await this.#settle()
+  }
+
+  /** The other program also takes what Quire frees, such as a partial file. Only a refused write shows that a disk is full. */
+  async #keepFull(): Promise<void> {
+    this.#disk.fill()
+    const status = await this.#statusOf(this.#small)
+    if (status?.diagnostics.disk !== 'full') this.#world.write(this.#large)
   }
 
   async #removeSmall(): Promise<void> {
@@ -134,6 +140,7 @@ class Story {
   async #requireReported(isFull: boolean) {
     let bytes = 0
     await this.#waitFor(`both to report the ${isFull ? 'full' : 'small'} disk`, async () => {
+      if (isFull) await this.#keepFull()
       const amounts = new Set<number>()
       for (const machine of this.#world.machines) {
         const status = await this.#statusOf(machine)

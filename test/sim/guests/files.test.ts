@@ -79,6 +79,7 @@ test('[P19] a guest keeps a file that its host has no room for, and the host tak
   home.end(home.host, false)
   home.start(home.host)
   await home.waitFor(() => home.mayPropose())
+  home.phone.connect()
   await add(home, home.guest.current, 'scan.txt', 100)
   await home.waitFor(async () =>
     (await home.done(home.host.device.status())).sentence.includes('has no room for 1 attachment'),
@@ -86,6 +87,7 @@ test('[P19] a guest keeps a file that its host has no room for, and the host tak
   await home.restartPhone({ isPowerCut: false })
   const computer = await home.computer()
   expect([heldBy(home.guest.current), heldBy(computer)]).toEqual([['scan.txt'], []])
+  home.phone.connect()
   space.free = space.total
   await home.waitFor(() => heldBy(computer).includes('scan.txt'))
 })
