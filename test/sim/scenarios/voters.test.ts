@@ -171,7 +171,7 @@ test('[E17] chosen voters stay: through later choices, a restart of all, and day
 })
 
 /** Ten seconds must be too short for a visitor to notice an absence by itself. */
-const longHourMs = 5_000
+const longHourMs = 10_000
 
 /** Two of three voters have been off for over a day, while the third and a learner ran. Those two have just restarted. */
 async function withTwoVotersOff() {
