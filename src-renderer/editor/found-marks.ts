@@ -1,11 +1,11 @@
 import { type Extension, RangeSetBuilder, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
-import type { Span } from '../../src-shared/markdown/span.ts'
 import {
   type Highlight,
   matchesInMarkdown,
   matchesOf,
 } from '../../src-shared/notes/search-matches.ts'
+import { type ShownHit, startOfPassage } from '../../src-shared/notes/search-passage.ts'
 import { visibleDecorations } from './visible-decorations.ts'
 
 const setPatterns = StateEffect.define<readonly Highlight[]>()
@@ -15,17 +15,18 @@ const patterns = StateField.define<readonly Highlight[]>({
   update: (value, { effects }) => effects.find((effect) => effect.is(setPatterns))?.value ?? value,
 })
 
-/** `isScrolled`: also scrolls to the first match. */
+/** `isScrolled`: also scrolls to the passage that the hit's excerpt shows, or else to the first match. */
 export function markFound(
   view: EditorView,
   highlights: readonly Highlight[],
   isScrolled: boolean,
+  hit: ShownHit | null,
 ): void {
   if (highlights.length === 0 && view.state.field(patterns).length === 0) return
   const found = isScrolled
-    ? firstMatch(highlights, view.state.sliceDoc(0, lengthSearched(highlights)))
+    ? placeOf(highlights, view.state.sliceDoc(0, lengthSearched(highlights)), hit)
     : undefined
-  const scroll = found === undefined ? [] : [EditorView.scrollIntoView(found.from, { y: 'center' })]
+  const scroll = found === undefined ? [] : [EditorView.scrollIntoView(found, { y: 'center' })]
   view.dispatch({ effects: [setPatterns.of(highlights), ...scroll] })
 }
 
@@ -36,8 +37,14 @@ function lengthSearched(patterns: readonly Highlight[]): number | undefined {
   return patterns.every((pattern) => pattern instanceof RegExp) ? undefined : regexTextLengthMax
 }
 
-function firstMatch(patterns: readonly Highlight[], text: string): Span | undefined {
-  return matchesOf(patterns, text)[0] ?? matchesInMarkdown(patterns, text)[0]
+function placeOf(
+  patterns: readonly Highlight[],
+  text: string,
+  hit: ShownHit | null,
+): number | undefined {
+  const words = patterns.filter((pattern) => pattern instanceof RegExp)
+  const passage = hit === null ? null : startOfPassage(text, words, hit)
+  return passage ?? (matchesOf(patterns, text)[0] ?? matchesInMarkdown(patterns, text)[0])?.from
 }
 
 const mark = Decoration.mark({ class: 'found-mark' })

@@ -1,11 +1,6 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Text } from '../../src-shared/i18n/fields.ts'
-import {
-  type SearchResult,
-  type SearchSort,
-  searchLimitMax,
-  searchSorts,
-} from '../../src-shared/ipc/contract.ts'
+import { type SearchResult, searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import { highlightPatterns, readQuery } from '../../src-shared/notes/query.ts'
 import type { Highlight } from '../../src-shared/notes/search-matches.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
@@ -15,6 +10,10 @@ import { createStoredChoice, createStoredFlag } from '../ui/stored.ts'
 import type { Filter } from './browse.ts'
 import type { Sort } from './list-sort.ts'
 import { isSearching, soughtIn } from './search-state.ts'
+
+/** The window's "Relevance" is the device's `best`. */
+const searchSorts = ['relevance', 'edited', 'created', 'title'] as const
+type SearchSort = (typeof searchSorts)[number]
 
 export interface BrowseState {
   readonly sort: Sort
@@ -116,7 +115,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       query,
       dataNotes: true,
       regex: asked.isRegex,
-      sort: asked.searchSort,
+      sort: asked.searchSort === 'relevance' ? 'best' : asked.searchSort,
       isReversed: asked.searchSort !== 'relevance' && asked.isSearchReversed,
       within: asked.filter,
       limit,

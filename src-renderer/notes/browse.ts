@@ -6,6 +6,7 @@ import type { FirstRow, NoteSummary, SearchHit } from '../../src-shared/ipc/cont
 import { inListOrder, keepBest } from '../../src-shared/notes/list-order.ts'
 import { isFound, readQuery } from '../../src-shared/notes/query.ts'
 import { foldName, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
+import type { ShownHit } from '../../src-shared/notes/search-passage.ts'
 import { escapeBidi } from '../ui/number-format.ts'
 import { byName, orderOf, reverseNotes, type Sort, sortNotes } from './list-sort.ts'
 import { NoteMap, type NotesById } from './note-map.ts'
@@ -41,6 +42,16 @@ export function rowsOf(
     const note = byId.get(hit.id)
     return note === undefined || !isInScope(note, filter) ? [] : [{ note, hit }]
   })
+}
+
+/** Null: the note is not among the hits. */
+export function shownHitOf(
+  byId: NotesById,
+  hits: readonly SearchHit[],
+  id: NoteId | null,
+): ShownHit | null {
+  const hit = hits.find((each) => each.id === id)
+  return hit === undefined ? null : { title: byId.get(hit.id)?.title ?? '', excerpt: hit.excerpt }
 }
 
 /** Matches notes by title, tags and notebook. Needs no note texts, so it makes no call to the device. */

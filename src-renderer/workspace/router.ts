@@ -2,7 +2,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import { markFound } from '../editor/found-marks.ts'
-import type { Filter } from '../notes/browse.ts'
+import { type Filter, shownHitOf } from '../notes/browse.ts'
 import type { BrowseStore } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
 import { createService } from '../ui/service.ts'
@@ -55,14 +55,15 @@ export function createRouter(
         { where, focus },
       ),
     open: (id, focus) => {
-      const { current, highlights } = browse.get()
+      const { current, highlights, found } = browse.get()
       const view = editor.get()
       const keepsList = focus === undefined && !isListDisplaced(layout.get())
       openAt(id, { focus: focus === 'text' })
       // Stepping through the list may pass a canvas.
       if (keepsList) layout.setListKept(true)
-      // Choosing the open note again scrolls to the first match of the current search.
-      if (id === current && view !== null) markFound(view, highlights, true)
+      // Choosing the open note again scrolls to what the current search has found.
+      if (id === current && view !== null)
+        markFound(view, highlights, true, shownHitOf(store.get().byId, found.hits, id))
     },
     newNote: (text = '', where = 'here') => {
       const { filter } = browse.get()

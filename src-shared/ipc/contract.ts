@@ -72,8 +72,8 @@ export interface SearchHit {
 /** More than a device has notes, so that a window can ask for every hit. */
 export const searchLimitMax = 1_000_000
 
-/** `relevance`: title matches first. Dates run from the newest, titles from A. */
-export const searchSorts = ['relevance', 'edited', 'created', 'title'] as const
+/** `best`: by score. `relevance`: title matches first, then the newest. Dates run from the newest, titles from A. */
+export const searchSorts = ['relevance', 'edited', 'created', 'title', 'best'] as const
 export type SearchSort = (typeof searchSorts)[number]
 
 export interface SearchResult {

@@ -276,7 +276,7 @@ function difference(value: string, bound: string): number {
 }
 
 /** The wanted conditions, with those of all options. */
-function positiveConditions(conditions: readonly Condition[]): readonly Condition[] {
+export function positiveConditions(conditions: readonly Condition[]): readonly Condition[] {
   return conditions.flatMap((each) => {
     if (!each.isPositive) return []
     return each.kind === 'any' ? each.options.flatMap(positiveConditions) : [each]

@@ -137,6 +137,7 @@ export const slow = [
   'core/notes/renaming/removed-names.test.ts',
   'core/notes/writes/merge-conflicts.test.ts',
   'core/notes/writes/undoing.test.ts',
+  'core/search/ranking.test.ts',
   'core/search/search-index.test.ts',
   'core/search/search.test.ts',
   'entry/cli/alone.test.ts',

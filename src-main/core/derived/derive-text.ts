@@ -16,6 +16,7 @@ import { fileLinksIn } from '../../../src-shared/notes/evicted-text.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
 import { type InlineField, inlineFieldsOf } from '../../logic/evaluator/dataview/inline-fields.ts'
 import type { QueriedTask } from '../../logic/evaluator/dataview/queried-task.ts'
+import { prominentWordsOf } from '../../logic/text/prominent-words.ts'
 import { signatureOf } from '../../logic/text/signature.ts'
 import { allTasksOf } from './all-tasks.ts'
 import { openTasksOf, type TextTask } from './note-tasks.ts'
@@ -24,7 +25,7 @@ import { openTasksOf, type TextTask } from './note-tasks.ts'
  * Increment it whenever the data derived from a text may change, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
-export const rulesVersion = 13
+export const rulesVersion = 14
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024
@@ -46,6 +47,8 @@ export interface TextFacts extends TextInfo, TextNames {
 interface SignedText {
   /** The signature of the source and of the plain text, joined by line ends. */
   readonly words: string
+  /** Those of them that are in a heading or often repeated, joined in the same way. */
+  readonly prominentWords: string
   /** What `TextMemo` needs to get the plain text without a parse. */
   readonly markup: string
   /** `is:open-task` finds it. */
@@ -89,6 +92,7 @@ export function deriveText(text: string): ParsedText {
   const plain = memo.plainText(searched, parseSearched)
   const signed = {
     words: signatureOf(plain === searched ? [searched] : [searched, plain]).join('\n'),
+    prominentWords: prominentWordsOf(searched, plain).join('\n'),
     markup: memo.markup(searched),
     hasOpenTask: info.hasOpenTasks && memo.hasOpenTask(searched, parseSearched),
   }

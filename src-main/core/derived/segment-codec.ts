@@ -2,7 +2,8 @@
  * A segment as a file:
  *
  *   quire-derived FORMAT RULES UNICODE CHECKSUM     the CRC-32 of all that follows this line, as eight hexadecimal digits
- *   parts, each with its length in front (LEB128):  ids, chains, records; then for each table its ASCII words, others, and lists
+ *   parts, each with its length in front (LEB128):  ids, chains, records, the lengths of names; then for each table its ASCII words,
+ *                                                   others, and lists
  *
  * Only a file with exactly these three versions is read. What counts as a letter depends on the runtime's version of Unicode.
  */
@@ -12,7 +13,7 @@ import { byTable, Segment, tableNames } from './segment.ts'
 import { VarintReader, VarintWriter } from './varints.ts'
 import { WordTable } from './word-table.ts'
 
-export const formatVersion = 3
+export const formatVersion = 4
 
 function firstLine(body: Uint8Array): Buffer {
   const checksum = crc32(body).toString(16).padStart(8, '0')
@@ -24,6 +25,7 @@ export function encodeSegment({ parts }: Segment): Uint8Array {
   const writer = new VarintWriter()
   for (const list of [parts.ids, parts.chains]) writer.bytes(Buffer.from(list.join('\n')))
   writer.bytes(parts.records)
+  writer.bytes(parts.nameWords)
   for (const name of tableNames) {
     const { ascii, other, lists } = parts.tables[name].stored
     for (const part of [Buffer.from(ascii), Buffer.from(other), lists]) writer.bytes(part)
@@ -46,7 +48,8 @@ export function decodeSegment(bytes: Uint8Array): Segment | null {
   const ids = text().split('\n')
   const chains = text().split('\n')
   const records = copy()
+  const nameWords = copy()
   const tables = byTable(() => new WordTable({ ascii: text(), other: text(), lists: copy() }))
   const isWhole = reader.at === body.length && ids.length === chains.length
-  return isWhole ? new Segment({ ids, chains, tables, records }) : null
+  return isWhole ? new Segment({ ids, chains, tables, nameWords, records }) : null
 }

@@ -9,10 +9,11 @@ import { type WordTable, WordTableBuilder } from './word-table.ts'
 export const segmentNotesMax = 2_048
 
 /**
- * `letters`: the single letters of `text`, because a search for one would go through most of its words. `labels`: the words of tags
- * and notebook. `marks`: whole entries, see `marks` below.
+ * `letters`: the single letters of `text`, because a search for one would go through most of its words. `prominent`: those of its words
+ * that rank a note higher. `names`: the words of title and aliases. `labels`: those of tags and notebook. `marks`: whole entries, see
+ * `marks` below.
  */
-export const tableNames = ['text', 'letters', 'title', 'labels', 'marks'] as const
+export const tableNames = ['text', 'letters', 'prominent', 'names', 'labels', 'marks'] as const
 export type TableName = (typeof tableNames)[number]
 
 /** What an entry of the `marks` table starts with. */
@@ -33,10 +34,13 @@ export interface SegmentParts {
   /** The version of each note that its slot was derived from. */
   readonly chains: string[]
   readonly tables: Readonly<Record<TableName, WordTable>>
+  /** For each slot: how many words the shortest of its title and aliases has, up to 255. */
+  readonly nameWords: Uint8Array
   /** For each slot: the length of its record, then the record. */
   readonly records: Uint8Array
 }
 
+const nameWordsMax = 255
 const none: readonly never[] = []
 /** A record leaves out the facts that are like these. */
 const noFacts: TextFacts = {
@@ -72,7 +76,7 @@ export class Segment {
     })
     this.size = Object.values(parts.tables).reduce(
       (sum, { stored }) => sum + stored.ascii.length + stored.other.length + stored.lists.length,
-      parts.records.length,
+      parts.records.length + parts.nameWords.length,
     )
   }
 
@@ -124,6 +128,7 @@ export function* buildSegment(
 ): Generator<void, Segment> {
   const ids: NoteId[] = []
   const chains: string[] = []
+  const nameWords: number[] = []
   const records = new VarintWriter()
   const builders = byTable(() => new WordTableBuilder())
   for (const { segment, slots } of kept) {
@@ -131,6 +136,7 @@ export function* buildSegment(
     for (const slot of slots) {
       moved[slot] = ids.push(segment.parts.ids[slot] as NoteId) - 1
       chains.push(segment.parts.chains[slot] as string)
+      nameWords.push(segment.parts.nameWords[slot] as number)
       records.bytes(segment.record(slot))
     }
     for (const name of tableNames) {
@@ -145,13 +151,21 @@ export function* buildSegment(
     const slot = ids.push(note.id) - 1
     chains.push(note.chain)
     records.bytes(recordOf(note))
-    const words = wordsOf(note)
+    const names = [note.title(), ...note.facts.aliases].map((name) => signatureOf([name]))
+    nameWords.push(names.reduce((least, { length }) => Math.min(least, length), nameWordsMax))
+    const words = wordsOf(note, names.flat())
     for (const name of tableNames) for (const word of words[name]) builders[name].add(word, slot)
     yield
   }
   const tables = {} as Record<TableName, WordTable>
   for (const name of tableNames) tables[name] = yield* builders[name].finish()
-  return new Segment({ ids, chains, tables, records: records.finish() })
+  return new Segment({
+    ids,
+    chains,
+    tables,
+    nameWords: Uint8Array.from(nameWords),
+    records: records.finish(),
+  })
 }
 
 export function byTable<T>(make: (name: TableName) => T): Record<TableName, T> {
@@ -163,19 +177,17 @@ export function markOf(kind: keyof typeof marks, name = ''): string {
   return marks[kind] + name.replaceAll('\n', ' ')
 }
 
-function wordsOf({
-  facts,
-  signed,
-  title,
-  notebook,
-  tags,
-}: DerivedNote): Record<TableName, Iterable<string>> {
+function wordsOf(
+  { facts, signed, notebook, tags }: DerivedNote,
+  nameWords: readonly string[],
+): Record<TableName, Iterable<string>> {
   if (signed === null) return byTable(() => none)
   const allTags = [...tags, ...facts.propertyTags, ...facts.tags]
   return {
     text: signed.words === '' ? none : signed.words.split('\n'),
     letters: lettersIn(signed.words),
-    title: signatureOf([title()]),
+    prominent: signed.prominentWords === '' ? none : signed.prominentWords.split('\n'),
+    names: new Set(nameWords),
     labels: signatureOf([notebook ?? '', ...allTags]),
     marks: new Set([
       ...allTags.map((tag) => markOf('tag', tag)),

@@ -11,10 +11,17 @@ export interface StoredTable {
   readonly lists: Uint8Array
 }
 
+/** Sets of notes, by where a word of theirs has what is sought. A note may be in several. */
+export interface PlacedBits {
+  readonly whole: Int32Array
+  readonly start: Int32Array
+  readonly inside: Int32Array
+}
+
 interface Marking {
   readonly guide: Guide
   readonly sought: SoughtWord
-  readonly bits: Int32Array
+  readonly bits: PlacedBits
   readonly first: number
   readonly accepts: ((word: string) => boolean) | undefined
 }
@@ -41,12 +48,13 @@ export class WordTable {
   /** Sets the bit `first + slot` for each note with a word that holds `sought`, and that `accepts` agrees to. */
   mark(
     sought: SoughtWord,
-    bits: Int32Array,
+    into: Int32Array | PlacedBits,
     first: number,
     accepts?: (word: string) => boolean,
   ): void {
     const { ascii, other } = this.stored
     this.#guide ??= this.#makeGuide()
+    const bits = 'whole' in into ? into : { whole: into, start: into, inside: into }
     const target = { sought, bits, first, accepts, guide: this.#guide }
     for (const [from, to] of this.#guide.filter.stretchesWith(sought))
       this.#markIn(ascii.slice(from, to), from, target)
@@ -75,7 +83,9 @@ export class WordTable {
         skipList(reader)
         start = end + 1
       }
-      if (accepts?.(words.slice(start, end)) ?? true) markList(reader, bits, first)
+      const fromStart = end - start === sought.text.length ? bits.whole : bits.start
+      if (accepts?.(words.slice(start, end)) ?? true)
+        markList(reader, at === start ? fromStart : bits.inside, first)
       else skipList(reader)
       start = end + 1
     }

@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import { noteFileName } from '../../../src-shared/links/note-names.ts'
+import { textNamesOf } from '../../../src-shared/links/text-names.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import type { Searchable } from '../../../src-shared/notes/query.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
@@ -72,6 +73,14 @@ export class Candidates {
     return -1
   }
 
+  /** The positions of `rows`, before any is left out. */
+  positions(set: NoteBitset): Int32Array {
+    const positions = new Int32Array(this.order.ids.length)
+    let count = 0
+    for (let at = this.next(set, 0); at >= 0; at = this.next(set, at + 1)) positions[count++] = at
+    return positions.subarray(0, count)
+  }
+
   /** The notes in the set, and those without a signature. */
   *rows(set: NoteBitset, from = 0): Iterable<Row> {
     const { ids } = this.order
@@ -95,6 +104,12 @@ export class Candidates {
       const row = this.row(text.id)
       if (row !== null) yield row.with(text)
     }
+  }
+
+  /** Like `read`, but a row that has its text is not read again. */
+  async *withTexts(rows: readonly Row[]): AsyncIterable<Row> {
+    yield* rows.filter(({ hasText }) => hasText)
+    yield* this.read(rows.flatMap(({ id, hasText }) => (hasText ? [] : id)))
   }
 }
 
@@ -130,6 +145,10 @@ export class Row implements Searchable {
     return this
   }
 
+  get hasText(): boolean {
+    return this.#source !== null
+  }
+
   /** Null: it has no signature, or has changed since the search began. */
   slot(): Slot | null {
     const { order, notes } = this.#candidates
@@ -154,6 +173,11 @@ export class Row implements Searchable {
   get tags(): readonly string[] {
     this.#tags ??= this.#candidates.notes.tags(this.id)
     return this.#tags
+  }
+
+  get aliases(): readonly string[] {
+    if (this.hasText) return textNamesOf(this.text).aliases
+    return this.#candidates.notes.derived.peekFacts(this.id)?.aliases ?? []
   }
 
   get reviews(): number {

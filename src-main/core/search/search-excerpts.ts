@@ -17,6 +17,11 @@ import {
 } from '../../../src-shared/notes/query.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
+import {
+  excerptParseLengthMax,
+  passageOf,
+  searchedBodyOf,
+} from '../../../src-shared/notes/search-passage.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
 import { onOneLine, plainLine, preview, withoutTitle } from '../../../src-shared/notes/title.ts'
 
@@ -26,10 +31,11 @@ const excerptMax = 160
 const propertiesMax = 3
 /** Text taken on each side of a match: enough for an excerpt after white space and marks are removed. */
 const nearby = 600
-/** Of a longer text, in UTF-16 units, only the lines around a match in the source are parsed. */
-export const excerptParseLengthMax = 65_536
 
-/** Shows the matches that the title does not: the text around the rarest word, tags, the notebook. `patterns`: the rarest first. */
+/**
+ * Shows the passage with most of the words, or else the rarest word that the title lacks; and the tags and the notebook, if only they
+ * have a word. `patterns`: the rarest first.
+ */
 export function excerptOf(note: Searchable, patterns: readonly RegExp[]): string {
   const { title, tags, notebook } = note
   const excerpt = excerptOfText(note, patterns)
@@ -87,11 +93,24 @@ export function excerptOfPage(text: string, pattern: RegExp): string {
 
 function excerptOfText(note: Searchable, patterns: readonly RegExp[]): string {
   const unnamed = patterns.filter((word) => !word.test(note.title))
-  for (const word of new Set([...unnamed, ...patterns])) {
+  const ordered = [...new Set([...unnamed, ...patterns])]
+  const together = ordered.length > 1 ? excerptOfPassage(note, ordered) : ''
+  if (together !== '') return together
+  for (const word of ordered) {
     const excerpt = excerptAround(note, word, unnamed)
     if (excerpt !== '') return excerpt
   }
   return ''
+}
+
+/** "" unless two of the words are near each other. */
+function excerptOfPassage(note: Searchable, patterns: readonly RegExp[]): string {
+  const { title, text, memo = new TextMemo() } = note
+  const body = searchedBodyOf(text, title, () => memo.plainText(text))
+  const passage = passageOf(body, patterns)
+  if (passage === null || passage.words < 2) return ''
+  const onLine = text.length > excerptParseLengthMax ? plainLine : onOneLine
+  return excerptAt(body, passage.from, patterns, onLine)
 }
 
 /** Shows plain text, unless the word is only in what is hidden: an address, a comment, a property. */
@@ -145,12 +164,20 @@ function excerptIn(
   patterns: readonly RegExp[],
   onLine: (text: string) => string,
 ): string {
-  const at = firstMatch(text, patterns)
-  if (at === null) return ''
+  const passage = passageOf(text, patterns)
+  return passage === null ? '' : excerptAt(text, passage.from, patterns, onLine)
+}
+
+function excerptAt(
+  text: string,
+  at: number,
+  patterns: readonly RegExp[],
+  onLine: (text: string) => string,
+): string {
   const [start, end] = linesAround(text, at)
   const line = onLine(text.slice(start, end))
-  const match = firstMatch(line, patterns)
-  if (match === null) return ''
+  const match = passageOf(line, patterns)?.from
+  if (match === undefined) return ''
   const from = wordStart(line, Math.max(0, match - excerptBefore), match)
   const isCut = from > 0 || text.search(/\S/) < start
   return `${isCut ? '…' : ''}${line.slice(from, whole(line, from + excerptMax))}`

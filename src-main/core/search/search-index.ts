@@ -141,9 +141,11 @@ export class SearchIndex {
     const candidates = await this.candidates()
     if (candidates.order.ids.length < warmUpNotesMin) return
     this.#isWarm = true
-    for (const query of warmUpQueries) {
+    for (const [at, query] of warmUpQueries.entries()) {
       await sleep(clock)
-      if (!this.#isClosed) await search(candidates, { query, limit: 50 }, clock)
+      // Programs and the window ask for different orders.
+      const sort = at % 2 === 0 ? 'relevance' : 'best'
+      if (!this.#isClosed) await search(candidates, { query, limit: 50, sort }, clock)
     }
   }
 }

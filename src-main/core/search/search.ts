@@ -16,7 +16,7 @@ import type { CandidateOption, Candidates, Row } from './candidates.ts'
 import { FileMatches, type SearchedFiles } from './file-matches.ts'
 import { Matcher, type MatchRequest } from './matching.ts'
 import { excerptOf, excerptOfRegex, excerptOfTask } from './search-excerpts.ts'
-import { countOf, type Lookup, type NoteBitset } from './signature-lookup.ts'
+import { countOf, type Lookup } from './signature-lookup.ts'
 
 /** A search returns partial results after this long, in ms, unless all hits are wanted. Waiting for the disk does not count. */
 export const searchBudgetMs = 2_000
@@ -41,52 +41,38 @@ export interface SearchRequest extends HitOrder, CandidateOption {
   readonly files?: SearchedFiles | null
 }
 
-/**
- * Finds the notes that meet all conditions of the query; by relevance, title matches first and otherwise in the order given. Works
- * in time slices, so that it does not block typing.
- */
+/** Finds the notes that meet all conditions of the query. Works in time slices, so that it does not block typing. */
 export async function search(
   candidates: Candidates,
   request: SearchRequest,
   clock: Clock,
 ): Promise<SearchResult> {
   const { query, limit, within = { kind: 'all' }, isCounted = false, isPatient = false } = request
-  const { regex = null, sort = 'relevance' } = request
+  const { regex = null, isReversed = false } = request
   const conditions = regex === null ? readQuery(query) : []
   if (regex === null && conditions.length === 0) return foundNothing
   const matcher = new Matcher(candidates, conditions, clock, regex)
   const { lookup, slice } = matcher
   await lookup.prepare(conditions)
-  const passing = await lookup.passing(conditions)
-  const named = regex === null ? await lookup.findByTitle(conditions) : passing
-  const sets = { passing, named: sort === 'relevance' ? named : null }
-  const isInTitle = regex?.test ?? ((title: string) => isNamed(title, conditions))
+  const ranker = request.sort === 'best' ? await import('./ranking.ts') : null
+  const ranking = await ranker?.rankingOf(conditions, candidates, matcher)
+  const needed = Math.max(limit, ranking?.hitsMin ?? 0)
+  const needsAll = isCounted || (Boolean(ranking) && isReversed)
   const budgetMs = regex !== null && isCounted ? regexCountBudgetMs : searchBudgetMs
-  const found: NoteId[] = []
+  const found: Row[] = []
   const elsewhere: NoteId[] = []
   const matching: MatchRequest = {
-    wanted: () => (isCounted ? Number.POSITIVE_INFINITY : limit - found.length),
-    found: (row) => (isInScope(row, within) ? found : elsewhere).push(row.id),
+    wanted: () => (needsAll ? Number.POSITIVE_INFINITY : needed - found.length),
+    found: (row) => (isInScope(row, within) ? found.push(row) : elsewhere.push(row.id)),
     budgetMs: isPatient || limit >= searchLimitMax ? Number.POSITIVE_INFINITY : budgetMs,
   }
-  const ordered = inOrder(worthReading(candidates, sets, isInTitle, within), request)
-  const isComplete = await matcher.run(ordered, matching)
-  const terms = rarestFirst(lookup, wantedTerms(conditions))
-  const page = found.slice(0, limit)
-  const excerpts = new Map<NoteId, string>()
-  // Without words there is nothing to show of a text.
-  for await (const row of candidates.read(terms.length === 0 && regex === null ? [] : page)) {
-    const excerpt =
-      regex === null
-        ? (excerptOfTask(row, conditions, terms) ?? excerptOf(row, terms))
-        : await excerptOfRegex(row, regex, slice)
-    excerpts.set(row.id, excerpt)
-    const waiting = slice()
-    if (waiting !== null) await waiting
-  }
-  const hits = page
-    .filter((id) => candidates.notes.metadata(id) !== null)
-    .map((id) => ({ id, excerpt: excerpts.get(id) ?? '' }))
+  const searching = { candidates, matcher, conditions, regex }
+  const ordered = ranking?.rows ?? (await inListOrder(searching, request))
+  const isComplete = await matcher.run(searchedIn(ordered, within), matching)
+  const read = (rows: readonly Row[]) => (needsTexts(searching) ? candidates.withTexts(rows) : rows)
+  const all = ranking ? inOrder(await ranking.sort(found, read), request) : found
+  const page = Array.from(all).slice(0, limit)
+  const hits = await hitsOf(page, searching)
   const total = found.length - (page.length - hits.length)
   const result = { hits, total, elsewhere: elsewhere.length, isComplete }
   if (!request.files || regex !== null) return result
@@ -97,7 +83,7 @@ export async function search(
     return !isLate
   })
   await matches.prepare(request.files, candidates)
-  const known = new Set([...found, ...elsewhere])
+  const known = new Set([...found.map(({ id }) => id), ...elsewhere])
   const rows = matches.rows().filter((row) => !known.has(row.id) && isSearched(row, within))
   const merged = await withFiles(
     result,
@@ -112,6 +98,37 @@ export async function search(
     unreadFiles: request.files.unread(),
     unsearchableFiles: request.files.unsearchable(),
   }
+}
+
+interface Searching {
+  readonly candidates: Candidates
+  readonly matcher: Matcher
+  readonly conditions: readonly Condition[]
+  readonly regex: SearchRegex | null
+}
+
+/** Without words, a text neither ranks a hit nor has anything to show. */
+function needsTexts({ conditions, regex }: Searching): boolean {
+  return regex !== null || wantedTerms(conditions).length > 0
+}
+
+/** Those of the rows that still exist, with their excerpts. */
+async function hitsOf(page: readonly Row[], searching: Searching): Promise<SearchHit[]> {
+  const { candidates, matcher, conditions, regex } = searching
+  const terms = rarestFirst(matcher.lookup, wantedTerms(conditions))
+  const excerpts = new Map<NoteId, string>()
+  for await (const row of candidates.withTexts(needsTexts(searching) ? page : [])) {
+    const excerpt =
+      regex === null
+        ? (excerptOfTask(row, conditions, terms) ?? excerptOf(row, terms))
+        : await excerptOfRegex(row, regex, matcher.slice)
+    excerpts.set(row.id, excerpt)
+    const waiting = matcher.slice()
+    if (waiting !== null) await waiting
+  }
+  return page
+    .filter(({ id }) => candidates.notes.metadata(id) !== null)
+    .map(({ id }) => ({ id, excerpt: excerpts.get(id) ?? '' }))
 }
 
 /** Gives the hits their files, and adds those of `rows` that only a file makes a hit. */
@@ -159,22 +176,34 @@ function rarestFirst(lookup: Lookup, terms: readonly SearchTerm[]): readonly Reg
     .map(({ pattern }) => pattern)
 }
 
-/** The notes that their signatures do not rule out, those with all words in the title first. Reads no text. */
-function* worthReading(
-  candidates: Candidates,
-  sets: { readonly passing: NoteBitset; readonly named: NoteBitset | null },
+function* searchedIn(rows: Iterable<Row>, within: Scope): Iterable<Row> {
+  for (const row of rows) if (isSearched(row, within)) yield row
+}
+
+/** The notes that their signatures do not rule out, in an order that needs no score. Reads no text. */
+async function inListOrder(searching: Searching, order: HitOrder): Promise<Iterable<Row>> {
+  const { candidates, matcher, conditions, regex } = searching
+  const { sort = 'relevance' } = order
+  const passing = await matcher.lookup.passing(conditions)
+  const rows = candidates.rows(passing)
+  if (sort !== 'relevance' && sort !== 'best') return inOrder(rows, order)
+  const named = regex === null ? await matcher.lookup.findByTitle(conditions) : passing
+  const isInTitle = regex?.test ?? ((title: string) => isNamed(title, conditions))
+  return inOrder(namedFirst(named === null ? [] : candidates.rows(named), isInTitle, rows), order)
+}
+
+function* namedFirst(
+  mayBeNamed: Iterable<Row>,
   isInTitle: (title: string) => boolean,
-  within: Scope,
+  all: Iterable<Row>,
 ): Iterable<Row> {
   const named = new Set<NoteId>()
-  for (const row of sets.named === null ? [] : candidates.rows(sets.named)) {
+  for (const row of mayBeNamed) {
     if (!isInTitle(row.title)) continue
     named.add(row.id)
-    if (isSearched(row, within)) yield row
+    yield row
   }
-  for (const row of candidates.rows(sets.passing)) {
-    if (!named.has(row.id) && isSearched(row, within)) yield row
-  }
+  for (const row of all) if (!named.has(row.id)) yield row
 }
 
 /** Whether words are wanted, and the title has them all. */

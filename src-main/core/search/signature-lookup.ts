@@ -3,6 +3,7 @@ import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import type { Condition } from '../../../src-shared/notes/query.ts'
 import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
 import { markOf, marks, type Segment, segmentNotesMax, type TableName } from '../derived/segment.ts'
+import type { PlacedBits } from '../derived/word-table.ts'
 
 export type NoteBitset = Int32Array
 
@@ -42,7 +43,7 @@ export interface TermCandidates {
 export class Lookup {
   readonly #lanes: readonly (Segment | null)[]
   readonly #slice: Slice
-  readonly #words = new Map<string, NoteBitset>()
+  readonly #words = new Map<string, PlacedBits>()
   /** After `prepare`: by the text of each term. */
   readonly terms = new Map<string, TermCandidates>()
   /** After `prepare`, if a condition asks for them. */
@@ -68,7 +69,7 @@ export class Lookup {
       this.terms.set(term, {
         text: await this.term('text', term),
         isCertain: isDecidedBySignature(term),
-        fields: union(await this.term('title', term), await this.term('labels', term)),
+        fields: union(await this.term('names', term), await this.term('labels', term)),
       })
     }
   }
@@ -82,7 +83,7 @@ export class Lookup {
           return union(text, fields)
         }
         case 'title':
-          return this.term('title', each.term.text)
+          return this.term('names', each.term.text)
         case 'tag':
         case 'notebook':
           return this.#findByMark(marks[each.kind], (mark) => each.name.test(mark.slice(1)))
@@ -107,7 +108,7 @@ export class Lookup {
     const words = conditions.filter(({ isPositive, kind }) => isPositive && kind === 'words')
     if (words.length > 0)
       return this.#meetingAll(words, async (each) =>
-        'term' in each ? this.term('title', each.term.text) : null,
+        'term' in each ? this.term('names', each.term.text) : null,
       )
     const options = conditions.flatMap((each) =>
       each.isPositive && each.kind === 'any' ? each.options : [],
@@ -129,38 +130,50 @@ export class Lookup {
     let set: NoteBitset = this.none().fill(-1)
     // A long word is rare, and saves looking for the others where it is missing.
     for (const word of wordsOfTerm(term).toSorted((a, b) => b.length - a.length)) {
-      const key = `${table} ${word}`
-      const known = accepts === undefined ? this.#words.get(key) : undefined
-      const isLetter = table === 'text' && accepts === undefined && /^[a-z0-9]$/.test(word)
-      const found =
-        known ?? (await this.#find(isLetter ? 'letters' : table, new SoughtWord(word), accepts))
-      if (accepts === undefined) this.#words.set(key, found)
-      set = intersection(set, found)
+      const { whole, start, inside } = await this.word(table, word, accepts)
+      set = intersection(set, union(union(whole, start), inside))
       if (set.every((bits) => bits === 0)) break
     }
     return set
   }
 
-  #findByMark(start: string, accepts: (mark: string) => boolean = () => true): Promise<NoteBitset> {
-    return this.#find(
-      'marks',
-      new SoughtWord(start),
-      (mark) => mark.startsWith(start) && accepts(mark),
-    )
+  /** For one of `wordsOfTerm`. */
+  async word(
+    table: TableName,
+    word: string,
+    accepts?: (word: string) => boolean,
+  ): Promise<PlacedBits> {
+    const key = `${table} ${word}`
+    const known = accepts === undefined ? this.#words.get(key) : undefined
+    if (known !== undefined) return known
+    const isLetter = table === 'text' && accepts === undefined && /^[a-z0-9]$/.test(word)
+    const found = { whole: this.none(), start: this.none(), inside: this.none() }
+    await this.#mark(isLetter ? 'letters' : table, word, found, accepts)
+    if (accepts === undefined) this.#words.set(key, found)
+    return found
   }
 
-  async #find(
-    table: TableName,
-    word: SoughtWord,
-    accepts?: (word: string) => boolean,
+  async #findByMark(
+    start: string,
+    accepts: (mark: string) => boolean = () => true,
   ): Promise<NoteBitset> {
     const set = this.none()
+    await this.#mark('marks', start, set, (mark) => mark.startsWith(start) && accepts(mark))
+    return set
+  }
+
+  async #mark(
+    table: TableName,
+    word: string,
+    into: NoteBitset | PlacedBits,
+    accepts?: (word: string) => boolean,
+  ): Promise<void> {
+    const sought = new SoughtWord(word)
     for (const [lane, segment] of this.#lanes.entries()) {
-      segment?.parts.tables[table].mark(word, set, lane * segmentNotesMax, accepts)
+      segment?.parts.tables[table].mark(sought, into, lane * segmentNotesMax, accepts)
       const waiting = this.#slice()
       if (waiting !== null) await waiting
     }
-    return set
   }
 
   /** `setOf` null: any note may meet the condition. */

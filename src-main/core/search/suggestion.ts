@@ -74,7 +74,7 @@ async function nearestWord(
     (word.match(letterRuns) ?? []).some((run) => errorsOf(run) <= errorsMax)
   const lookup = new Lookup(candidates.order.lanes, slice)
   let set = lookup.none()
-  for (const table of ['text', 'title', 'labels'] as const) {
+  for (const table of ['text', 'names', 'labels'] as const) {
     for (const part of parts)
       set = union(
         set,

@@ -27,15 +27,24 @@ export function isAscii(text: string): boolean {
 export function signatureOf(texts: readonly string[]): string[] {
   const found = new Set<string>()
   for (const text of texts) for (const stretch of text.match(stretches) ?? []) found.add(stretch)
-  const words = new Set<string>()
-  for (const stretch of found) {
-    if (isAscii(stretch)) words.add(stretch.toLowerCase())
-    else for (const word of wordsIn(stretch)) words.add(isAscii(word) ? word.toLowerCase() : word)
-  }
-  return [...words]
+  return [...new Set(wordsOfStretches(found))]
 }
 
-function* wordsIn(stretch: string): Iterable<string> {
+/** The words of a text as its signature spells them, each as often as it comes. */
+export function wordsIn(text: string): string[] {
+  return wordsOfStretches(text.match(stretches) ?? [])
+}
+
+function wordsOfStretches(found: Iterable<string>): string[] {
+  const words: string[] = []
+  for (const stretch of found) {
+    if (isAscii(stretch)) words.push(stretch.toLowerCase())
+    else for (const word of split(stretch)) words.push(isAscii(word) ? word.toLowerCase() : word)
+  }
+  return words
+}
+
+function* split(stretch: string): Iterable<string> {
   const decomposed = stretch.replace(unspacedCharacters, (each) => each.normalize('NFD'))
   for (const [run, unspacedRun] of decomposed.matchAll(runs)) {
     const characters = [...(unspacedRun ?? '')]

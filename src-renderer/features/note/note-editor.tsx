@@ -2,7 +2,9 @@ import { useEffect, useRef } from 'react'
 import { setWritable } from '../../editor/editor-setup.ts'
 import { showEditor } from '../../editor/editor-view.ts'
 import { markFound } from '../../editor/found-marks.ts'
+import { shownHitOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
 import { useFieldDrafts } from '../../session/drafts/field-draft.ts'
 import { usePresence } from '../../session/presence-store.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -23,6 +25,7 @@ interface NoteEditorProps {
 
 export function NoteEditor({ session, isWritable }: NoteEditorProps) {
   const browse = useBrowse()
+  const notes = useNoteStore()
   const drafts = useFieldDrafts()
   const presence = usePresence()
   const { editor } = usePane()
@@ -47,9 +50,10 @@ export function NoteEditor({ session, isWritable }: NoteEditorProps) {
   useEffect(() => {
     const view = isHere ? editor.get() : null
     if (view === null) return
-    // Scroll to the first match only when the note opens, not while the user keeps typing the query.
-    markFound(view, highlights, marked.current !== session)
+    const hit = shownHitOf(notes.get().byId, browse.get().found.hits, session.id)
+    // Scroll to the match only when the note opens, not while the user keeps typing the query.
+    markFound(view, highlights, marked.current !== session, hit)
     marked.current = session
-  }, [isHere, session, highlights, editor])
+  }, [isHere, session, highlights, editor, notes, browse])
   return <div className="editor" ref={host} aria-busy={!isHere} />
 }

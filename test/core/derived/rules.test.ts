@@ -35,8 +35,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    13,
-    'dd9a8172ca866b82',
+    14,
+    '221f645fdf75e7fa',
   ])
 })
 
@@ -53,7 +53,7 @@ test('`formatVersion` changes whenever a file is written differently', async () 
   await shelf.cache.update()
   const bytes = encodeSegment(shelf.cache.segments.all()[0])
   expect([formatVersion, fingerprintOf(bytes.subarray(bytes.indexOf(0x0a)))]).toEqual([
-    3,
-    'c8aca37669c2702e',
+    4,
+    '5614e3d10dbb7cd1',
   ])
 })

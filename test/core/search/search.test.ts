@@ -5,7 +5,6 @@ import {
   search as searchAmong,
   searchBudgetMs,
 } from '../../../src-main/core/search/search.ts'
-import { excerptParseLengthMax } from '../../../src-main/core/search/search-excerpts.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
@@ -15,6 +14,7 @@ import {
   matchesOf,
   regexHighlightsMax,
 } from '../../../src-shared/notes/search-matches.ts'
+import { excerptParseLengthMax } from '../../../src-shared/notes/search-passage.ts'
 import {
   compileRegex,
   matchLengthMax,

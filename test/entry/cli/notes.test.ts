@@ -136,6 +136,10 @@ test('add, append, list, search, today and tasks work through the private channe
     { title: '2026-02-28' },
   ])
   expect((await run(['search', 'm', '--sort', 'size'])).code).toBe(2)
+  await run(['add', '--', 'Monday\nEinkäufe: milk'])
+  const first = async (...options: string[]) =>
+    (await json('search', 'einkäufe', 'milk', ...options))[0].title
+  expect([await first(), await first('--sort', 'best')]).toEqual(['Monday', 'Einkäufe 🛒'])
   await close()
   expect([socket, join(dir, 'channel.json')].filter(existsSync)).toEqual([])
 })

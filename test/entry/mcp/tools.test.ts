@@ -76,6 +76,15 @@ test('tools carry hints, and each schema is a plain object that names its argume
   expect(JSON.stringify(tools)).not.toContain('$ref')
 })
 
+test('a search lists the best match first', async () => {
+  await create('Gutter\nClean it in autumn.')
+  await create('Monday\nA gutter in autumn.')
+  expect(await column('title', 'search_notes', { query: 'gutter autumn' })).toEqual([
+    'Gutter',
+    'Monday',
+  ])
+})
+
 test('notes, notebooks, tags and links are found', async () => {
   expect(await column('excerpt', 'search_notes', { query: 'roofer' })).toEqual([
     expect.stringContaining('A roofer'),

@@ -63,14 +63,15 @@ interface SearchOptions {
 export const search: Command<SearchOptions> = {
   usage: 'search <query...>',
   summary: 'search titles, text and tags',
-  details: 'Uses the app’s search syntax. Notes that match by title come first.',
+  details:
+    'Uses the app’s search syntax. Notes that match by title come first, and --sort best ranks them as the app does.',
   examples: ['search plum cake', `search '"plum cake" tag:food -draft'`],
   options: {
     '--limit <count>': `show at most this many (default: ${searchLimitDefault})`,
     '--all': 'show every result',
     '--files': 'also search the PDFs that notes link to',
     '--regex': 'the query is one regular expression',
-    '--sort <order>': 'relevance (default), edited, created or title',
+    '--sort <order>': 'relevance (default), best, edited, created or title',
     '--reverse': 'reverse the order',
     ...dataNotesFlag,
   },
@@ -79,7 +80,8 @@ export const search: Command<SearchOptions> = {
     if (query.trim() === '') throw usageError('Enter something to search for.')
     const limit = options.all ? hitsMax : parseLimit(options.limit, searchLimitDefault)
     const sort = searchSorts.find((each) => each === (options.sort ?? 'relevance'))
-    if (sort === undefined) throw usageError('--sort takes relevance, edited, created or title.')
+    if (sort === undefined)
+      throw usageError('--sort takes relevance, best, edited, created or title.')
     const { regex = false, reverse = false, dataNotes } = options
     // The device refuses a query that is too long. One far beyond that would not even fit the request.
     const request = { query: query.slice(0, 1_200), limit: Math.min(limit, hitsMax) }

@@ -17,7 +17,7 @@ export const searchNotes = tool({
   name: 'search_notes',
   title: 'Search notes',
   description:
-    'Searches titles, texts, tags and notebook names outside Trash, and returns an excerpt of each note, title matches first. All words must occur, so use few. Case is ignored, and "plan" also finds "planning". To count or sort notes, use run_query.',
+    'Searches titles, texts, tags and notebook names outside Trash, and returns an excerpt of each note, the best match first. All words must occur, so use few. Case is ignored, and "plan" also finds "planning". To count or sort notes, use run_query.',
   effect: 'reads',
   input: {
     query: z
@@ -32,7 +32,12 @@ export const searchNotes = tool({
   },
   async run({ query, ...page }, device) {
     const limit = Math.min(rowsNeeded(page), searchLimitMax)
-    const { notes } = await device.read('GET /v1/search', { query, limit, dataNotes: true })
+    const { notes } = await device.read('GET /v1/search', {
+      query,
+      limit,
+      sort: 'best',
+      dataNotes: true,
+    })
     return pageOf(
       notes.map((note) => ({ ...describeNote(note), excerpt: note.excerpt || null })),
       page,
