@@ -2,6 +2,7 @@
  * What grows with the number of notes: one device, notes of 2 KB, asked through the API. Each build imports each size once.
  * Then all of these devices, and an empty one of each build, are restarted in turns. `--part restart` measures only restarts.
  */
+import { existsSync, readdirSync, statSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +13,7 @@ import { importCost, restMs, secondImport } from './speed/import-cost.ts'
 import { measureRestarts, restartCost } from './speed/restarts.ts'
 import { rowsOf, tableOf } from './speed/scale-table.ts'
 import { builds, chosenParts, forEachOf, inTurns, type Named, noteCounts } from './speed/turns.ts'
-import { peakMiB, quiet, residentMiB } from './speed/usage.ts'
+import { cpuMsOf, peakMiB, quiet, residentMiB } from './speed/usage.ts'
 import { stateStored, vaultFiles, vaultZip } from './speed/vault.ts'
 
 const noteLength = 2_000
@@ -20,6 +21,14 @@ const settlingMs = 30_000
 const searches = 15
 const commonWord = 'function'
 const absentWord = 'marmalade'
+/** For the first hits with their excerpts, as the window lists them. */
+const rankedQueries = {
+  rankedCommon: commonWord,
+  rankedShort: 'co',
+  rankedTitles: 'note',
+  rankedSeveral: 'install the package',
+  rankedRare: 'résumé',
+}
 
 export async function benchScale(print: (line: object) => void): Promise<void> {
   const [measure] = chosenParts({ table: measureTable, restart: measureRestarts })
@@ -70,6 +79,7 @@ async function imported(device: HeadlessDevice, zip: Buffer, notes: number) {
     commonMs: (await searched(device, commonWord)).medianMs,
     absentMs: (await searched(device, absentWord)).medianMs,
   }
+  await indexed(device)
   await stateStored(device, notes)
   await quiet([device.pid], restMs)
   return {
@@ -80,15 +90,23 @@ async function imported(device: HeadlessDevice, zip: Buffer, notes: number) {
   }
 }
 
+/** On a busy machine, a device that is still indexing can seem at rest. */
+async function indexed(device: HeadlessDevice): Promise<void> {
+  while ((await device.call('GET', '/v1/status')).body.unindexedNotes > 0) await wait(1_000)
+}
+
 async function restarted(device: HeadlessDevice) {
   const restart = await restartCost(device)
   const common = await searched(device, commonWord)
   const absent = await searched(device, absentWord)
   const searchedMiB = residentMiB(device.pid)
+  const ranked = await rankedSearches(device)
   await device.end('SIGTERM')
   return {
     ...restart,
+    ...ranked,
     searchedMiB,
+    cacheMiB: cacheMiB(device),
     firstSearchMs: common.firstMs,
     restartedCommonMs: common.medianMs,
     restartedAbsentMs: absent.medianMs,
@@ -104,6 +122,33 @@ async function searched(device: HeadlessDevice, word: string) {
     if (word === absentWord && hits > 0) throw new Error(`${absentWord} is in the notes`)
   }
   return { firstMs: rounded(times[0] ?? Number.NaN), medianMs: statsOf(times).p50Ms }
+}
+
+/** A build without `sort=best` is asked for its usual order. */
+async function rankedSearches(device: HeadlessDevice): Promise<Named<number>> {
+  const { status } = await device.call('GET', '/v1/search?sort=best')
+  const path = `/v1/search?limit=50${status === 200 ? '&sort=best' : ''}&query=`
+  const figures: Record<string, number> = {}
+  for (const [name, query] of Object.entries(rankedQueries)) {
+    const times: number[] = []
+    const cpuBefore = cpuMsOf([device.pid])
+    while (times.length < searches) {
+      const begun = performance.now()
+      const answer = await device.call('GET', path + encodeURIComponent(query))
+      if (answer.status !== 200) throw new Error(`a search for ${query}: ${answer.status}`)
+      times.push(performance.now() - begun)
+    }
+    figures[`${name}Ms`] = statsOf(times).p50Ms
+    figures[`${name}CpuMs`] = (cpuMsOf([device.pid]) - cpuBefore) / searches
+  }
+  return figures
+}
+
+/** The cache's form in memory is that of its files. */
+function cacheMiB({ dataDir }: HeadlessDevice): number {
+  const folder = join(dataDir, 'notes/derived')
+  const names = existsSync(folder) ? readdirSync(folder) : []
+  return names.reduce((sum, name) => sum + statSync(join(folder, name)).size, 0) / 2 ** 20
 }
 
 /** The number of notes on the first page. */

@@ -7,7 +7,7 @@ import { type DeviceHost, here } from '../../support/headless-device.ts'
 import { releaseProgram } from '../../support/releases.ts'
 import { rounded, statsOf } from '../editing/stats.ts'
 
-/** `NAME… [--against COMMIT|DIR,…] [--turns N] [--notes N,N] [--part NAME]` */
+/** `NAME… [--against COMMIT|DIR,…] [--turns N] [--notes N,N] [--part NAME] [--vault DIR]…` */
 export const commandLine = parseArgs({
   allowPositionals: true,
   options: {
@@ -15,6 +15,7 @@ export const commandLine = parseArgs({
     turns: { type: 'string', default: '5' },
     notes: { type: 'string' },
     part: { type: 'string' },
+    vault: { type: 'string', multiple: true },
   },
 })
 
