@@ -120,10 +120,9 @@ const renameProgress = object(() => ({
 
 /**
  * Why this device must be added again. `current`: another computer came with an older copy of its data; this one still takes edits.
- * `possible`: the same, but a member of an older release does not tell that from a removal by the user. `older`: its own data is the
- * older copy, or is incomplete; it is read-only.
+ * `older`: its own data is the older copy, or is incomplete; it is read-only.
  */
-const copy = z.enum(['current', 'possible', 'older'])
+const copy = z.enum(['current', 'older'])
 
 /** An addition that waits for a majority, as either of its two devices sees it. */
 export type QueuedAddition = Public<typeof queuedAddition>

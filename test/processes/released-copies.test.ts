@@ -9,7 +9,7 @@ import { releaseOrSkip } from '../support/releases.ts'
 const statusOf = (device: HeadlessDevice) => get(device, '/v1/status')
 
 test.for([[['Desk']], [['Desk', 'NAS']]])(
-  'with %j of 0.6.0, the new computer stays writable, and both machines come back',
+  'with %j of 0.6.0, the id is removed as by a user, and both machines come back with their edits',
   async ([names], context) => {
     const program = await releaseOrSkip(context, '8b723e2')
     const programs = Object.fromEntries(names.map((name) => [name, program]))
@@ -28,8 +28,11 @@ test.for([[['Desk']], [['Desk', 'NAS']]])(
     await daily.start()
     await edit(daily, id, (text) => text.replace('milk', 'oat milk'))
     await settled(...others, daily)
+    for (const other of others) await other.end('SIGTERM')
+    await edit(daily, id, (text) => text.replace('bread', 'rye bread'), atOnce)
     await daily.end('SIGTERM')
 
+    for (const other of others) await other.start()
     await old.start()
     await until('the old laptop to be refused', async () => (await statusOf(old)).copy === 'older')
     await until('the desk to give up the id', async () => {
@@ -37,13 +40,12 @@ test.for([[['Desk']], [['Desk', 'NAS']]])(
       return members.some(({ removed }) => removed) || sentence.includes('older copy')
     })
     await daily.start()
-    await until('the new one to be told', async () => (await statusOf(daily)).copy === 'possible')
-    await daily.end('SIGKILL')
-    await daily.start()
-    await edit(daily, id, (text) => text.replace('bread', 'rye bread'), atOnce)
-    await until('it to be told again', async () => (await statusOf(daily)).copy === 'possible')
-    const { sentence } = await statusOf(daily)
-    expect(sentence).toMatch(/removed this device.*older copy.*1 edit is saved here.*new code/)
+    await until(
+      'the new one to be told',
+      async () => (await statusOf(daily)).device.role === 'removed',
+    )
+    expect((await statusOf(daily)).copy).toBeUndefined()
+    expect((await daily.call('POST', '/v1/notes', { body: 'eggs' })).status).toBe(410)
 
     await join(desk, daily)
     await join(desk, old)

@@ -16,6 +16,7 @@ import type { HashesVerdict } from '../../core/state/state-hashes.ts'
 import { StateRepair } from '../../core/state/state-repair.ts'
 import { isQueued } from '../../features/pairing/invitation-file.ts'
 import { voterLimitOf } from '../../logic/replicated/members/table.ts'
+import { namesCopies } from '../../network/transport/hello-verdict.ts'
 import { quarantineNotes } from '../doctor/quarantine-notes.ts'
 import type { NoteParts } from './note-parts.ts'
 
@@ -56,8 +57,11 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     voterLimit: () => voterLimitOf(machine.state.members),
     proposeEntry: (entry) => replica.propose(entry),
     isRemoved: () => self.isRemoved,
-    leaderNamesCopies: () =>
-      self.leaderId === selfId || files.peerRecords.get(self.leaderId ?? '')?.namesCopies === true,
+    leaderNamesCopies: () => {
+      const version =
+        self.leaderId === selfId ? options.version : roster.versionOf(self.leaderId ?? '')
+      return version !== null && namesCopies({ version })
+    },
     left: listeners.left,
     wall: () => clock.wall(),
   })

@@ -1,7 +1,6 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { ConfState } from '../../consensus/raft/entry.ts'
 import { type Removal, removalIn } from '../../core/cluster/conf-state.ts'
-import { suspectCopy } from '../../core/cluster/copy-suspicion.ts'
 import { clone, logTruncated, toHaltFailure } from '../../core/cluster/failure.ts'
 import { type FenceReason, readFenced, saveFenced } from '../../core/cluster/fenced-file.ts'
 import type { FeatureParts } from './feature-parts.ts'
@@ -21,7 +20,7 @@ export class Lifecycle {
   constructor(parts: Parts, leadership: Leadership) {
     this.#parts = parts
     this.#leadership = leadership
-    this.#setRemoval(this.#removalInLog())
+    parts.self.removal = this.#removalInLog()
   }
 
   /**
@@ -30,11 +29,10 @@ export class Lifecycle {
   async start(removal: Removal | null = null): Promise<void> {
     const parts = this.#parts
     const { options, files, self, attachments } = parts
-    this.#setRemoval(removal ?? self.removal)
+    self.removal = removal ?? self.removal
     self.isSilent = removal !== null
     if (files.isLogTruncated) return this.#startReadOnly()
     await startNotes(parts)
-    this.#setRemoval(self.removal) // only now is it known who else is in the group
     if (self.isRemovedAndReadOnly) parts.proposer.stop()
     if (self.isSilent && self.isRemovedAndReadOnly) return
     const fenced = await readFenced(options.disk)
@@ -171,7 +169,7 @@ export class Lifecycle {
   #markRemoved(removal: Removal): void {
     const { self, options, proposer, conditions } = this.#parts
     if (self.removal === null) {
-      this.#setRemoval(removal)
+      self.removal = removal
       options.log.warn(`app: removed from the group at ${removal.index}`)
     }
     self.mayPropose = false
@@ -179,13 +177,6 @@ export class Lifecycle {
     if (self.isRemovedAndReadOnly) proposer.stop()
     options.events.status()
     conditions.check()
-  }
-
-  #setRemoval(removal: Removal | null): void {
-    const { self, selfId, files, machine } = this.#parts
-    const known = { selfId, members: machine.state.members, met: files.peerRecords.all }
-    self.removal = removal
-    self.copySuspicion = removal === null ? null : suspectCopy(removal, known)
   }
 
   /** This member's removal, once it is applied and no joint configuration needs the member's vote. */

@@ -68,7 +68,7 @@ export function createNoteParts(
   const documents: Documents = new Documents(
     {
       client: selfId,
-      outlivesRemoval: () => self.copySuspicion !== null,
+      outlivesRemoval: () => self.isRemovedForCopy,
       state,
       proposer,
       contact: parts.contact,

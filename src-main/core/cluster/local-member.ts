@@ -1,9 +1,9 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
+import { copyRemover } from '../../../src-shared/members/member.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { Removal } from './conf-state.ts'
-import type { CopySuspicion } from './copy-suspicion.ts'
 import { type DeviceFailure, phoneStorageFull, rejectionOf } from './failure.ts'
 import { Health } from './health.ts'
 
@@ -13,8 +13,6 @@ export class LocalMember {
   leaderId: DeviceId | null = null
   /** Null while this device is a member. */
   removal: Removal | null = null
-  /** Set if a copy of its files is, or may be, the cause of the removal. The device then keeps taking edits [E12]. */
-  copySuspicion: CopySuspicion | null = null
   /** Whether pending edits may be proposed. */
   mayPropose = false
   /** The note store has been reconciled with the state, and now gets each change. */
@@ -40,8 +38,13 @@ export class LocalMember {
     return this.removal !== null
   }
 
+  /** Its id was retired because a copy of its files turned up. It keeps taking edits [E12]. */
+  get isRemovedForCopy(): boolean {
+    return this.removal?.by === copyRemover
+  }
+
   get isRemovedAndReadOnly(): boolean {
-    return this.isRemoved && this.copySuspicion === null
+    return this.isRemoved && !this.isRemovedForCopy
   }
 
   /** The group rejects this identity: its files are a copy, or have lost data. It can still recover with its copy. */

@@ -18,7 +18,7 @@ export const acknowledgedEveryMs = 10_000
  * Persists each peer's boot count and the highest committed index that it acknowledged. A peer that returns with less (restored
  * from a backup, or cloned) is thus detected, even after this device has restarted.
  *
- * {"version": 1, "met": {ID: [boot, session, acknowledged, true if it is fenced, true if its release names copies]}, "crc32": of the JSON of `met`}
+ * {"version": 1, "met": {ID: [boot, session, acknowledged, true if it is fenced]}, "crc32": of the JSON of `met`}
  */
 export class PeerRecords {
   readonly #ports: FilePorts
@@ -51,10 +51,6 @@ export class PeerRecords {
 
   get(id: DeviceId): KnownIncarnation | undefined {
     return this.#incarnations.get(id)
-  }
-
-  get all(): ReadonlyMap<DeviceId, KnownIncarnation> {
-    return this.#incarnations
   }
 
   set(id: DeviceId, incarnation: KnownIncarnation): void {
@@ -104,25 +100,20 @@ export class PeerRecords {
 
 function encode(incarnations: ReadonlyMap<DeviceId, KnownIncarnation>): object {
   const peers = Object.fromEntries(
-    [...incarnations].map(([id, incarnation]) => [id, encodeIncarnation(incarnation)]),
+    [...incarnations].map(([id, { boot, session, acknowledged, isFenced }]) => [
+      id,
+      [boot, session, acknowledged, ...(isFenced ? [true] : [])],
+    ]),
   )
   return { met: peers, crc32: crc32(writeJson(peers)) }
 }
 
-/** Every release ignores the items that it does not know. */
-function encodeIncarnation(incarnation: KnownIncarnation): readonly unknown[] {
-  const { boot, session, acknowledged, isFenced = false, namesCopies } = incarnation
-  if (namesCopies) return [boot, session, acknowledged, isFenced, true]
-  return [boot, session, acknowledged, ...(isFenced ? [true] : [])]
-}
-
 const incarnationSchema = z.tuple([countSchema, z.string(), countSchema], z.unknown()).transform(
-  ([boot, session, acknowledged, isFenced, namesCopies]): KnownIncarnation => ({
+  ([boot, session, acknowledged, isFenced]): KnownIncarnation => ({
     boot,
     session,
     acknowledged,
     ...(isFenced === true && { isFenced }),
-    ...(namesCopies === true && { namesCopies }),
   }),
 )
 const fileSchema = z

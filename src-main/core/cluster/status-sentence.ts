@@ -2,7 +2,6 @@
 import { listOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { RoomShortage } from '../../../src-shared/ipc/status.ts'
-import type { CopySuspicion } from './copy-suspicion.ts'
 import { roomSentence } from './room-sentence.ts'
 
 export interface MemberView {
@@ -50,7 +49,7 @@ export interface GroupView {
   readonly removed: {
     readonly by: string | null
     readonly hasLeft?: boolean
-    readonly copySuspicion?: CopySuspicion | null
+    readonly isRemovedForCopy?: boolean
   } | null
 }
 
@@ -261,16 +260,14 @@ function resumeSentence(needed: number, awaited: number): Message {
 }
 
 function removedSentence(
-  { by, hasLeft = false, copySuspicion = null }: NonNullable<GroupView['removed']>,
+  { by, hasLeft = false, isRemovedForCopy = false }: NonNullable<GroupView['removed']>,
   pending: number,
 ): Message {
-  if (copySuspicion === 'certain') return sentences(copied, savedUntilAdded(pending))
+  if (isRemovedForCopy) return sentences(copied, savedUntilAdded(pending))
   const removed =
     by === null
       ? message('status.removed', 'This device was removed from its group.')
       : message('status.removed-by', '{by} removed this device.', { by })
-  if (copySuspicion === 'possible')
-    return sentences(removed, perhapsCopied, savedUntilAdded(pending))
   return sentences(
     hasLeft ? message('status.left', 'This device left its group.') : removed,
     message('status.still-readable', 'You can still read its notes.'),
@@ -281,10 +278,6 @@ function removedSentence(
 const copied = message(
   'status.copied',
   'This device stopped syncing because Quire was opened on another computer with an older copy of its data.',
-)
-const perhapsCopied = message(
-  'status.perhaps-copied',
-  'If you didn’t ask for that, Quire was opened on another computer with an older copy of its data.',
 )
 
 function savedUntilAdded(pending: number): Message {

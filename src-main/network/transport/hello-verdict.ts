@@ -22,8 +22,6 @@ export interface KnownIncarnation extends Incarnation {
   readonly acknowledged: number
   /** An older copy has come since. */
   readonly isFenced?: boolean
-  /** See `namesCopies`. */
-  readonly namesCopies?: boolean
 }
 
 /** Whether the release knows `copyRemover`. Those up to 0.6.0 do not. */

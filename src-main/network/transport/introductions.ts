@@ -3,7 +3,7 @@ import { RepeatedLines } from '../../consensus/replica/repeated-lines.ts'
 import { type Address, formatAddress, maskAddress } from './address.ts'
 import { encodeFrame } from './frame.ts'
 import type { Bye, Hello } from './hello.ts'
-import { judgeHello, namesCopies } from './hello-verdict.ts'
+import { judgeHello } from './hello-verdict.ts'
 import { helloMs } from './limits.ts'
 import { PeerLink } from './link.ts'
 import type { Incoming } from './listener.ts'
@@ -173,12 +173,7 @@ export class Introductions {
     const before = incarnations.get(hello.id)
     const { boot, session } = hello
     this.#failures.forget()
-    incarnations.set(hello.id, {
-      boot,
-      session,
-      acknowledged: before?.acknowledged ?? 0,
-      namesCopies: namesCopies(hello),
-    })
+    incarnations.set(hello.id, { boot, session, acknowledged: before?.acknowledged ?? 0 })
     this.#handlers.onConnected(link, hello, before !== undefined && before.session !== session)
   }
 }

@@ -176,7 +176,9 @@ test('an invalid command prints usage help and leaves an empty folder empty', as
 })
 
 test('without a majority, add --queue lets the addition wait, and cancel ends it', async () => {
-  const [laptop, work, home] = [await served('Laptop'), await served('Work'), await served('Home')]
+  const laptop = await served('Laptop')
+  const work = await served('Work')
+  const home = await served('Home')
   await house.pair(laptop.device, work.device)
   await house.settled([laptop.device, work.device])
   await work.stop()

@@ -6,6 +6,7 @@ import {
   judgeHello,
   judgeMessage,
   type KnownIncarnation,
+  namesCopies,
 } from '../../../src-main/network/transport/hello-verdict.ts'
 import { logIndexMax, termLeapMax } from '../../../src-main/network/transport/limits.ts'
 import { copyRemover } from '../../../src-shared/members/member.ts'
@@ -61,6 +62,16 @@ test('[E12] a group that recovered after a copy tells only its original, under t
     judge(hello('2', { ...original, version: '0.6.0' }), retired(copyRemover)),
   ]
   for (const bye of untold) expect(bye).toMatchObject({ reason: 'foreign-cluster', from: null })
+})
+
+test.each([
+  ['0.1.0', false],
+  ['0.6.0', false],
+  ['0.7.0', true],
+  ['0.10.0', true],
+  ['1.0.0', true],
+])('release %s names a copy as the cause of a removal: %s', (version, expected) => {
+  expect(namesCopies({ version })).toBe(expected)
 })
 
 test('a device unknown to the log is rejected without learning our identity', () => {

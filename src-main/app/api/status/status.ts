@@ -135,8 +135,7 @@ function statusOf(input: StatusInput): Status {
 
 function copyField({ self }: StatusParts): Pick<Status, 'copy'> {
   if (self.isFenced) return { copy: 'older' }
-  if (self.copySuspicion === null) return {}
-  return { copy: self.copySuspicion === 'certain' ? 'current' : 'possible' }
+  return self.isRemovedForCopy ? { copy: 'current' } : {}
 }
 
 /** The files whose new content waits. To a script, a canvas or a base is such a file even if it is a note. */
@@ -193,7 +192,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
   const joining = joiningOf(input)
   const sharing = sharingIds(member)
   const away = member.roster.memberIds().filter((id) => member.roster.isOnline(id) === false)
-  const { isRemoved, removal, copySuspicion } = member.self
+  const { isRemoved, removal, isRemovedForCopy } = member.self
   const by = removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
@@ -214,7 +213,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
     pending,
     carried: pending > 0 ? countCarried(member) : 0,
     failure: failureText(member.self.failure),
-    removed: isRemoved ? { by: byName, hasLeft: by === member.selfId, copySuspicion } : null,
+    removed: isRemoved ? { by: byName, hasLeft: by === member.selfId, isRemovedForCopy } : null,
   }
 }
 
