@@ -9,6 +9,7 @@ files:
   # For `mcp`.
   - dist/cli/*.cjs
   - dist/icons/**/*
+  - dist/ocr/*
   - dist/renderer/**/*
   - package.json
   - "!node_modules"

@@ -617,6 +617,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/entry/shell/main.ts',
       'src-main/entry/shell/mcp-process.ts',
       'src-main/entry/shell/profile.ts',
+      'src-main/features/pdf-text/pictures/tesseract-files.ts',
       'src-main/storage/disk',
       'src-main/storage/wal',
       'src-main/storage/host',

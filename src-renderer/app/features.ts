@@ -5,7 +5,7 @@ import { usesVimKeys } from '../editor/view-settings.ts'
 import { writingTools } from '../editor/writing-tools.ts'
 import { activityFeature } from '../features/activity/feature.ts'
 import { assistantsFeature } from '../features/assistants/feature.ts'
-import { attachmentsFeature } from '../features/attachments/feature.tsx'
+import { attachmentsFeature, pictureTextFeature } from '../features/attachments/feature.tsx'
 import { backupFeature } from '../features/backup/feature.ts'
 import { canvasFeature, canvasViewer } from '../features/canvas/feature.tsx'
 import type { CardPorts } from '../features/canvas/ports.ts'
@@ -102,6 +102,7 @@ export function createFeatures(services: Services): readonly Feature[] {
       activityFeature,
       backupFeature,
       assistantsFeature,
+      pictureTextFeature,
     ]),
     ...(isTouch() ? [keyboardBarFeature(attach)] : []),
     ...Object.values(commandFiles).map((commands) => ({ commands: commands(services) })),

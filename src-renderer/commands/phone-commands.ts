@@ -19,6 +19,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'backups.open',
   'mirror.open',
   'assistants.open',
+  'pictures.open',
   'find.deleted',
   'go.past',
   'note.history',

@@ -121,6 +121,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       limit,
       isCounted,
       files: true,
+      pictures: true,
     })
     const now = store.get()
     if (!isSameSearch(asked, now) || limit < limitMin) return

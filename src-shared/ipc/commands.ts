@@ -103,6 +103,7 @@ export const commands = [
   }),
   entry('edit', 'find.all', msg('Search all notes'), 'CmdOrCtrl+Shift+F'),
   entry('edit', 'find.deleted', msg('Find deleted text…')),
+  entry('edit', 'pictures.open', msg('Text in images…')),
   entry('edit', 'search.regex', msg('Toggle regular expressions in the search')),
   entry('edit', 'search.save', msg('Save this search…')),
   entry('edit', 'search.rename', msg('Rename this saved search…')),

@@ -38,7 +38,7 @@ export interface ListedFile extends FileInfo {
   readonly notes: readonly NoteId[]
   /** The paths of the canvases that show it or link to it. Absent: there are none. */
   readonly canvases?: readonly string[]
-  /** Only for a PDF outside the trash. */
+  /** Only for a PDF outside the trash, or for such a picture if pictures are read. */
   readonly search?: Searchability
 }
 
@@ -62,7 +62,7 @@ export type Searchability =
   | { readonly state: 'pending' | 'searchable' }
   | { readonly state: 'partial' | 'not-searchable'; readonly reason: UnreadReason }
 
-/** Where a search found its words in a PDF, or in a canvas, which is one page. */
+/** Where a search found its words in a PDF, or in a canvas or a picture, which is one page. */
 export interface FileHit {
   readonly path: string
   /** From 1. */
@@ -71,6 +71,8 @@ export interface FileHit {
   readonly excerpt: string
   /** The words that were found in the PDF, as the page spells them. Phrases are in quotes. */
   readonly match: string
+  /** Only for a picture: its hash. */
+  readonly picture?: string
 }
 
 /** The data needed to link to a file that was just added. */

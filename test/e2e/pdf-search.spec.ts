@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { samplePicture } from '../support/sample-pictures.ts'
 import { addPdfs } from './pdf-search-states.ts'
 import { test } from './support/editor-page.ts'
 
@@ -59,4 +60,33 @@ test('every PDF that a search finds or misses can be reached', async ({ editor, 
     await page.getByRole('button', { name: 'PDFs', exact: true }).click()
     await expect(page.locator('.file-tile')).toHaveCount(6)
   })
+})
+
+test('a search without results offers to read pictures, and then finds one', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await device.attach('receipt.png', samplePicture('receipt.png'))
+  await device.addAll([{ body: 'Saturday\n![[receipt.png]]', age: 1 }])
+  await editor.open('Start')
+  device.api.pictures.setOnBattery(true)
+  await page.getByLabel('Search all notes').fill('loaves')
+  await page.getByRole('button', { name: 'Search images too…' }).click()
+  await page.getByRole('switch', { name: 'Read text in images' }).click()
+  await expect(page.getByRole('checkbox', { name: 'English' })).toBeChecked()
+  await page.keyboard.press('Escape')
+  await expect(page.locator('.unread-files')).toHaveText(
+    '0 of 1 image read. Paused while on battery.',
+  )
+
+  device.api.pictures.setOnBattery(false)
+  const hit = page.getByRole('option', { name: /Saturday/ })
+  await hit.getByText('Two loaves of rye bread').click({ timeout: 120_000 })
+  await expect(page.getByRole('img', { name: 'receipt.png' })).toBeVisible()
+  await page.getByRole('button', { name: 'Copy text' }).click()
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toMatch(/^Harbor Bakery\r?\nTwo loaves/)
 })

@@ -65,6 +65,7 @@ test('commands open their page of Settings, and the palette skips disabled ones'
     'Backups',
     'Mirror',
     'Assistants',
+    'Text in images',
   ]) {
     await command(page, name)
     await expect(page.getByRole('tab', { name, selected: true })).toBeFocused()

@@ -263,6 +263,7 @@ export const slow = [
   'features/pdf-text/accents.test.ts',
   'features/pdf-text/cache.test.ts',
   'features/pdf-text/library.test.ts',
+  'features/pdf-text/pictures.test.ts',
   'features/pdf-text/reader.test.ts',
   'features/pdf-text/search.test.ts',
   'features/upgrade/convert.test.ts',

@@ -37,6 +37,7 @@ import { appVersion } from '../version.ts'
 import { DeviceEvents } from './device-events.ts'
 import { GroupApi } from './group-api.ts'
 import { Notices } from './notices.ts'
+import { PictureReading } from './picture-reading.ts'
 import { StoredSettings } from './stored-settings.ts'
 
 export interface DevicePorts
@@ -103,6 +104,7 @@ export class DeviceParts {
   readonly guests: GuestHost
   readonly phones: Phones
   readonly settings: StoredSettings
+  readonly pictures: PictureReading
   readonly notices: Notices
   isClosed = false
 
@@ -142,8 +144,10 @@ export class DeviceParts {
       member: () => this.hostingMember(),
       forked: () => this.activity.record({ kind: 'older-copy' }),
     })
+    this.pictures = new PictureReading(settings, () => void this.#followPictureChoice())
     this.memberships = new CurrentMembership({
       ...ports,
+      pictures: this.pictures,
       contents: this.contents,
       recorder: this.assistants,
       guests: this.guests,
@@ -289,6 +293,12 @@ export class DeviceParts {
     const isBusy =
       this.memberships.opening !== null || this.memberships.isSwitching || this.isClosed
     return isBusy ? null : this.memberships.current
+  }
+
+  async #followPictureChoice(): Promise<void> {
+    const { pdfs } = await this.memberships.settled()
+    pdfs.filesChanged()
+    this.events.files()
   }
 
   status(): Status {

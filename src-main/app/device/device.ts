@@ -38,6 +38,7 @@ export class Device {
   readonly assistants: DeviceParts['assistants']
   readonly guests: DeviceParts['guests']
   readonly phones: DeviceParts['phones']
+  readonly pictures: DeviceParts['pictures']
 
   constructor(ports: DevicePorts) {
     const parts = new DeviceParts(ports, membershipEvents)
@@ -57,6 +58,7 @@ export class Device {
     this.assistants = parts.assistants
     this.guests = parts.guests
     this.phones = parts.phones
+    this.pictures = parts.pictures
   }
 
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */

@@ -301,6 +301,7 @@ async function settingsOf(
     presence: read.value?.presence ?? true,
     isCautionRead: read.value?.isCautionRead ?? false,
     isGuessedAt: read.value?.isGuessedAt ?? false,
+    pictureLanguages: read.value?.pictureLanguages,
   }
   await withRoom(disk, () => writeSettings(disk, settings))
   return ok(settings)

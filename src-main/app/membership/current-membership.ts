@@ -37,6 +37,7 @@ export interface MembershipsPorts
     | 'log'
     | 'offload'
     | 'startProcess'
+    | 'pictures'
     | 'notices'
     | 'isPresenceOn'
     | 'tickMs'

@@ -70,6 +70,7 @@ export function createFeatureParts(parts: NoteParts) {
     documents,
     contents: parts.options.contents,
     startProcess: parts.options.isProvisional ? undefined : parts.options.startProcess,
+    pictures: parts.options.pictures,
     changed: () => events.files(),
   })
   const debounced = new DebouncedStatus({

@@ -15,6 +15,7 @@ import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.
 import type { Recorder } from '../../core/notes/writes/recorder.ts'
 import type { TextLimits } from '../../core/state/text-eviction.ts'
 import type { StartProcess } from '../../core/subprocess/parent.ts'
+import type { PictureChoice } from '../../features/pdf-text/pdf-texts.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { Identity } from '../../network/identity/identity.ts'
@@ -56,6 +57,8 @@ export interface MemberOptions {
   readonly offload: Offload
   /** Absent: no PDFs are read, as on a phone and in the simulator. */
   readonly startProcess?: StartProcess | undefined
+  /** Absent: no pictures are read. */
+  readonly pictures?: PictureChoice | undefined
   /** Whether presence (open notes and cursors) is sent and shown. */
   readonly isPresenceOn: () => boolean
   readonly events: MemberEvents

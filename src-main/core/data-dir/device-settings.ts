@@ -33,6 +33,8 @@ const schema = z.object({
   isCautionRead: z.boolean().default(false),
   /** Wrong tries used up the last pairing code: the next one is long. */
   isGuessedAt: z.boolean().default(false),
+  /** The languages in which the text in pictures is read. None: it is not. */
+  pictureLanguages: z.array(z.string()).readonly().optional(),
 })
 
 /** Settings of the install. They survive joining another group. */

@@ -39,6 +39,8 @@ export interface FoundPage {
 }
 
 export interface SearchedFile {
+  /** Only for a picture: its hash. */
+  readonly picture?: string
   /** Those of the query's terms that it has. */
   terms(): Promise<ReadonlySet<string>>
   bestPage(): Promise<FoundPage | null>
@@ -124,7 +126,7 @@ export class FileMatches {
       const [hit] = await this.#hit(path)
       if (hit !== undefined) hits.push(hit)
       else if (isNamed && this.#query.isInTime())
-        hits.push({ path, page: 1, excerpt: '', match: '' })
+        hits.push({ ...this.#named(path), page: 1, excerpt: '', match: '' })
     }
     return hits
   }
@@ -167,7 +169,12 @@ export class FileMatches {
       .map((term) => term.replace(/[\s"]+/g, ' '))
       .map((term) => (term.includes(' ') ? `"${term}"` : term))
       .join(' ')
-    return [{ path, page, excerpt: excerptOfPage(text, pattern), match }]
+    return [{ ...this.#named(path), page, excerpt: excerptOfPage(text, pattern), match }]
+  }
+
+  #named(path: string): Pick<FileHit, 'path' | 'picture'> {
+    const picture = this.#found.get(path)?.picture
+    return picture === undefined ? { path } : { path, picture }
   }
 }
 

@@ -8,6 +8,7 @@ import { edit } from './commands/edit.ts'
 import { exportNotes } from './commands/export.ts'
 import { importNotes } from './commands/import.ts'
 import { mcp } from './commands/mcp.ts'
+import { pictures } from './commands/pictures.ts'
 import { list, search, show, tasks } from './commands/read.ts'
 import { restore } from './commands/restore.ts'
 import { service } from './commands/service.ts'
@@ -38,6 +39,7 @@ export const commands: readonly Command[] = [
   restore,
   status,
   activity,
+  pictures,
   device,
   doctor,
   service,

@@ -10,6 +10,7 @@ import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { BuildEnvironmentOptions } from 'vite'
 import { appVersion } from '../../app/version.ts'
+import { tesseractFiles } from '../../features/pdf-text/pictures/tesseract-files.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
 import { loadCached, writeCaches } from './cached-code.ts'
 import { modulesFile, workerModulesFile, writeLicenses } from './licenses.ts'
@@ -196,6 +197,8 @@ while (!isInUse && !isFresh(fingerprint())) {
     const resources = join(root, 'src-main/entry/shell/resources')
     await cp(join(resources, 'tray'), join(next, 'icons'), { recursive: true })
     await cp(join(resources, 'icons/256x256.png'), join(next, 'icons/icon.png'))
+    for (const [name, file] of Object.entries(tesseractFiles))
+      await cp(join(root, 'node_modules', file), join(next, 'ocr', name))
     // The desktop app names this Node to assistants, however it was started.
     writeFileSync(join(next, 'node-path'), process.execPath)
     writeFileSync(join(next, 'stamp'), stamp)

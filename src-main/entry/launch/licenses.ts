@@ -68,6 +68,17 @@ function pdfNotices(mitTerms: string): readonly string[] {
   ]
 }
 
+/** Tesseract's core and languages, and the libraries that are compiled into that core. */
+function ocrNotices(mitTerms: string): readonly string[] {
+  const read = (file: string) => readFileSync(join(root, file), 'utf8').trim()
+  const names = 'Tesseract and its languages, in tesseract.js-core and @tesseract.js-data'
+  return [
+    `${names}\n\n${read('node_modules/tesseract.js-core/LICENSE')}`,
+    read('src-main/entry/launch/ocr-notices.txt'),
+    `GIFLIB and OpenLibm, in tesseract.js-core\n\nCopyright (c) 1997 Eric S. Raymond (GIFLIB)\nCopyright (c) 2011-14 The Julia Project (OpenLibm)\n\n${mitTerms}`,
+  ]
+}
+
 /** Collects the licenses of all bundled third-party code and fonts, each text once. */
 export async function writeLicenses(into: string): Promise<void> {
   const lists = ['', 'cli', 'headless', 'desktop', 'renderer'].map((part) =>
@@ -87,7 +98,7 @@ export async function writeLicenses(into: string): Promise<void> {
   const others = [...byText].map(([text, names]) => `${[...names].sort().join('\n')}\n\n${text}`)
   // Mermaid's prebuilt script contains code of other projects.
   others.push(readFileSync(join(root, 'node_modules/mermaid/THIRD_PARTY_NOTICES'), 'utf8').trim())
-  others.push(...pdfNotices(mitTerms), ...drawingFontNotices(mitTerms))
+  others.push(...pdfNotices(mitTerms), ...ocrNotices(mitTerms), ...drawingFontNotices(mitTerms))
   const line = `\n\n${'-'.repeat(80)}\n\n`
   writeFileSync(join(into, 'licences.txt'), `${[`Quire\n\n${license}`, ...others].join(line)}\n`)
   await Promise.all(lists.map((file) => rm(file)))

@@ -1,4 +1,5 @@
 /** All tables, and the types that the window and the HTTP client take from them. */
+
 import { activityOperations } from './tables/activity.ts'
 import { assistantOperations } from './tables/assistants.ts'
 import { backupOperations } from './tables/backups.ts'
@@ -18,6 +19,7 @@ import { pairingOperations } from './tables/pairing.ts'
 import { pastOperations } from './tables/past.ts'
 import { periodicOperations } from './tables/periodic.ts'
 import { phoneOperations } from './tables/phones.ts'
+import { pictureOperations } from './tables/pictures.ts'
 import { propertyOperations } from './tables/properties.ts'
 import { searchOperations } from './tables/search.ts'
 import { statusOperations } from './tables/status.ts'
@@ -45,6 +47,7 @@ export const operations = [
   ...backupOperations,
   ...statusOperations,
   ...activityOperations,
+  ...pictureOperations,
   ...assistantOperations,
   ...pairingOperations,
   ...deviceOperations,

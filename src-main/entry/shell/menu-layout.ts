@@ -110,6 +110,7 @@ function editMenu(): Submenu {
       'find.all',
       'search.regex',
       'find.deleted',
+      'pictures.open',
       menu('searches', tIn('menu', 'Saved searches'), [
         'search.save',
         'search.rename',

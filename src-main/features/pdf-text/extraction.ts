@@ -1,8 +1,8 @@
-/** Makes the cache's file for one PDF. */
+/** Makes the cache's file for one PDF or picture. */
 import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { WordTableBuilder } from '../../core/derived/word-table.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
-import type { PdfReader, ReaderPorts, Reading } from './reader.ts'
+import type { PdfReader, ReaderPorts, Reading, Recognition } from './reader.ts'
 import type { PdfText } from './text-codec.ts'
 
 export interface ExtractionPorts extends Pick<ReaderPorts, 'clock' | 'limits'> {
@@ -23,6 +23,7 @@ export async function extract(
   reader: PdfReader,
   { hash, size }: { readonly hash: string; readonly size: number },
   signal: AbortSignal,
+  recognition: Recognition | undefined,
 ): Promise<Extracted | null> {
   if (size > limits.fileBytesMax) return { pages: 0, reason: 'too-large', text: null }
   // The empty read verifies the hash.
@@ -41,7 +42,9 @@ export async function extract(
     hasWords ||= words.length > 0
     pages.push(Buffer.from(text))
   }
-  const reading = await reader.read(bytes, onPage, signal)
+  const reading = await reader.read(bytes, onPage, signal, recognition)
+  // Most photos have no words, and nothing of them is missing.
+  if (!hasWords && recognition?.isPicture) return { ...reading, text: null }
   if (!hasWords) {
     const reason = reading.reason ?? (reading.pages === 0 ? 'damaged' : 'scanned')
     return { ...reading, reason, text: null }

@@ -12,9 +12,12 @@ interface LibraryFiles {
   readonly parser: string
   /** A folder. */
   readonly cmaps: string
+  /** The folder with the decoder for JPEG 2000. */
+  readonly decoders: string
 }
 
-export type OpenPdf = (bytes: Uint8Array) => PDFDocumentLoadingTask
+/** `pixelsMax`: a larger picture counts as missing. */
+export type OpenPdf = (bytes: Uint8Array, pixelsMax?: number) => PDFDocumentLoadingTask
 
 /**
  * Replaces Node's `DecompressionStream` with one that stops at `bytesMax`, long before the watchdog would. For another format or a
@@ -56,9 +59,11 @@ export async function loadLibrary(): Promise<OpenPdf> {
       return new Uint8Array(await readFile(new URL(filename, files.cmaps)))
     }
   }
-  return (data) =>
+  return (data, maxImageSize = -1) =>
     getDocument({
       data,
+      maxImageSize,
+      wasmUrl: files.decoders,
       BinaryDataFactory: CharacterMaps,
       useWorkerFetch: false,
       isEvalSupported: false,
@@ -80,6 +85,7 @@ async function findInBuild(): Promise<LibraryFiles> {
     api: `${root}${version}/pdf.js`,
     parser: `${root}${version}/patched-pdf-worker.js`,
     cmaps: `${root}cmaps/`,
+    decoders: `${root}${version}/`,
   }
 }
 
@@ -94,5 +100,6 @@ async function findInPackage(): Promise<LibraryFiles> {
     api: `${root}legacy/build/pdf.min.mjs`,
     parser: `data:text/javascript;base64,${Buffer.from(script).toString('base64')}`,
     cmaps: `${root}cmaps/`,
+    decoders: `${root}wasm/`,
   }
 }

@@ -39,8 +39,14 @@ export function pageTextOf(lines: readonly string[]): string {
     .replaceAll('\n', ' ')
 }
 
+/** A picture's text keeps its lines, for excerpts and for copying. */
+export function pictureTextOf(lines: readonly string[]): string {
+  return lines.map((line) => pageTextOf([line])).join('\n')
+}
+
 /** A page is searched with its broken words joined ("respon-sibility"), and with their hyphens ("well-known"). */
 export function readingsOf(text: string): readonly string[] {
+  if (text.includes('\n')) return readingsOf(pageTextOf(text.split('\n')))
   if (!text.includes(lineHyphen)) return [text]
   return [text.replaceAll(lineHyphen, ''), text.replaceAll(lineHyphen, '-')]
 }

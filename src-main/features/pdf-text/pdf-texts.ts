@@ -1,6 +1,12 @@
 import { Lock } from '../../../src-shared/base/lock.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isPdf } from '../../../src-shared/files/media.ts'
+import {
+  isReadablePicture,
+  type PictureLanguage,
+  type PictureText,
+  type PictureTextStatus,
+} from '../../../src-shared/files/picture-text.ts'
 import type { FileInfo, Searchability } from '../../../src-shared/ipc/files.ts'
 import type { LinkPorts } from '../../core/attachments/linked-files.ts'
 import type { SearchedFiles } from '../../core/search/file-matches.ts'
@@ -10,11 +16,20 @@ import { type PdfLimits, pdfLimits } from './limits.ts'
 import type { CachePorts, Pdf, TextCache } from './text-cache.ts'
 import { keepOnly } from './text-dir.ts'
 
+/** Call `filesChanged` when it changes. */
+export interface PictureChoice {
+  /** None: pictures are not read. */
+  readonly languages: readonly PictureLanguage[]
+  readonly isPaused: boolean
+}
+
 export interface PdfTextsPorts extends LinkPorts, Pick<CachePorts, 'disk' | 'clock' | 'changed'> {
   readonly contents: Pick<Contents, 'read' | 'stream' | 'hashes'>
   readonly log: { warn(line: string): void }
   /** Undefined: no PDFs are read, as for a membership that is made ready beside the current one. */
   readonly startProcess: StartProcess | undefined
+  /** Undefined: pictures are never read. */
+  readonly pictures?: PictureChoice | undefined
   /** Lowered only in tests. */
   readonly limits?: PdfLimits
 }
@@ -28,7 +43,7 @@ export const busyMsMax = 30_000
 /** A removal that the disk refused is tried again after this long. */
 export const retryMs = 30_000
 
-/** The text of a device's PDFs. The code that reads and searches them is loaded when there is one. */
+/** The text of a device's PDFs and pictures. The code that reads and searches them is loaded when there is one. */
 export class PdfTexts {
   readonly #ports: PdfTextsPorts
   #pdfs: ReadonlyMap<string, Pdf> | null = null
@@ -61,22 +76,39 @@ export class PdfTexts {
     this.#busy.to = now + idleMs
   }
 
-  /** Waits up to `waitMs` for the PDFs that are not read yet. Null: there are no PDFs. */
-  async forSearch(waitMs: number): Promise<SearchedFiles | null> {
+  /** Waits up to `waitMs` for the files that are not read yet. Null: there are none to search. */
+  async forSearch(waitMs: number, withPictures = false): Promise<SearchedFiles | null> {
     const cache = await this.#current()
     if (cache === null) return null
-    if (waitMs > 0) await cache.finish(waitMs)
+    if (waitMs > 0) await cache.finish(waitMs, { kind: withPictures ? 'all' : 'pdfs' })
     const { searchedPdfs } = await import('./searched-pdfs.ts')
-    return searchedPdfs(this.#ports, cache, this.#all())
+    return searchedPdfs(this.#ports, cache, this.#all(), withPictures)
   }
 
-  /** Adds `search` to the PDFs outside the trash. */
+  async pictureStatus(): Promise<PictureTextStatus> {
+    const { languages, isPaused } = this.#choice()
+    const cache = await this.#current()
+    const files = languages.length > 0 ? this.#all() : this.#among(true)
+    const { progressOf } = await import('./picture-requests.ts')
+    return { languages, ...progressOf(files.values(), cache), isPaused }
+  }
+
+  /** Waits up to `waitMs` for a picture that is not read yet. */
+  async textOfPicture(hash: string, waitMs: number): Promise<PictureText> {
+    if (this.#choice().languages.length === 0) return { kind: 'off' }
+    const { textOf } = await import('./picture-requests.ts')
+    return textOf(this.#all().get(hash), await this.#current(), waitMs)
+  }
+
+  /** Adds `search` to the PDFs outside the trash, and on request to the pictures that are read. */
   async addSearchability<File extends FileInfo>(
     files: readonly File[],
+    withPictures = false,
   ): Promise<(File & { readonly search?: Searchability })[]> {
     const cache = await this.#current()
     return files.map((file) => {
-      if (cache === null || file.isTrashed || !isPdf(file)) return file
+      const isRead = isPdf(file) || (withPictures && this.#all().has(file.hash))
+      if (cache === null || file.isTrashed || !isRead) return file
       const head = cache.get(file.hash)?.head
       if (head === undefined) return { ...file, search: { state: 'pending' } }
       if (head.reason === null) return { ...file, search: { state: 'searchable' } }
@@ -97,8 +129,16 @@ export class PdfTexts {
   }
 
   #all(): ReadonlyMap<string, Pdf> {
-    this.#pdfs ??= pdfsAmong(this.#ports.attachments.records())
+    this.#pdfs ??= this.#among(this.#choice().languages.length > 0)
     return this.#pdfs
+  }
+
+  #among(withPictures: boolean): ReadonlyMap<string, Pdf> {
+    return pdfsAmong(this.#ports.attachments.records(), withPictures)
+  }
+
+  #choice(): PictureChoice {
+    return this.#ports.pictures ?? { languages: [], isPaused: false }
   }
 
   #followSoon(delayMs: number): void {
@@ -142,6 +182,8 @@ export class PdfTexts {
       warn: (line) => this.#warn(line),
       pdfs: () => this.#all(),
       isHere: (hash) => here.has(hash),
+      languages: () => this.#choice().languages.join('+') || undefined,
+      isPaused: () => this.#choice().isPaused,
       busyMs: () => Math.min(this.#busy.to, this.#busy.from + busyMsMax) - clock.now(),
     })
   }
@@ -151,14 +193,15 @@ export class PdfTexts {
   }
 }
 
-function pdfsAmong(records: Iterable<FileRecord>): ReadonlyMap<string, Pdf> {
+function pdfsAmong(records: Iterable<FileRecord>, withPictures: boolean): ReadonlyMap<string, Pdf> {
   const pdfs = new Map<string, Pdf & { readonly paths: string[] }>()
   for (const record of records) {
-    if (!isPdf(record)) continue
-    const { hash, size } = record
-    const pdf = pdfs.get(hash) ?? { hash, size, paths: [] }
-    if (record.state === 'active') pdf.paths.push(addressOf(record))
-    pdfs.set(hash, pdf)
+    const isPicture = withPictures && isReadablePicture(record)
+    if (!isPicture && !isPdf(record)) continue
+    const { hash, size, at } = record
+    const { paths = [], addedAt = at } = pdfs.get(hash) ?? {}
+    if (record.state === 'active') paths.push(addressOf(record))
+    pdfs.set(hash, { hash, size, isPicture, paths, addedAt: at > addedAt ? at : addedAt })
   }
   return pdfs
 }

@@ -1,4 +1,5 @@
-/** What runs in the process that reads PDFs: it gets a file from the device, and reports the text of each page. */
+/** What runs in the process that reads PDFs and pictures: it gets a file from the device, and reports the text of each page. */
+import { constants, getPriority, setPriority } from 'node:os'
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
 import {
@@ -11,11 +12,12 @@ import { signatureOf } from '../../logic/text/signature.ts'
 import { limitStreams, loadLibrary, type OpenPdf } from './library.ts'
 import type { PdfLimits } from './limits.ts'
 import { linesOf, type TextPiece } from './page-lines.ts'
-import { pageTextOf, readingsOf } from './page-text.ts'
+import { pageTextOf, pictureTextOf, readingsOf } from './page-text.ts'
+import type { Recognizer } from './pictures/recognizer.ts'
 
 /** The device announces a file, and then answers each `chunk-wanted`. */
 export type Request =
-  | { readonly kind: 'file'; readonly size: number }
+  | { readonly kind: 'file'; readonly size: number; readonly isPicture: boolean }
   | { readonly kind: 'chunk'; readonly bytes: Uint8Array }
 
 /** Each page is reported at once, so that those before a fatal one are kept. */
@@ -33,17 +35,31 @@ const retainedShareMax = 1 / 4
 const report = sendToDevice<Report>
 let onChunk: (bytes: Uint8Array) => void = () => undefined
 
-export function serve(limits: PdfLimits): void {
+interface Tools {
+  readonly open: OpenPdf
+  /** Null: this process reads only the text that a PDF has. */
+  readonly recognizer: Recognizer | null
+  readonly limits: PdfLimits
+}
+
+export function serve(limits: PdfLimits, languages: string | undefined): void {
   const fail = (error: unknown) => report({ kind: 'failed', cause: String(error) })
   process.on('uncaughtException', fail)
   // pdf.js reads ahead, and nobody awaits that. Whatever matters fails again when it is asked for.
   process.on('unhandledRejection', () => undefined)
-  loadLibrary()
-    .then((open) => serveFiles(open, limits))
+  Promise.all([loadLibrary(), languages === undefined ? null : startRecognizer(languages)])
+    .then(([open, recognizer]) => serveFiles({ open, recognizer, limits }))
     .catch(fail)
 }
 
-function serveFiles(open: OpenPdf, limits: PdfLimits): void {
+async function startRecognizer(languages: string): Promise<Recognizer> {
+  setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL))
+  const { loadRecognizer } = await import('./pictures/recognizer.ts')
+  return loadRecognizer(languages)
+}
+
+function serveFiles(tools: Tools): void {
+  const { limits, recognizer } = tools
   const reusableBytesMax = process.memoryUsage.rss() + limits.memoryBytesMax * retainedShareMax
   startWatchdog(limits.memoryBytesMax)
   limitStreams(limits.streamBytesMax, () => {
@@ -51,8 +67,14 @@ function serveFiles(open: OpenPdf, limits: PdfLimits): void {
   })
   onDeviceMessage(async (request: Request) => {
     if (request.kind === 'chunk') return onChunk(request.bytes)
-    const reason = await readFile(open, await receiveFile(request.size), limits)
-    await report({ kind: 'end', reason, isReusable: process.memoryUsage.rss() <= reusableBytesMax })
+    const bytes = await receiveFile(request.size)
+    const reason = await (request.isPicture && recognizer !== null
+      ? readPicture(recognizer, bytes, limits)
+      : readPdf(tools, bytes))
+    // Tesseract may have failed halfway.
+    const isSound = recognizer === null || reason !== 'damaged'
+    const isReusable = isSound && process.memoryUsage.rss() <= reusableBytesMax
+    await report({ kind: 'end', reason, isReusable })
   })
 }
 
@@ -68,13 +90,34 @@ async function receiveFile(size: number): Promise<Uint8Array> {
   return bytes
 }
 
-/** Returns why some text is missing. */
-async function readFile(
-  open: OpenPdf,
+function reportPage(text: string): Promise<void> {
+  return report({ kind: 'page', text, words: signatureOf(readingsOf(text)) })
+}
+
+/** Returns why its text is missing. */
+async function readPicture(
+  recognizer: Recognizer,
   bytes: Uint8Array,
   limits: PdfLimits,
 ): Promise<UnreadReason | null> {
-  const task = open(bytes)
+  try {
+    const lines = recognizer.readPicture(bytes, limits.pixelsMax)
+    if (typeof lines === 'string') return lines
+    await report({ kind: 'opened', pages: 1 })
+    await reportPage(pictureTextOf(lines).slice(0, limits.pageLengthMax))
+    return null
+  } catch {
+    return 'damaged'
+  }
+}
+
+/** Returns why some text is missing. */
+async function readPdf(
+  { open, recognizer, limits }: Tools,
+  bytes: Uint8Array,
+): Promise<UnreadReason | null> {
+  const task = open(bytes, limits.pixelsMax)
+  const pagesMax = recognizer === null ? limits.pagesMax : limits.scannedPagesMax
   try {
     const document = await task.promise
     await report({ kind: 'opened', pages: document.numPages })
@@ -83,13 +126,17 @@ async function readFile(
     let hasPrint = false
     let hasRemarks = false
     for (let number = 1; number <= document.numPages; number++) {
-      if (number > limits.pagesMax || room <= 0) return 'too-large'
+      if (number > pagesMax || room <= 0) return 'too-large'
       const page = await readPage(document, number, Math.min(room, limits.pageLengthMax))
-      const lines = linesOf(page.pieces)
-      hasPrint ||= lines.length > 0
+      const lines =
+        recognizer === null
+          ? linesOf(page.pieces)
+          : await recognizer.readScan(await document.getPage(number))
+      if (lines === null) reason ??= 'scanned'
+      hasPrint ||= lines !== null && lines.length > 0
       hasRemarks ||= page.remarks !== ''
-      const text = pageTextOf([...lines, page.remarks])
-      await report({ kind: 'page', text, words: signatureOf(readingsOf(text)) })
+      const text = pageTextOf([...(lines ?? []), page.remarks])
+      await reportPage(text)
       reason ??= page.reason
       room -= text.length
     }

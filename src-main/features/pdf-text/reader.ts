@@ -23,6 +23,13 @@ export interface Reading {
   readonly wasKilled?: true
 }
 
+/** Reads a picture, or the pictures of a scanned PDF. */
+export interface Recognition {
+  /** Such as `eng+deu`. */
+  readonly languages: string
+  readonly isPicture: boolean
+}
+
 export type OnPage = (text: string, words: readonly string[]) => void
 
 type ProcessEvent = Report | { readonly kind: 'exited' }
@@ -31,6 +38,8 @@ type ProcessEvent = Report | { readonly kind: 'exited' }
 export class PdfReader {
   readonly #ports: ReaderPorts
   #child: ChildProgram | null = null
+  /** Those of `#child`. One that recognizes has a low priority for good, so it gets no other work. */
+  #languages: string | undefined
   /** Null: no file is being read. */
   #onEvent: ((event: ProcessEvent) => void) | null = null
 
@@ -39,9 +48,16 @@ export class PdfReader {
   }
 
   /** Rejects only if `startProcess` throws. */
-  async read(bytes: Uint8Array, onPage: OnPage, signal: AbortSignal): Promise<Reading> {
+  async read(
+    bytes: Uint8Array,
+    onPage: OnPage,
+    signal: AbortSignal,
+    recognition?: Recognition,
+  ): Promise<Reading> {
     if (signal.aborted) return { pages: 0, reason: 'failed' }
     const { clock, limits, warn } = this.#ports
+    if (this.#languages !== recognition?.languages) this.endIdleProcess()
+    this.#languages = recognition?.languages
     this.#child ??= this.#start()
     const send: (request: Request) => void = this.#child.send
     return new Promise((resolve) => {
@@ -50,7 +66,7 @@ export class PdfReader {
       let wasKilled = false
       const end = (reason: UnreadReason | null, isReusable = false): void => {
         stopStep()
-        stopTotal()
+        stopTotal?.()
         signal.removeEventListener('abort', onAbort)
         this.#onEvent = null
         if (!isReusable) this.endIdleProcess()
@@ -62,12 +78,13 @@ export class PdfReader {
       }
       const onTimeout = (): void => end('too-slow')
       const onAbort = (): void => end('failed')
-      let stopStep = clock.after(limits.stepMsMax, onTimeout)
-      const stopTotal = clock.after(limits.totalMsMax, onTimeout)
+      const stepMsMax = recognition ? limits.recognitionMsMax : limits.stepMsMax
+      let stopStep = clock.after(stepMsMax, onTimeout)
+      const stopTotal = recognition ? null : clock.after(limits.totalMsMax, onTimeout)
       signal.addEventListener('abort', onAbort)
       this.#onEvent = (event) => {
         stopStep()
-        stopStep = clock.after(limits.stepMsMax, onTimeout)
+        stopStep = clock.after(stepMsMax, onTimeout)
         switch (event.kind) {
           case 'chunk-wanted':
             hasBegun = true
@@ -89,7 +106,7 @@ export class PdfReader {
             return end('too-large')
         }
       }
-      send({ kind: 'file', size: bytes.length })
+      send({ kind: 'file', size: bytes.length, isPicture: recognition?.isPicture ?? false })
     })
   }
 
@@ -107,7 +124,8 @@ export class PdfReader {
       if (this.#onEvent === null) this.endIdleProcess()
       else this.#onEvent(event)
     }
-    const child = startProcess(fileURLToPath(program), [purpose, JSON.stringify(limits)], {
+    const args = [purpose, JSON.stringify(limits)].concat(this.#languages ?? [])
+    const child = startProcess(fileURLToPath(program), args, {
       message: emit,
       ended: () => emit({ kind: 'exited' }),
     })

@@ -9,9 +9,13 @@ import { StoredText } from './stored-text.ts'
 import { encodeText, type Head } from './text-codec.ts'
 import { textDir, textFileOf } from './text-dir.ts'
 
+/** A PDF, or a picture, which counts as a PDF of one page. */
 export interface Pdf {
   readonly hash: string
   readonly size: number
+  readonly isPicture: boolean
+  /** When it was last added, in ISO 8601. */
+  readonly addedAt: string
   /** Of its names outside the trash. */
   readonly paths: readonly string[]
 }
@@ -21,6 +25,10 @@ export interface CachePorts extends ReaderPorts, ExtractionPorts {
   /** By hash. The same object until the files change. */
   pdfs(): ReadonlyMap<string, Pdf>
   isHere(hash: string): boolean
+  /** The languages in which pictures and scans are recognized, such as `eng+deu`. Undefined: they are not. */
+  languages(): string | undefined
+  /** Nothing is recognized meanwhile. */
+  isPaused(): boolean
   /** How long it is until the device counts as idle, in ms. */
   busyMs(): number
   /** A PDF was read. */
@@ -50,18 +58,26 @@ interface Unread {
   readonly since: number
   /** It has exceeded the limits of the second process, or the first has died on it. */
   readonly isHeavy?: true
+  /** Its text is to be recognized: it is a picture, or a PDF that has only pictures. */
+  readonly isScan: boolean
 }
 
 interface Job {
   readonly lane: Lane
+  readonly isScan: boolean
   readonly began: number
   readonly abort: AbortController
   readonly done: Promise<void>
 }
 
+/** PDFs with a text of their own, these and all pictures and scans, or one picture. */
+type Wanted =
+  | { readonly kind: 'pdfs' | 'all' }
+  | { readonly kind: 'picture'; readonly hash: string }
+
 const failure: Extracted = { pages: 0, reason: 'failed', text: null }
 
-/** The texts of the PDFs: finds those on disk, and reads the other PDFs, the smallest first. */
+/** The texts of the PDFs: finds those on disk, and reads the other PDFs, the smallest first. Then come pictures and scans [P20]. */
 export class TextCache {
   readonly #ports: CachePorts
   readonly #first: Lane
@@ -71,7 +87,9 @@ export class TextCache {
   readonly #unread = new Map<string, Unread>()
   readonly #jobs = new Map<string, Job>()
   readonly #lock = new Lock()
-  #waiting = 0
+  /** What each waiting request waits for. */
+  readonly #waiting = new Set<Wanted>()
+  #languages: string | undefined
   #stopTimer: () => void = () => undefined
   #isClosed = false
 
@@ -92,24 +110,34 @@ export class TextCache {
     return text?.isBroken ? undefined : text
   }
 
+  /** A scan keeps the text that it has until its turn comes. */
+  awaitsRecognition(hash: string): boolean {
+    return this.#unread.get(hash)?.isScan ?? false
+  }
+
+  /** Whether it is a picture or a scan, read or not. */
+  isScan(hash: string): boolean {
+    return this.awaitsRecognition(hash) || isOfScan(this.get(hash)?.head)
+  }
+
   /** Follows the files. When it resolves, nothing is being written for a PDF that is gone. */
   refresh(): Promise<void> {
     return this.#lock.run(() => this.#refresh())
   }
 
-  /** Reads without waiting for idle time, until all PDFs are read or the time is over. */
-  async finish(ms: number): Promise<void> {
+  /** Reads without waiting for idle time, until what is awaited is read or the time is over. */
+  async finish(ms: number, awaited: Wanted): Promise<void> {
     const { clock } = this.#ports
     const deadline = clock.now() + ms
-    this.#waiting++
+    this.#waiting.add(awaited)
     this.#schedule()
     // In steps, because the wait for missing bytes ends without an event.
-    while (!this.#isClosed && this.#isWorthWaiting() && clock.now() < deadline) {
+    while (!this.#isClosed && this.#isWorthWaiting(awaited) && clock.now() < deadline) {
       const stepMs = Math.min(deadline - clock.now(), 500)
-      await this.#conditions.until(() => !this.#isWorthWaiting(), stepMs)
+      await this.#conditions.until(() => !this.#isWorthWaiting(awaited), stepMs)
       await this.refresh()
     }
-    this.#waiting--
+    this.#waiting.delete(awaited)
   }
 
   async close(): Promise<void> {
@@ -126,19 +154,55 @@ export class TextCache {
   }
 
   async #refresh(): Promise<void> {
-    const { disk, clock } = this.#ports
+    if (this.#languages !== this.#ports.languages()) await this.#changeLanguages()
     const pdfs = this.#ports.pdfs()
-    await this.#stop([...this.#jobs].flatMap(([hash, job]) => (pdfs.has(hash) ? [] : job)))
+    const mayGoOn = (hash: string) => pdfs.has(hash) && !this.#isPaused(hash)
+    await this.#stop([...this.#jobs].flatMap(([hash, job]) => (mayGoOn(hash) ? [] : job)))
     for (const known of [this.#texts, this.#unread])
       for (const hash of known.keys()) if (!pdfs.has(hash)) known.delete(hash)
-    for (const hash of pdfs.keys()) {
+    for (const [hash, pdf] of pdfs) {
       if (this.#isClosed) return
       if (this.get(hash) !== undefined || this.#unread.has(hash)) continue
-      const text = this.#texts.delete(hash) ? null : await StoredText.open(disk, hash)
-      if (text !== null && isFinal(text.head)) this.#texts.set(hash, text)
-      else this.#unread.set(hash, { attempts: text?.head.attempts ?? 0, since: clock.now() })
+      const text = this.#texts.delete(hash) ? null : await StoredText.open(this.#ports.disk, hash)
+      this.#adopt(pdf, text)
     }
     this.#schedule()
+  }
+
+  /** Forgets what depends on the languages, so that it is looked up on the disk again. */
+  async #changeLanguages(): Promise<void> {
+    this.#languages = undefined
+    await this.#stop([...this.#jobs.values()].filter(({ isScan }) => isScan))
+    for (const [hash, { isScan }] of this.#unread) if (isScan) this.#unread.delete(hash)
+    for (const [hash, { head }] of this.#texts) if (isOfScan(head)) this.#texts.delete(hash)
+    this.#languages = this.#ports.languages()
+  }
+
+  /** Takes what the disk has of a file, and queues the file unless that is all there is to read. */
+  #adopt({ hash, isPicture }: Pdf, text: StoredText | null): void {
+    const isScan = isPicture || (this.#languages !== undefined && isOfScan(text?.head))
+    const isCurrent =
+      text !== null && text.head.languages === (isScan ? this.#languages : undefined)
+    const isRead = text !== null && isFinal(text.head)
+    if (isRead && (isCurrent || isScan)) this.#texts.set(hash, text)
+    if (isRead && isCurrent) return
+    const attempts = isCurrent ? text.head.attempts : 0
+    this.#unread.set(hash, { attempts, since: this.#ports.clock.now(), isScan })
+  }
+
+  /** A picture that is asked for by itself is read on battery too. */
+  #isPaused(hash: string): boolean {
+    if (!this.awaitsRecognition(hash)) return false
+    return this.#languages === undefined || (this.#ports.isPaused() && !this.#isAskedFor(hash))
+  }
+
+  #isAskedFor(hash: string): boolean {
+    return [...this.#waiting].some((each) => each.kind === 'picture' && each.hash === hash)
+  }
+
+  #isAmong(awaited: Wanted, hash: string): boolean {
+    if (awaited.kind === 'picture') return awaited.hash === hash
+    return awaited.kind === 'all' || !this.awaitsRecognition(hash)
   }
 
   async #stop(jobs: readonly Job[]): Promise<void> {
@@ -146,34 +210,47 @@ export class TextCache {
     await Promise.all(jobs.map(({ done }) => done))
   }
 
-  /** The unread PDFs outside the trash. */
+  /** The unread files outside the trash that may be read now. */
   #due(): Pdf[] {
     const pdfs = this.#ports.pdfs()
     return [...this.#unread.keys()]
       .flatMap((hash) => pdfs.get(hash) ?? [])
-      .filter(({ paths }) => paths.length > 0)
+      .filter(({ hash, paths }) => paths.length > 0 && !this.#isPaused(hash))
   }
 
-  #isWorthWaiting(): boolean {
+  #isWorthWaiting(awaited: Wanted): boolean {
     const { clock, isHere } = this.#ports
     const isNew = (hash: string) =>
       clock.now() - (this.#unread.get(hash)?.since ?? 0) < arrivalMsMax
-    return this.#due().some(({ hash }) => isHere(hash) || isNew(hash))
+    return this.#due().some(
+      ({ hash }) => this.#isAmong(awaited, hash) && (isHere(hash) || isNew(hash)),
+    )
+  }
+
+  /** The smallest PDF. Else the newest picture or scan, but only if nothing else is being read [P20]. */
+  #next(isOvertaking: boolean): Pdf | undefined {
+    const due = this.#due().filter(({ hash }) => this.#ports.isHere(hash) && !this.#jobs.has(hash))
+    const [smallest] = due
+      .filter(({ hash }) => !this.awaitsRecognition(hash))
+      .filter(({ hash }) => !(isOvertaking && this.#unread.get(hash)?.isHeavy))
+      .sort((a, b) => a.size - b.size)
+    if (smallest !== undefined || this.#jobs.size > 0 || due.length === 0) return smallest
+    return (
+      due.find(({ hash }) => this.#isAskedFor(hash)) ??
+      due.reduce((newest, each) => (each.addedAt >= newest.addedAt ? each : newest))
+    )
   }
 
   #schedule(): void {
-    const { clock, isHere, busyMs } = this.#ports
+    const { clock, busyMs } = this.#ports
     this.#stopTimer()
     if (this.#isClosed || this.#jobs.size >= processesMax) return
     const isOvertaking = [...this.#jobs.values()].some(({ lane }) => lane === this.#first)
     const lane = isOvertaking ? this.#second : this.#first
-    const [next] = this.#due()
-      .filter(({ hash }) => isHere(hash) && !this.#jobs.has(hash))
-      .filter(({ hash }) => !(isOvertaking && this.#unread.get(hash)?.isHeavy))
-      .sort((a, b) => a.size - b.size)
+    const next = this.#next(isOvertaking)
     if (next === undefined) return void this.#endIdleProcesses()
     const delayMs = Math.max(
-      this.#waiting > 0 ? 0 : busyMs(),
+      [...this.#waiting].some((each) => this.#isAmong(each, next.hash)) ? 0 : busyMs(),
       ...Array.from(this.#jobs.values(), ({ began }) => began + overtakeMs - clock.now()),
     )
     if (delayMs > 0) {
@@ -181,26 +258,30 @@ export class TextCache {
       return
     }
     const abort = new AbortController()
+    const isScan = this.awaitsRecognition(next.hash)
     const done = this.#read(next, lane, abort.signal).finally(() => {
       this.#jobs.delete(next.hash)
       this.#conditions.check()
       this.#schedule()
     })
-    this.#jobs.set(next.hash, { lane, began: clock.now(), abort, done })
+    this.#jobs.set(next.hash, { lane, isScan, began: clock.now(), abort, done })
     this.#stopTimer = clock.after(overtakeMs, () => this.#schedule())
   }
 
   async #read(pdf: Pdf, lane: Lane, signal: AbortSignal): Promise<void> {
-    const { hash } = pdf
-    const { attempts: before = 0, since = 0 } = this.#unread.get(hash) ?? {}
+    const { hash, isPicture } = pdf
+    const { attempts: before = 0, since = 0, isScan = false } = this.#unread.get(hash) ?? {}
+    const languages = isScan ? this.#languages : undefined
     const encodeAttempt = (attempts: number) =>
-      encodeText(hash, { pages: 0, reason: 'failed', attempts }, null)
+      encodeText(hash, { pages: 0, reason: 'failed', attempts, languages }, null)
+    this.#texts.delete(hash)
     await this.#write(hash, encodeAttempt(before + 1))
     const extracted = await extract(
       { ...this.#ports, limits: lane.limits },
       lane.reader,
       pdf,
       signal,
+      languages === undefined ? undefined : { languages, isPicture },
     ).catch((error: unknown) => {
       if (!signal.aborted) this.#ports.warn(`cannot read ${hash}: ${String(error)}`)
       return failure
@@ -210,11 +291,11 @@ export class TextCache {
     if (signal.aborted || isHeavy || extracted === null || extracted.reason === 'failed')
       await this.#write(hash, encodeAttempt(before))
     if (signal.aborted || (extracted === null && !this.#ports.isHere(hash))) return
-    if (isHeavy) return void this.#unread.set(hash, { attempts: before, since, isHeavy })
+    if (isHeavy) return void this.#unread.set(hash, { attempts: before, since, isScan, isHeavy })
     const { text, wasKilled, ...reading } = extracted ?? failure
     if (wasKilled && before + 1 < killedAttemptsMax)
-      return void this.#unread.set(hash, { attempts: before + 1, since, isHeavy: true })
-    const bytes = encodeText(hash, { ...reading, attempts: before + 1 }, text)
+      return void this.#unread.set(hash, { attempts: before + 1, since, isScan, isHeavy: true })
+    const bytes = encodeText(hash, { ...reading, attempts: before + 1, languages }, text)
     const stored = reading.reason === 'failed' ? null : await this.#write(hash, bytes)
     const { heldBytesMax } = this.#ports.limits
     const held = [...this.#texts.values()].reduce((sum, each) => sum + each.heldBytes, bytes.length)
@@ -223,6 +304,8 @@ export class TextCache {
       stored ?? StoredText.inMemory(hash, held <= heldBytesMax ? bytes : encodeAttempt(before)),
     )
     this.#unread.delete(hash)
+    if (!isScan && reading.reason === 'scanned' && this.#languages !== undefined)
+      this.#unread.set(hash, { attempts: 0, since, isScan: true })
     this.#ports.changed()
   }
 
@@ -242,6 +325,11 @@ export class TextCache {
       return null
     }
   }
+}
+
+/** It was recognized, or found to need that. */
+function isOfScan(head: Head | undefined): boolean {
+  return head?.languages !== undefined || head?.reason === 'scanned'
 }
 
 function isFinal({ reason, attempts }: Head): boolean {

@@ -21,6 +21,8 @@ export interface Summary {
   readonly reason: UnreadReason | null
   /** How often reading has begun. */
   readonly attempts: number
+  /** Only for a text that was recognized in pictures: in which languages, such as `eng+deu`. */
+  readonly languages?: string | undefined
 }
 
 /** A part of the file. */

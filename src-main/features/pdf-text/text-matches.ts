@@ -87,14 +87,26 @@ class TextMatch implements SearchedFile {
   async #bestPage(): Promise<FoundPage | null> {
     const [page = 0] = this.#rankPages()
     for (const [term, set] of this.#wantedTerms()) {
-      const text = hasBit(set, page) ? await this.#readingWith(term, page) : null
+      if (!hasBit(set, page)) continue
+      const stored = await this.#read(page)
+      const text = readingWith(term, stored)
       if (text === null) continue
       const terms = [...this.#sets.keys()]
         .filter(({ isWanted }) => isWanted)
         .map((each) => each.pattern.exec(text)?.[0] ?? each.text)
-      return { page: page + 1, text, pattern: term.pattern, terms }
+      // Only a picture has lines.
+      const line = stored.includes('\n') ? this.#bestLine(stored, term) : undefined
+      return { page: page + 1, text: line ?? text, pattern: term.pattern, terms }
     }
     return null
+  }
+
+  /** Of the lines with the term, the first that has the most wanted terms. */
+  #bestLine(text: string, term: Term): string | undefined {
+    const wanted = this.#wantedTerms()
+    const countIn = (line: string) => wanted.filter(([{ pattern }]) => pattern.test(line)).length
+    const lines = text.split('\n').filter((line) => term.pattern.test(line))
+    return lines.sort((a, b) => countIn(b) - countIn(a))[0]
   }
 
   /** Of the pages that may have a phrase, it keeps the best one that has it. */
@@ -112,7 +124,7 @@ class TextMatch implements SearchedFile {
     for (const page of this.#rankPages()) {
       if (!hasBit(set, page)) continue
       if (this.#text.isBroken || !this.#query.isInTime()) break
-      if ((await this.#readingWith(term, page)) !== null) return page
+      if (readingWith(term, await this.#read(page)) !== null) return page
     }
     return null
   }
@@ -135,9 +147,13 @@ class TextMatch implements SearchedFile {
     return [...scores.keys()].sort((a, b) => (scores[b] as number) - (scores[a] as number))
   }
 
-  async #readingWith({ pattern }: Term, page: number): Promise<string | null> {
+  async #read(page: number): Promise<string> {
     const text = await this.#text.page(this.#index.pages[page] as Span)
     await this.#query.slice()
-    return readingsOf(text ?? '').find((reading) => pattern.test(reading)) ?? null
+    return text ?? ''
   }
+}
+
+function readingWith({ pattern }: Term, text: string): string | null {
+  return readingsOf(text).find((reading) => pattern.test(reading)) ?? null
 }

@@ -25,6 +25,7 @@ export interface FilePorts {
   open(file: FileInfo): void
   /** Undefined: the window cannot show this kind of file. */
   viewerOf(file: FileInfo): FileEmbedder | undefined
+  textItems(file: FileInfo): readonly { id: string; label: string; run(): void }[]
   /** Opens a file that has a viewer. The event's keys and button say where. */
   show(file: FileInfo, fragment: string, event: MouseEvent | KeyboardEvent): void
 }
@@ -99,9 +100,10 @@ export class FileWidget extends WidgetType {
     }
     const file = this.#file
     if (!file?.isHere || file.isTrashed) return
-    const { enlarge, open, save, store } = this.#ports
+    const { enlarge, open, save, store, textItems } = this.#ports
     const alt = box.querySelector('img')?.alt
     offerItems(event, [
+      ...textItems(file),
       ...(alt === undefined
         ? []
         : [{ id: 'enlarge', label: t('Enlarge'), run: () => enlarge(file, alt) }]),

@@ -1,6 +1,8 @@
+import { ScanText } from 'lucide-react'
 import { createRef, lazy } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { FilePicker, type FilePickerHandle } from '../../bridge/file-picker.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
@@ -9,6 +11,14 @@ import { PictureDialog } from './picture-dialog.tsx'
 
 const FilesPage = lazy(async () => ({ default: (await import('./files-page.tsx')).FilesPage }))
 const FilePage = lazy(async () => ({ default: (await import('./file-page.tsx')).FilePage }))
+const Content = defer(async () => (await import('./picture-text-page.tsx')).PictureTextPage, {
+  isPreloaded: false,
+})
+
+/** Not on a phone, which reads no pictures. */
+export const pictureTextFeature: Feature = {
+  settings: [{ command: 'pictures.open', title: t('Text in images'), icon: ScanText, Content }],
+}
 
 export function attachmentsFeature(
   services: Services,

@@ -1,16 +1,20 @@
-import { Download, ExternalLink } from 'lucide-react'
+import { Download, ExternalLink, ScanText } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type FileInfo, isUnused } from '../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../bridge/bridge.ts'
+import { offerItems } from '../../bridge/context-items.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { locationLabel } from '../../editor/media/file-widget.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
+import { useStore } from '../../ui/store.ts'
 import type { FilePage as Page } from '../../workspace/tabs.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
 import { Uses, useRefreshedUses } from './file-uses.tsx'
 import { useFiles } from './note-files.ts'
+import './picture-text.css'
 
 interface FilePageProps {
   readonly page: Page
@@ -28,6 +32,7 @@ export function FilePage({ page, before }: FilePageProps) {
   )
   const file = data?.file ?? null
   const viewer = file === null ? undefined : files.viewerOf(file)
+  const isPicture = file !== null && mediaKindOf(file.type) === 'picture'
   const start = (
     <>
       {before}
@@ -35,7 +40,7 @@ export function FilePage({ page, before }: FilePageProps) {
         <h2 dir="auto" title={nameOf(page)}>
           {nameOf(page)}
         </h2>
-        {viewer?.isDocument ? <UsedIn path={page.path} /> : null}
+        {viewer?.isDocument || isPicture ? <UsedIn path={page.path} /> : null}
       </div>
     </>
   )
@@ -75,10 +80,36 @@ export function FilePage({ page, before }: FilePageProps) {
         {start}
         {end}
       </header>
-      <div className="page-scroll page-empty" role="status" tabIndex={-1} data-page-focus>
-        {data === null ? <p>{error}</p> : <Absence file={file} />}
-      </div>
+      {isPicture && file.isHere && !file.isTrashed ? (
+        <Picture file={file} />
+      ) : (
+        <div className="page-scroll page-empty" role="status" tabIndex={-1} data-page-focus>
+          {data === null ? <p>{error}</p> : <Absence file={file} />}
+        </div>
+      )}
     </>
+  )
+}
+
+/** Where a search hit in a picture leads. */
+function Picture({ file }: { readonly file: FileInfo }) {
+  const { store, textItems } = useFiles()
+  useStore(store)
+  const url = store.url(file)
+  return (
+    <div className="page-scroll picture-page" tabIndex={-1} data-page-focus>
+      {url === null ? (
+        <Absence file={file} />
+      ) : (
+        <img
+          className="large-picture"
+          src={url}
+          alt={nameOf(file)}
+          onContextMenu={(event) => offerItems(event.nativeEvent, textItems(file))}
+          onError={() => store.reportFailure(file)}
+        />
+      )}
+    </div>
   )
 }
 
@@ -86,6 +117,11 @@ function FileButtons({ file }: { readonly file: FileInfo }) {
   const files = useFiles()
   return (
     <>
+      {files.textItems(file).map(({ id, label, run }) => (
+        <IconButton key={id} label={label} onClick={run}>
+          <ScanText size={16} aria-hidden />
+        </IconButton>
+      ))}
       {files.store.opens(file) ? (
         <IconButton label={t('Open outside Quire')} onClick={() => files.open(file)}>
           <ExternalLink size={16} aria-hidden />

@@ -1,8 +1,8 @@
 import { Download, File, Film, Image, Music, Pencil, SearchX, Trash2, Undo2, X } from 'lucide-react'
 import { type MouseEvent, useState } from 'react'
-import { mediaKindOf } from '../../../src-shared/files/media.ts'
+import { isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { ListedFile, Searchability, UnreadReason } from '../../../src-shared/ipc/files.ts'
+import type { ListedFile, UnreadReason } from '../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize, locationLabel } from '../../editor/media/file-widget.ts'
@@ -43,6 +43,9 @@ export function FileTile({ file, versions }: FileTileProps) {
         run: () => show(attachments, router, file, 'here'),
       },
       { label: t('Save…'), isDisabled: !file.isHere, run: () => attachments.save(file) },
+      ...attachments
+        .textItems(file)
+        .map(({ label, run }) => ({ label, isDisabled: !file.isHere, run })),
     ]
     const deleting: readonly MenuItem[] = file.isTrashed
       ? [
@@ -63,7 +66,7 @@ export function FileTile({ file, versions }: FileTileProps) {
     // biome-ignore lint/a11y/noStaticElementInteractions: the menu repeats the buttons inside.
     <div className={classes('file-tile', file.isTrashed && 'is-deleted')} onContextMenu={openMenu}>
       <Thumbnail file={file} />
-      <SearchMark search={file.search} />
+      <SearchMark file={file} />
       <b title={escapeBidi(file.path)} dir="auto">
         {nameOf(file)}
       </b>
@@ -199,16 +202,19 @@ const unreadReasons: Readonly<Record<UnreadReason, () => string>> = {
   failed: () => t('Quire couldn’t read it'),
 }
 
-/** On a PDF's tile: that a search misses its words, and why. */
-function SearchMark({ search }: { readonly search: Searchability | undefined }) {
+/** On the tile of a PDF or a picture: that a search misses its words, and why. */
+function SearchMark({ file }: Pick<FileTileProps, 'file'>) {
+  const { search } = file
   if (search === undefined || !('reason' in search)) return null
+  // A picture that Quire shows may still be of a kind that the reader cannot decode.
+  const reason = search.reason === 'damaged' && !isPdf(file) ? 'failed' : search.reason
   return (
     <div className="file-search-mark">
       <b>
         <SearchX size={12} aria-hidden />
         {search.state === 'partial' ? t('Partly searchable') : t('Not searchable')}
       </b>{' '}
-      {unreadReasons[search.reason]()}
+      {unreadReasons[reason]()}
     </div>
   )
 }

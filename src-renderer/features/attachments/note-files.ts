@@ -1,6 +1,7 @@
 import type { Extension } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { isReadablePicture } from '../../../src-shared/files/picture-text.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { OutsideFile } from '../../../src-shared/ipc/desktop.ts'
 import type { AddedFile, FileInfo, ListedFile } from '../../../src-shared/ipc/files.ts'
@@ -8,6 +9,7 @@ import { errorMessage, errorMessageOf } from '../../bridge/bridge.ts'
 import type { NamedBytes } from '../../bridge/upload.ts'
 import { embeddedFiles } from '../../editor/media/embedded-files.ts'
 import { createFileStore, type FilesView, nameOf } from '../../editor/media/file-store.ts'
+import type { FilePorts } from '../../editor/media/file-widget.ts'
 import { relinking } from '../../markdown/file-links.ts'
 import { nameDialog } from '../../notes/name-dialog.tsx'
 import { announceRename } from '../../notes/rename-notice.ts'
@@ -39,6 +41,8 @@ export interface NoteFiles {
   open(file: FileInfo): void
   /** Undefined: the window cannot show this kind of file in a tab. */
   viewerOf(file: FileInfo): FileViewer | undefined
+  /** The menu item that copies a picture's text; none if this window cannot get it. */
+  textItems: FilePorts['textItems']
   /** Replaces the file everywhere in the open note. */
   replace(file: FileInfo, other: NamedBytes): Promise<void>
   mark(file: ListedFile, as: 'kept' | 'trashed' | 'purged'): Promise<void>
@@ -149,6 +153,11 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
     const position = at ?? session.state.selection.main.head
     notices.report(await track(session, addFiles(session, store, { files, at: position })))
   }
+  const textItems: NoteFiles['textItems'] = (file) => {
+    if (bridge.shell === 'phone' || !isReadablePicture(file) || file.isTrashed) return []
+    const copy = async () => (await import('./picture-text.ts')).copyPictureText(ports, file)
+    return [{ id: 'text', label: t('Copy text'), run: () => void copy().catch(notifyError) }]
+  }
   const viewerOf: NoteFiles['viewerOf'] = (file) => viewers.find(({ shows }) => shows(file))
   const inText = [
     addingFiles((files, at) => void attach(files, at)),
@@ -158,6 +167,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
       save,
       open: openOutside,
       viewerOf,
+      textItems,
       show: (file, fragment, event) =>
         ports.router.openFile(file.path, {
           ...viewerOf(file)?.locationOf(fragment),
@@ -175,6 +185,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
     save,
     open: openOutside,
     viewerOf,
+    textItems,
     replace,
     mark,
     rename,

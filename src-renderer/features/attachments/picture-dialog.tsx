@@ -40,6 +40,11 @@ export function PictureDialog() {
             {t('Copy')}
           </Button>
         )}
+        {files.textItems(file).map(({ id, label, run }) => (
+          <Button key={id} onClick={run}>
+            {label}
+          </Button>
+        ))}
         {isInNote ? <Button onClick={() => chooser.current?.open()}>{t('Replace…')}</Button> : null}
         <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
         <Button variant="main" {...first} onClick={close}>

@@ -10,13 +10,17 @@ import { type Filter, titleOf } from '../../notes/browse.ts'
 import { type BrowseState, useBrowse } from '../../notes/browse-store.ts'
 import { isSearching, soughtIn } from '../../notes/search-state.ts'
 import { Button } from '../../ui/button.tsx'
+import { defer } from '../../ui/deferred.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
 import './file-hits.css'
 
+const PictureOffer = defer(async () => (await import('./picture-search.tsx')).PictureOffer)
+
 export function EmptyList() {
   const browse = useBrowse()
+  const { has } = useCommands()
   const state = useStore(browse)
   const { filter, query, isRegex, problem, resultQuery, found } = state
   const isSearch = isSearching(state)
@@ -43,6 +47,7 @@ export function EmptyList() {
       ) : null}
       {offersMore ? <SearchSuggestion key={resultQuery} /> : null}
       {offersMore ? <FindDeletedButton /> : null}
+      {offersMore && has('pictures.open') ? <PictureOffer /> : null}
       {offersMore ? <UnsearchablePdfs count={found.unsearchableFiles ?? 0} /> : null}
     </div>
   )

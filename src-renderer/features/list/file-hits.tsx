@@ -1,6 +1,6 @@
-/** Shows search hits in PDFs and canvases. */
+/** Shows search hits in PDFs, pictures and canvases. */
 
-import { FileText } from 'lucide-react'
+import { FileText, Image } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
 import { fileNameOf } from '../../../src-shared/base/paths.ts'
 import { isCanvas } from '../../../src-shared/files/media.ts'
@@ -9,7 +9,10 @@ import type { SearchHit } from '../../../src-shared/ipc/contract.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import type { Highlight } from '../../../src-shared/notes/search-matches.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
+import { isSearching } from '../../notes/search-state.ts'
+import { defer } from '../../ui/deferred.tsx'
 import { rowForKey } from '../../ui/keys.ts'
 import type { MenuItem } from '../../ui/menu-items.ts'
 import { escapeBidi, formatNumber } from '../../ui/number-format.ts'
@@ -18,7 +21,10 @@ import { useLayout } from '../../workspace/layout-store.ts'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { highlightMatches } from './highlighted.tsx'
+import { PictureThumbnail } from './thumbnail.tsx'
 import './file-hits.css'
+
+const UnreadPictures = defer(async () => (await import('./picture-search.tsx')).UnreadPictures)
 
 /** The PDF page that a row opens instead of its note, when only the PDF matches. */
 export function pageInstead(hit: SearchHit | null | undefined): FileHit | undefined {
@@ -29,13 +35,18 @@ function isByName({ excerpt }: FileHit): boolean {
   return excerpt === ''
 }
 
+function hasPages(hit: FileHit): boolean {
+  return !isCanvas(hit) && hit.picture === undefined
+}
+
 export function useOpenPage(): (hit: FileHit, where?: Where, focus?: boolean) => void {
   const router = useRouter()
   const layout = useLayout()
   return useMemo(
     () =>
       (hit, where = 'here', focus = true) => {
-        const place = isByName(hit) ? {} : { page: hit.page, find: hit.match }
+        const place =
+          isByName(hit) || hit.picture !== undefined ? {} : { page: hit.page, find: hit.match }
         router.openFile(hit.path, { ...place, where, focus })
         layout.reveal('main')
       },
@@ -44,20 +55,22 @@ export function useOpenPage(): (hit: FileHit, where?: Where, focus?: boolean) =>
 }
 
 function HitLocation({ hit }: { readonly hit: FileHit }) {
+  const Icon = hit.picture === undefined ? FileText : Image
   return (
     <>
-      <FileText size={12} aria-hidden />
+      <Icon size={12} aria-hidden />
       <bdi className="file-hit-name">{escapeBidi(fileNameOf(hit.path))}</bdi>{' '}
-      {isByName(hit) || isCanvas(hit) ? null : (
+      {isByName(hit) || !hasPages(hit) ? null : (
         <span className="file-hit-page">{t('page {page, number}', { page: hit.page })}</span>
       )}
     </>
   )
 }
 
-function locationOf({ path, page }: FileHit): string {
+function locationOf(hit: FileHit): string {
+  const { path, page } = hit
   const name = escapeBidi(fileNameOf(path))
-  return isCanvas({ path }) ? name : `${name}, ${t('page {page, number}', { page })}`
+  return hasPages(hit) ? `${name}, ${t('page {page, number}', { page })}` : name
 }
 
 /** A menu item for each of a note's PDFs that have the words. */
@@ -116,11 +129,13 @@ function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
 
 /** Below the list: the PDFs that no note links to, and how many were not searched. */
 export function OtherFiles() {
-  const { found, resultQuery } = useStore(useBrowse())
+  const state = useStore(useBrowse())
+  const { found, resultQuery } = state
+  const { has } = useCommands()
   const open = useOpenPage()
   const patterns = useMemo(() => highlightPatterns(readQuery(resultQuery)), [resultQuery])
   const { unlinkedFiles = [], unreadFiles = 0 } = found
-  const title = unlinkedFiles.some(isCanvas) ? t('Other files') : t('PDFs not used in any note')
+  const title = unlinkedFiles.every(hasPages) ? t('PDFs not used in any note') : t('Other files')
   return (
     <>
       {unlinkedFiles.length === 0 ? null : (
@@ -141,6 +156,7 @@ export function OtherFiles() {
                   {highlightMatches(escapeBidi(hit.excerpt), patterns)}
                 </span>
               )}
+              {hit.picture === undefined ? null : <PictureThumbnail hash={hit.picture} />}
             </button>
           ))}
         </section>
@@ -152,6 +168,7 @@ export function OtherFiles() {
           })}
         </p>
       )}
+      {isSearching(state) && has('pictures.open') ? <UnreadPictures /> : null}
     </>
   )
 }

@@ -20,7 +20,7 @@ import { usePane } from '../../workspace/workspace.ts'
 import { useMenu } from './context-menu.tsx'
 import { pageInstead, pdfItems, RowFiles } from './file-hits.tsx'
 import { highlightMatches } from './highlighted.tsx'
-import { Thumbnail } from './thumbnail.tsx'
+import { PictureThumbnail, Thumbnail } from './thumbnail.tsx'
 
 interface NoteRowProps {
   readonly id: string
@@ -50,6 +50,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
   const { id, row, now, time, highlights, openOn, isCurrent, isPicked, position, size, onClick } =
     props
   const { note, hit } = row
+  const picture = hit?.files?.[0]?.picture
   const selection = useSelection()
   const router = useRouter()
   const menu = useMenu()
@@ -111,7 +112,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
           <span className="note-row-preview" dir="auto">
             {highlightMatches(escapeBidi(hit?.excerpt || note.preview), highlights)}
           </span>
-          <Thumbnail note={note} />
+          {picture === undefined ? <Thumbnail note={note} /> : <PictureThumbnail hash={picture} />}
         </>
       )}
       <span className="note-row-foot">

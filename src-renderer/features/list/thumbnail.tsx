@@ -50,6 +50,12 @@ export function Thumbnail({ note }: { readonly note: FirstRow }) {
   return <img className="note-row-thumbnail" src={url} alt="" decoding="async" draggable={false} />
 }
 
+/** The picture in which a search found its words. It may be animated, so only its first frame is shown. */
+export function PictureThumbnail({ hash }: { readonly hash: string }) {
+  const url = useBridge().filesAt + hash
+  return <Still key={url} url={url} />
+}
+
 /** By hash: whether the picture loads and is larger than an icon. */
 const fitness = new Map<string, boolean>()
 

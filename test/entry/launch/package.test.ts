@@ -20,6 +20,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { npm } from '../../suites/programs.ts'
 import { until } from '../../support/headless-device.ts'
 import { samplePdf } from '../../support/sample-pdfs.ts'
+import { samplePicture } from '../../support/sample-pictures.ts'
 import { testWithShell } from '../../support/skipping.ts'
 import { spawnAssistant } from '../mcp/support.ts'
 
@@ -67,7 +68,7 @@ beforeAll(() => {
   const [packed] = JSON.parse(
     runNpm('pack', '--json', '--ignore-scripts', '--pack-destination', folder),
   )
-  expect(packed.unpackedSize).toBeLessThan(25_000_000)
+  expect(packed.unpackedSize).toBeLessThan(35_000_000)
   runNpm(
     'install',
     '--global',
@@ -138,13 +139,18 @@ testWithShell(
 )
 
 testWithShell(
-  'the package searches PDFs, with its character maps and without a canvas',
+  'the package searches PDFs and pictures, with its character maps and languages and without a canvas',
   async () => {
     mkdirSync(join(folder, 'papers'))
-    writeFileSync(join(folder, 'papers/Lease.md'), '![[lease.pdf]]')
+    writeFileSync(join(folder, 'papers/Lease.md'), '![[lease.pdf]] ![[receipt.png]]')
+    writeFileSync(join(folder, 'papers/receipt.png'), samplePicture('receipt.png'))
     writeFileSync(join(folder, 'papers/lease.pdf'), samplePdf('reportlab-chinese'))
     await sh('quire import papers --data-dir pdfs')
     expect(await sh('quire search --files 房租 --data-dir pdfs | cut -f4,7')).toBe('Lease\t2\n')
+    expect(await sh('quire pictures --data-dir pdfs')).toBe('off\t1\t0\n')
+    expect(await sh('quire pictures eng deu --data-dir pdfs')).toBe('deu eng\t1\t1\n')
+    const found = await sh('quire search --pictures loaves --data-dir pdfs | cut -f4,5')
+    expect(found).toBe('Lease\tTwo loaves of rye bread\n')
   },
 )
 

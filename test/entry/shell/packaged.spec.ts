@@ -7,6 +7,7 @@ import { expect, test } from '@playwright/test'
 import { readText } from '../../../src-main/entry/launch/read-text.ts'
 import { zipOf } from '../../features/import/exports.ts'
 import { samplePdf } from '../../support/sample-pdfs.ts'
+import { samplePicture } from '../../support/sample-pictures.ts'
 import { createTestHost, prepareStart } from './support/any-system.ts'
 import { App } from './support/app.ts'
 import { packagedApp } from './support/packaged.ts'
@@ -15,7 +16,7 @@ import { desktopSkipReason, root } from './support/runtime.ts'
 
 const named = process.env.QUIRE_PACKAGED_APP
 
-test('the packaged app starts, saves typed text, and runs its worker thread and the readers of imports and PDFs', async () => {
+test('the packaged app starts, saves typed text, and runs its worker thread and the readers of imports, PDFs and pictures', async () => {
   const reason = named ? null : desktopSkipReason()
   test.info().skip(reason !== null, reason ?? '')
   test.slow()
@@ -47,7 +48,8 @@ test('the packaged app starts, saves typed text, and runs its worker thread and 
       zip,
       zipOf({
         'Harbor.html': '<p>A page</p>',
-        'Lease.md': '![[lease.pdf]]',
+        'Lease.md': '![[lease.pdf]] ![[receipt.png]]',
+        'receipt.png': samplePicture('receipt.png'),
         'lease.pdf': samplePdf('reportlab-chinese'),
       }),
     )
@@ -69,6 +71,14 @@ test('the packaged app starts, saves typed text, and runs its worker thread and 
       return stdout !== '' && stdout
     })
     expect(found).toContain('lease.pdf\t2')
+
+    // So do Tesseract and its languages. “Copy text” reads a picture also on battery.
+    await quire('pictures', 'eng')
+    await page.getByRole('option', { name: /Lease/ }).click()
+    await page.getByRole('img', { name: 'receipt.png' }).click()
+    await page.getByRole('button', { name: 'Copy text' }).click()
+    await page.getByText('Text copied.').first().waitFor()
+    expect((await quire('search', '--pictures', 'loaves')).stdout).toContain('receipt.png\t1')
   } finally {
     await app.end('SIGKILL') // an orderly quit may ask a question
     await place.close()

@@ -22,6 +22,7 @@ test('a picture is copied, saved and cut from its menu', async ({ machine }) => 
 
   expect(await ui.rightClick(picture)).toEqual([
     'Copy image',
+    'Copy text',
     'Enlarge',
     'Open outside Quire',
     'Save…',

@@ -54,6 +54,7 @@ interface SearchOptions {
   limit?: string
   all?: boolean
   files?: boolean
+  pictures?: boolean
   regex?: boolean
   sort?: string
   reverse?: boolean
@@ -70,6 +71,7 @@ export const search: Command<SearchOptions> = {
     '--limit <count>': `show at most this many (default: ${searchLimitDefault})`,
     '--all': 'show every result',
     '--files': 'also search the PDFs that notes link to',
+    '--pictures': 'like --files, and also search the text in pictures',
     '--regex': 'the query is one regular expression',
     '--sort <order>': 'relevance (default), best, edited, created or title',
     '--reverse': 'reverse the order',
@@ -85,17 +87,18 @@ export const search: Command<SearchOptions> = {
     const { regex = false, reverse = false, dataNotes } = options
     // The device refuses a query that is too long. One far beyond that would not even fit the request.
     const request = { query: query.slice(0, 1_200), limit: Math.min(limit, hitsMax) }
-    const inFiles = options.files ? { files: true, wait: filesWaitMs } : {}
+    const { pictures, files: withFiles = pictures } = options
+    const inFiles = withFiles ? { files: true, pictures, wait: filesWaitMs } : {}
     const found = await readOr(context, { notes: [], hasMore: false }, (api) =>
       api.call('GET /v1/search', { ...request, regex, sort, reverse, dataNotes, ...inFiles }),
     )
-    const { notes, hasMore, unlinkedFiles = [], pendingFiles = 0 } = found
+    const { notes, hasMore, unlinkedFiles = [], pendingFiles = 0, pendingPictures = 0 } = found
     const { out } = context
     const rows = notes.flatMap((note) => {
       const row = rowOf(context, note)
       const { excerpt, files = [] } = note
       const [first] = files
-      const place = options.files ? [first?.path ?? '', String(first?.page ?? '')] : []
+      const place = withFiles ? [first?.path ?? '', String(first?.page ?? '')] : []
       if (!out.isTerminal) return [[...row, excerpt, ...place]]
       const own = excerpt === '' || excerpt === first?.excerpt ? [] : [excerpt]
       return [row, ...[...own, ...files.map(fileLine)].map((line) => [' '.repeat(8), line])]
@@ -105,6 +108,8 @@ export const search: Command<SearchOptions> = {
     if (notes.length + unlinkedFiles.length === 0)
       emptyNotice(context, `No results for ${quoteTitle(query)}.`)
     if (pendingFiles > 0) out.notice(`Not searchable yet: ${formatCount(pendingFiles, 'PDF')}.`)
+    if (pendingPictures > 0)
+      out.notice(`Not searchable yet: ${formatCount(pendingPictures, 'picture')}.`)
     if (hasMore && options.limit === undefined) {
       out.notice(
         `Showing the first ${formatCount(notes.length, 'result')}. Add --all for the rest.`,
@@ -113,8 +118,14 @@ export const search: Command<SearchOptions> = {
   },
 }
 
-function fileLine(hit: { path: string; page: number; excerpt: string }): string {
-  const place = isCanvas(hit) ? hit.path : `${hit.path}, page ${hit.page}`
+function fileLine(hit: {
+  path: string
+  page: number
+  excerpt: string
+  picture?: string | undefined
+}): string {
+  const place =
+    isCanvas(hit) || hit.picture !== undefined ? hit.path : `${hit.path}, page ${hit.page}`
   return hit.excerpt === '' ? hit.path : `${place}: ${hit.excerpt}`
 }
 

@@ -91,8 +91,11 @@ const searchability = z.object({
   reason: z.enum(unreadReasons).optional(),
 })
 
-async function listWithPdfInfo(device: NotesDevice, filter: ListFiles) {
-  return (await device.member()).pdfs.addSearchability(await device.files.list(filter))
+async function listWithPdfInfo(device: NotesDevice, filter: ListFiles, withPictures: boolean) {
+  return (await device.member()).pdfs.addSearchability(
+    await device.files.list(filter),
+    withPictures,
+  )
 }
 
 interface RenameRequest {
@@ -110,12 +113,12 @@ async function renameFile(device: NotesDevice, request: RenameRequest, wait: Wai
 export const fileOperations = [
   // The largest first.
   guest.call('files/list', dataNotesOption, async (option, device) =>
-    (await listWithPdfInfo(device, { note: null, unused: null, ...option })).toSorted(
+    (await listWithPdfInfo(device, { note: null, unused: null, ...option }, true)).toSorted(
       (a, b) => b.size - a.size,
     ),
   ),
   route('GET /v1/files', 'List attachments', {
-    params: { note: linkingNote, unused: flag, dataNotes: flag },
+    params: { note: linkingNote, unused: flag, pictures: flag, dataNotes: flag },
     output: object(() => ({
       files: z.array(
         z.object({
@@ -126,8 +129,8 @@ export const fileOperations = [
         }),
       ),
     })),
-    run: async (filter, device) => ({
-      files: (await listWithPdfInfo(device, filter)).map((each) => ({
+    run: async ({ pictures, ...filter }, device) => ({
+      files: (await listWithPdfInfo(device, filter, pictures ?? false)).map((each) => ({
         ...each,
         ...publicFile(each),
       })),

@@ -40,6 +40,8 @@ const search = z.strictObject({
   isCounted: boolean.optional(),
   /** Also search the PDFs that have been read. */
   files: boolean.optional(),
+  /** The same, and the pictures too. */
+  pictures: boolean.optional(),
   /** The query is one regular expression. */
   regex: boolean.optional(),
   sort: z.enum(searchSorts).optional(),
@@ -66,23 +68,33 @@ const brief = {
 const briefNotes = z.array(namedObject('BriefNote', () => brief))
 
 const fileHits = z.array(
-  namedObject('FileHit', () => ({ path: string, page: int, excerpt: string })),
+  namedObject('FileHit', () => ({
+    path: string,
+    page: int,
+    excerpt: string,
+    picture: string.optional(),
+  })),
 )
 
 /** How long a search with `files` waits for PDFs that are not read yet, in ms. */
 const filesWaitMsDefault = 30_000
 
-async function searchedFiles(device: NotesDevice, waitMs: number, option: DataNotesOption) {
+async function searchedFiles(
+  device: NotesDevice,
+  waitMs: number,
+  option: DataNotesOption,
+  withPictures: boolean,
+) {
   const member = await device.member()
-  return withCanvases(member, await member.pdfs.forSearch(waitMs), option)
+  return withCanvases(member, await member.pdfs.forSearch(waitMs, withPictures), option)
 }
 
 export const searchOperations = [
-  guest.call('notes/search', search, async ({ files, ...request }, device) =>
+  guest.call('notes/search', search, async ({ files, pictures = false, ...request }, device) =>
     device.notes.search({
       ...request,
       regex: await regexOf(request),
-      files: files ? await searchedFiles(device, 0, request) : null,
+      files: files || pictures ? await searchedFiles(device, 0, request, pictures) : null,
     }),
   ),
   guest.call(
@@ -98,6 +110,7 @@ export const searchOperations = [
       sort: oneOf(...searchSorts),
       reverse: flag,
       files: flag,
+      pictures: flag,
       wait: integer(0, waitMsMax, filesWaitMsDefault),
       dataNotes: flag,
       within,
@@ -107,10 +120,13 @@ export const searchOperations = [
       hasMore: boolean,
       unlinkedFiles: fileHits.optional(),
       pendingFiles: int.optional(),
+      pendingPictures: int.optional(),
     })),
-    run: async ({ query, limit, regex, sort, reverse, files, dataNotes }, device, caller) => {
+    run: async ({ query, limit, regex, sort, reverse, dataNotes, ...asked }, device, caller) => {
+      const pictures = asked.pictures ?? false
+      const files = asked.files || pictures
       const { wait, within: notebooks } = caller
-      if (files) requireNoLimit(notebooks, '`files`')
+      if (files) requireNoLimit(notebooks, pictures ? '`pictures`' : '`files`')
       if (regex && files)
         throw new ProblemError('malformed', 'A regular expression can’t search PDFs.')
       const request = { query, dataNotes, notebooks, limit: Math.min(limit + 1, searchLimitMax) }
@@ -126,9 +142,9 @@ export const searchOperations = [
         isReversed: reverse ?? false,
         within: { kind: 'all' },
         isPatient: true,
-        files: files ? await searchedFiles(device, wait.ms, request) : null,
+        files: files ? await searchedFiles(device, wait.ms, request, pictures) : null,
       })
-      const { view } = await device.member()
+      const { view, pdfs } = await device.member()
       const found = hits.slice(0, limit).flatMap(({ id, excerpt, files: inFiles = [] }) => {
         const note = view.summary(id)
         if (note === null || !allowsNotebook(notebooks, note.notebook)) return []
@@ -136,7 +152,8 @@ export const searchOperations = [
       })
       const hasMore = hits.length > limit || !isComplete || unlinkedFiles.length > limit
       const aboutFiles = { unlinkedFiles: unlinkedFiles.slice(0, limit), pendingFiles: unreadFiles }
-      return { notes: found, hasMore, ...(files && aboutFiles) }
+      const aboutPictures = pictures && { pendingPictures: (await pdfs.pictureStatus()).pending }
+      return { notes: found, hasMore, ...(files && aboutFiles), ...aboutPictures }
     },
   }),
   route('GET /v1/lookup', 'Find the notes that a title or an id names', {

@@ -1,0 +1,29 @@
+/** Makes the pictures of `sample-pictures.ts`, with Chromium and a Chinese font. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { chromium } from '@playwright/test'
+import { findChromium } from '../../e2e/support/chromium.ts'
+
+const grass = Array.from({ length: 900 }, (_, at) => {
+  const x = (at * 97) % 240
+  const y = 40 + ((at * at * 31) % 130)
+  const bend = ((at * 13) % 21) - 10
+  return `<path d="M${x} ${y}q0 -12 ${bend} -24" fill="none" stroke="hsl(95 60% ${10 + ((at * 7) % 55)}%)"/>`
+})
+
+const pictures = {
+  'receipt.png': '<p>Harbor Bakery<br>Two loaves of rye bread<br>Thank you for coming',
+  'sideways.jpg': '<p style="writing-mode:sideways-lr">Die Fähre<br>nach Norden',
+  'chinese.png': '<p style="background:#222;color:#ddd">请在星期四之前归还梯子',
+  'meadow.jpg': `<svg width="240" height="160" style="display:block;background:#583">${grass.join('')}</svg>`,
+}
+
+const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
+const page = await browser.newPage()
+for (const [name, html] of Object.entries(pictures)) {
+  const style = 'main{width:fit-content;font:18px/1.5 sans-serif}p{margin:0;padding:12px}'
+  await page.setContent(`<style>${style}</style><main>${html}</main>`)
+  const type = name.endsWith('.png') ? 'png' : 'jpeg'
+  writeFileSync(join(import.meta.dirname, name), await page.locator('main').screenshot({ type }))
+}
+await browser.close()
