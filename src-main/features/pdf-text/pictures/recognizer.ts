@@ -26,6 +26,7 @@ export async function loadRecognizer(languages: string): Promise<Recognizer> {
     readPicture: (file, pixelsMax) => {
       const picture = decode(tesseract, file, pixelsMax)
       if (typeof picture === 'string') return picture
+      if (picture.pixels.every((gray) => gray === picture.pixels[0])) return []
       const scale = scaleFor(picture.width, picture.height)
       const linesAt = (size: number) => recognize(tesseract, sheetOf(picture, turnOf(file), size))
       const lines = linesAt(scale)
