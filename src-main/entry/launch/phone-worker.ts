@@ -12,8 +12,7 @@ const standIns: Readonly<Record<string, string>> = {
 }
 
 /** Loaded on demand, by features that a guest does not have. */
-const leftOut =
-  /\/(past\/past|text-cache|searched-pdfs|picture-requests|web-image|web-page)\.ts$/
+const leftOut = /\/(past\/past|text-cache|searched-pdfs|picture-requests|web-image|web-page)\.ts$/
 
 /** Fails the build if the worker reaches a module of Node that has no stand-in. */
 const withoutNode: Plugin = {
