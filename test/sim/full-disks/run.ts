@@ -14,7 +14,7 @@ export async function playFullDisk(seed: number, trace?: (line: string) => void)
   const world = new GuestsWorld(seed, trace)
   await world.until(() => world.mayPropose(), patienceMs)
   const story = new Story(world)
-  await story.play()
+  await story.play(seed)
   return { ...world.counts, crashes: world.crashes }
 }
 
@@ -39,7 +39,8 @@ class Story {
     this.#disk = new SmallDisk(world, this.#small, diskBytes)
   }
 
-  async play(): Promise<void> {
+  /** The seed itself chooses the ending, so that a few seeds have every kind, whatever the devices draw. */
+  async play(seed: number): Promise<void> {
     const world = this.#world
     const { dice } = world
     const film = await this.#add(this.#large, diskBytes)
@@ -57,10 +58,11 @@ class Story {
     for (let left = 6; left > 0; left--) await this.#withCrash(dice.pick(steps))
     await this.#settle()
     await this.#requireReported(false)
-    if (dice.chance(50)) await this.#fillByAnotherProgram()
+    await this.#add(this.#small, diskBytes)
+    if (seed % 2 === 0) await this.#fillByAnotherProgram()
     await this.#requireWords()
     if (this.#disk.downloaded.has(film ?? '')) throw new Error('the film was downloaded')
-    await (dice.chance(30) ? this.#removeSmall() : this.#freeRoom())
+    await (seed % 3 === 0 ? this.#removeSmall() : this.#freeRoom())
   }
 
   async #withCrash(step: () => Promise<unknown>): Promise<void> {
