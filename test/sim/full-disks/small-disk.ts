@@ -7,12 +7,15 @@ import type { JoiningWorld } from '../joining/world.ts'
 
 /** What the log and the notes may write between a measurement and the end of a download. */
 const slackBytes = 100_000
+/** A download and an added file that are written this close together have both measured before the other's write. */
+const concurrentUs = 200_000
 
 export class SmallDisk {
   readonly #world: JoiningWorld
   readonly #machine: Machine
   readonly #watched = new WeakSet<LyingDisk>()
-  #total: number
+  readonly #writes: { readonly name: string; readonly at: number; readonly bytes: number }[] = []
+  readonly #total: number
   /** The bytes of another program. */
   #taken = 0
   /** A download that was under way when the other program came could not know of it. */
@@ -78,7 +81,13 @@ export class SmallDisk {
     const size = this.#machine.disk.files().get(`files/new/${name}`)?.length ?? 0
     const growth = at + length - size
     const reserve = this.#total * editsReserveShareMax * (isFetched ? 1 : 0.5)
-    if (growth > 0 && !this.#isDisturbed && this.space.free - growth < reserve - slackBytes)
+    const { now } = this.#world.schedule
+    const concurrent = this.#writes.filter(
+      (write) => isHash(write.name) !== isFetched && now - write.at < concurrentUs,
+    )
+    const slack = concurrent.reduce((sum, { bytes }) => sum + bytes, slackBytes)
+    this.#writes.push({ name, at: now, bytes: length })
+    if (growth > 0 && !this.#isDisturbed && this.space.free - growth < reserve - slack)
       this.#world.accuse('a file leaves the reserve', name)
   }
 }
