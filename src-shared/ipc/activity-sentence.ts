@@ -76,6 +76,12 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
         'The group had a different canvas or base with the same name. Kept both, and added a number: {notes}',
         { notes },
       )
+    case 'revived':
+      return message(
+        'activity.revived',
+        'The group had permanently deleted notes that may have edits from this device. Added again, or put in Trash: {notes}',
+        { notes },
+      )
     case 'assistant':
       return message('activity.assistant', '{client} changed {notes}', {
         client: event.assistant?.client || message('activity.unnamed-assistant', 'An assistant'),

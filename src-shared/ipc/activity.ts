@@ -21,6 +21,7 @@ const noteKinds = [
   'notes-restored',
   'assistant',
   'kept-both',
+  'revived',
 ] as const
 
 /** A change of an attachment that was made without a majority, and no longer fitted when there was one. */

@@ -258,6 +258,7 @@ export const slow = [
   'features/pairing/migration.test.ts',
   'features/pairing/progress.test.ts',
   'features/pairing/recover-crash.test.ts',
+  'features/pairing/returning.test.ts',
   'features/pairing/revoked-join.test.ts',
   'features/pairing/waiting-versions.test.ts',
   'features/pdf-text/accents.test.ts',

@@ -36,6 +36,7 @@ export function membershipEvents(parts: DeviceParts): MembershipsPorts['events']
       parts.settings.save({ removals: [...parts.settings.current.removals, removal] }),
     replaced: (before, now, isErased) => onReplaced(parts, before, now, isErased),
     numbered: (notes) => parts.activity.record({ kind: 'kept-both', notes }),
+    revived: (notes) => parts.activity.record({ kind: 'revived', notes }),
   }
 }
 

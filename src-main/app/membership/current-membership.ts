@@ -4,9 +4,9 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { StoredRemoval } from '../../core/data-dir/device-settings.ts'
-import { formerGroups } from '../../core/data-dir/former-groups.ts'
+import { formerGroups, readCompletedParent } from '../../core/data-dir/former-groups.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.ts'
-import { type Parent, readParent } from '../../core/data-dir/parent-file.ts'
+import type { Parent } from '../../core/data-dir/parent-file.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import type { GuestHost } from '../../features/guests/guest-host.ts'
 import type { ActiveJoin } from '../../features/pairing/pairing-member.ts'
@@ -60,6 +60,8 @@ export interface MembershipsPorts
     replaced(before: Membership, now: Membership, isErased: boolean): void
     /** A join has given these canvases and bases a numbered name, because the group has others under theirs. */
     numbered(notes: readonly NoteId[]): void
+    /** A join has brought these notes under new ids, because the group had deleted theirs permanently. */
+    revived(notes: readonly NoteId[]): void
   }
 }
 
@@ -156,7 +158,7 @@ export class CurrentMembership {
 
   /** Reads `parent` and `upgrade`. */
   async readNotices(): Promise<void> {
-    this.#parent = await readParent(this.ports.disk)
+    this.#parent = await readCompletedParent(this.ports.disk)
     this.#upgrade = await readUpgradeNotice(this.ports.disk)
   }
 
@@ -234,7 +236,7 @@ export class CurrentMembership {
     this.#member = opened.value
     this.entering = null
     this.#upgrade = null
-    this.#parent = await readParent(disk)
+    this.#parent = await readCompletedParent(disk)
     await opened.value.lifecycle.start()
     await Promise.all(handed.map(({ noteId }) => opened.value.texts.load(noteId)))
     this.#switching = null

@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
-import { readParent, writeParent } from '../../core/data-dir/parent-file.ts'
+import { ancestorsOf, readParent, writeParent } from '../../core/data-dir/parent-file.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import {
   isQueued,
@@ -62,10 +62,10 @@ async function begin(
 ): Promise<EnteringMembership> {
   const { disk, name, vault, clock } = memberships.ports
   const joiningDisk = await memberships.emptyJoiningDisk()
-  const { id: nodeId, clusterId, members, parent } = invitation
+  const { id: nodeId, clusterId, members, parent, ancestors } = invitation
   const fields = { nodeId, clusterId, name: name(), credential }
   const identity = await createIdentity(joiningDisk, vault, fields)
-  if (parent !== null) await writeParent(joiningDisk, { ...parent, at: clock.wall() })
+  await writeParent(joiningDisk, ancestors ?? (parent === null ? [] : [parent]), clock.wall())
   const stored = { host, members, isCommitted: false }
   await saveInvitation(disk, stored)
   const opened = await memberships.openOn(joiningDisk, identity, { kind: 'join', members })
@@ -186,8 +186,10 @@ async function moveIn(
   // Even if this device had no notes when it paired: the user may have written one since.
   const parent = await readParent(diskUnder(disk, joiningDir))
   const migrate = async (before: Membership): Promise<void> => {
-    const numbered = await migrateNotes(before, joining, { from: memberships.parent, to: parent })
+    const ancestors = { from: ancestorsOf(memberships.parent), to: ancestorsOf(parent) }
+    const { numbered, revived } = await migrateNotes(before, joining, ancestors)
     if (numbered.length > 0) memberships.ports.events.numbered(numbered)
+    if (revived.length > 0) memberships.ports.events.revived(revived)
   }
   try {
     await memberships.takeOver(joining, { migrate, archiveName: memberships.current.selfId })

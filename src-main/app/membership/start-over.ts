@@ -5,6 +5,7 @@ import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.t
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { foundFrom } from '../../core/data-dir/founding.ts'
 import { copyFiles, forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
+import { ancestorsOf } from '../../core/data-dir/parent-file.ts'
 import { isStillLast, lastStateOf } from '../../features/pairing/migration/last-state.ts'
 import { migratePending } from '../../features/pairing/migration/migrate-notes.ts'
 import { createIdentity, type Identity, soloIdentity } from '../../network/identity/identity.ts'
@@ -29,11 +30,9 @@ export function recoverGroup(
     const isAfterCopy = before.outdatedMembers.isDeadlocked && !before.self.isFenced
     const prepare = async (disk: Disk, identity: Identity): Promise<void> => {
       const { addresses } = listener
-      await foundFrom(
-        disk,
-        { clock, random },
-        { from, identity, name: name(), addresses, at, isAfterCopy },
-      )
+      const ancestors = ancestorsOf(memberships.parent)
+      const group = { from, ancestors, identity, name: name(), addresses, at, isAfterCopy }
+      await foundFrom(disk, { clock, random }, group)
       await before.history.flush()
       await copyFiles(memberships.ports.disk, 'history', `${joiningDir}/history`)
       const histories = new HistoryFiles(disk, 'history', offload)

@@ -70,6 +70,8 @@ interface FilesFrom {
 /** Both groups have the same log up to `index`; `notes` were written here after it. */
 interface Divergence {
   readonly index: number
+  /** They differ after this one; absent: after `index`. */
+  readonly indexMax?: number
   readonly notes: Parameters<typeof filesLinkedFrom>[0]
   /** The `notes` that the new group lacks; absent if that is unknown. */
   readonly newNotes?: Parameters<typeof filesLinkedFrom>[0]
@@ -117,10 +119,12 @@ export async function migrateFiles(
   // Trashed files go back to the trash, unless a pending replacement is about to restore them anyway.
   const wasTrashed = (file: NamedFile) =>
     from.state.files.get(fileKey(file))?.state === 'trashed' && !replaced.has(fileKey(file))
+  const isSameGroup = from.clusterId === to.identity.clusterId
   const pendingCopies = new Set(from.pendingFiles.filter(isFormerData))
   const toTrash = files.filter(
     (file) =>
-      pendingCopies.has(file) || (wasTrashed(file) && from.clusterId !== to.identity.clusterId),
+      pendingCopies.has(file) ||
+      (wasTrashed(file) && !(isSameGroup && from.pendingFiles.includes(file))),
   )
   await naming.pendingTrash.add(toTrash.map((file) => renamed.get(addressOf(file)) ?? file))
   await naming.replacements.adopt(
@@ -228,19 +232,31 @@ function withName(target: string, isWiki: boolean, { path }: NamedFile): string 
   return target.slice(0, target.lastIndexOf('/') + 1) + (isLiteral ? name : linkTo(name))
 }
 
-/** When rejoining the same group, selects only pending files: the group has the others, and files deleted since must stay deleted. */
+/** The files that the group may lack. Those that it has deleted, renamed or replaced since the split are not among them. */
 function selectFiles(
-  { clusterId, state, pendingFiles }: FilesFrom,
+  { clusterId, state, pendingFiles, replacements = [] }: FilesFrom,
   to: FilesTo,
-  since: Divergence,
+  { index, indexMax = index, notes }: Divergence,
 ): readonly NamedFile[] {
-  if (clusterId === to.identity.clusterId) return pendingFiles
+  const isSameGroup = clusterId === to.identity.clusterId
+  if (isSameGroup && index === 0) return pendingFiles
   const shown = shownFiles(state.files)
-  const linked = new Set(filesLinkedFrom(since.notes, shown))
+  const linked = new Set(isSameGroup ? [] : filesLinkedFrom(notes, shown))
+  const replaced = new Set(isSameGroup ? [] : replacements.map(({ file }) => fileKey(file)))
+  const { files, members } = to.machine.state
   const isKnown = (file: FileRecord): boolean => {
-    const theirs = to.machine.state.files.get(fileKey(file))
-    if (theirs?.hash !== file.hash || (theirs.state === 'purged' && linked.has(file))) return false
-    return file.changedAt <= since.index || file.state === theirs.state
+    const theirs = files.get(fileKey(file))
+    const isNeeded = linked.has(file) || replaced.has(fileKey(file))
+    if (theirs === undefined) return false
+    // A restore gives the index of its backup to files that were pending, but their author is a new member.
+    const wasShared = file.changedAt <= index && members.has(file.client)
+    if (theirs.hash !== file.hash) return wasShared && !isNeeded
+    if (theirs.state === 'purged' && linked.has(file)) return false
+    const isSameAddition = theirs.client === file.client && theirs.at === file.at
+    // A record changes with each command, so a later one than ours may follow from it.
+    const isFollowed = isSameAddition && file.changedAt <= Math.min(indexMax, theirs.changedAt)
+    const isDeleted = isSameAddition && theirs.state === 'purged'
+    return file.changedAt <= index || file.state === theirs.state || isFollowed || isDeleted
   }
   const committed = shown.filter((file) => !isKnown(file))
   return [...committed.map(toNamedFile), ...pendingFiles]

@@ -17,7 +17,7 @@ import type { Disk } from '../../storage/disk/disk.ts'
 import { openJournal } from '../../storage/wal/open.ts'
 import type { Removal } from '../cluster/conf-state.ts'
 import { type Freezing, frozenRecords } from '../state/frozen-records.ts'
-import { writeParent } from './parent-file.ts'
+import { type Ancestor, writeParent } from './parent-file.ts'
 
 /** What it takes to make the identity and the log of a new group. */
 export interface FounderPorts {
@@ -36,6 +36,8 @@ export interface Founding {
     readonly committedIndex: number
     readonly logEnd: LogPosition
   }
+  /** Those of `from`, nearest first. */
+  readonly ancestors?: readonly Ancestor[]
   /** The founder's identity in the new group. */
   readonly identity: Identity
   readonly name: string
@@ -56,7 +58,7 @@ export async function foundFrom(
   ports: { readonly clock: Clock; readonly random: Random },
   founding: Founding,
 ): Promise<void> {
-  const { from, at } = founding
+  const { from, at, ancestors = [] } = founding
   const opened = await openJournal(disk, ports)
   if (!opened.ok) throw new Error(`${opened.error.file}: ${opened.error.message}`)
   const { journal } = opened.value
@@ -72,7 +74,7 @@ export async function foundFrom(
     const records = frozenRecords(freeze(state), founding.freezing)
     await journal.saveSnapshot({ index, term, confState }, records, 0)
     // After this index the old group may have committed different entries.
-    await writeParent(disk, { clusterId, index: committedIndex, at })
+    await writeParent(disk, [{ clusterId, index: committedIndex }, ...ancestors], at)
   } finally {
     await journal.close()
   }

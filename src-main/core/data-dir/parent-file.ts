@@ -7,29 +7,47 @@ import {
   writeJsonFile,
 } from '../../storage/disk/json-file.ts'
 
-const parentSchema = z.object({
-  clusterId: z.string(),
-  index: z.int().min(0),
+const ancestorSchema = z.object({ clusterId: z.string(), index: z.int().min(0) })
+const parentSchema = ancestorSchema.extend({
   /** ISO 8601 UTC. */
   at: z.string(),
+  /** The groups that the parent descends from, nearest first. */
+  earlier: z.array(ancestorSchema).readonly().default([]),
 })
 
-/** The group that this one was recovered from, and the last index that the recovering device knew to be committed. */
+/** A group that was recovered, and the last index that the recovering device knew to be committed. */
+export type Ancestor = Readonly<z.infer<typeof ancestorSchema>>
+
+/** The group that this one was recovered from. */
 export type Parent = Readonly<z.infer<typeof parentSchema>>
 
-/** Stored with the identity, so that both move together. */
+/** Stored with the identity, so that both move together. Version 2 adds `earlier`, and is written only if there are any. */
 export const parentFile: JsonFile<Parent> = {
   path: 'identity/parent.json',
-  version: 1,
+  version: 2,
   schema: parentSchema,
+  migrations: { 1: parentSchema },
+  encode: ({ earlier, ...parent }) =>
+    earlier.length === 0 ? { version: 1, ...parent } : { ...parent, earlier },
   stringify: oneLine,
 }
 
-export function writeParent(disk: Disk, parent: Parent): Promise<void> {
-  return writeJsonFile(disk, parentFile, parent)
+/** `ancestors`: nearest first. Writes nothing without any. */
+export async function writeParent(
+  disk: Disk,
+  [parent, ...earlier]: readonly Ancestor[],
+  at: string,
+): Promise<void> {
+  if (parent !== undefined) await writeJsonFile(disk, parentFile, { ...parent, at, earlier })
 }
 
 /** Null if the group was not recovered from another one, or the file is unreadable. */
 export function readParent(disk: Disk): Promise<Parent | null> {
   return readJsonFileOrNull(disk, parentFile)
+}
+
+/** Nearest first. */
+export function ancestorsOf(parent: Parent | null): readonly Ancestor[] {
+  if (parent === null) return []
+  return [{ clusterId: parent.clusterId, index: parent.index }, ...parent.earlier]
 }

@@ -23,7 +23,7 @@ import {
   type JsonFile,
   type JsonFileError,
 } from '../../storage/disk/json-file.ts'
-import { type Details, detailsOf } from './copies/details.ts'
+import { type Details, detailsOf } from '../notes/diverged/details.ts'
 import { bareLineage, fingerprintOf, lineageSchema } from './copies/lineage.ts'
 
 /**

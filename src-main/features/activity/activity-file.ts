@@ -137,7 +137,7 @@ function encode(events: readonly StoredEvent[]): Uint8Array {
 }
 
 function versionOf({ fileId, kind }: StoredEvent): number {
-  return fileId === undefined && kind !== 'kept-both' ? 1 : 2
+  return fileId === undefined && kind !== 'kept-both' && kind !== 'revived' ? 1 : 2
 }
 
 function checksum(json: string): string {

@@ -76,6 +76,10 @@ export class HistoryFetcher {
     this.#cancelTimer()
   }
 
+  get isAnyPeerOnline(): boolean {
+    return this.#ports.peers.online().length > 0
+  }
+
   /** Requests one note's history from each member in turn. Resolves to whether the history is complete afterwards. */
   async fetch(id: NoteId): Promise<boolean> {
     const bytesMax = await this.#ports.room.spare('own')
@@ -101,7 +105,7 @@ export class HistoryFetcher {
     if (this.#isScanning) return
     this.#isScanning = true
     try {
-      const isAnyPeerOnline = this.#ports.peers.online().length > 0
+      const { isAnyPeerOnline } = this
       const lacking = isAnyPeerOnline ? await this.#ports.history.lacking(notesPerScan) : []
       let found = 0
       for (const id of lacking) if (!this.#isClosed && (await this.fetch(id))) found++

@@ -5,14 +5,15 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, englishOf, sentences } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { majority } from '../../core/cluster/status-sentence.ts'
-import type { Parent } from '../../core/data-dir/parent-file.ts'
+import { ancestorsOf, type Parent } from '../../core/data-dir/parent-file.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
-import type {
-  Invitation,
-  JoinerInfo,
-  PairedJoiner,
-  PendingJoin,
+import {
+  type Invitation,
+  invitedAncestorsMax,
+  type JoinerInfo,
+  type PairedJoiner,
+  type PendingJoin,
 } from '../../network/identity/pairing.ts'
 import { queueTokenBytes } from '../../network/identity/schemas.ts'
 import type { CodePorts } from './code-ports.ts'
@@ -81,7 +82,10 @@ async function queueJoiner(
   const token = toHex(ports.random.bytes(queueTokenBytes))
   const entry = { id, hostId: ports.member.selfId, token, peer: { name, addresses, pin }, reads }
   const queued = await ports.queue.enqueue(entry, async () => {
-    const stored = await paired.complete({ ...invitationFor(ports, id, bring), queueToken: token })
+    const stored = await paired.complete({
+      ...invitationFor(ports, paired.joiner, bring),
+      queueToken: token,
+    })
     return stored.ok ? stored : fail(causeOf(stored.error))
   })
   if (queued.ok) return ok({ deviceId: id, queued: true })
@@ -117,13 +121,20 @@ interface InvitationReply {
   error: string | null
 }
 
-function invitationFor(ports: AdmissionPorts, id: DeviceId, bring: boolean): Invitation {
-  const { member, addresses, parent } = ports
+function invitationFor(
+  ports: AdmissionPorts,
+  { id, present }: JoinerInfo,
+  bring: boolean,
+): Invitation {
+  const { member, addresses } = ports
   // Our own addresses in the log may be from another network.
   const members = member.roster
     .addressBook()
     .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
-  return { clusterId: member.identity.clusterId, id, members, bring, parent }
+  const all = ancestorsOf(ports.parent)
+  const parent = all.find((each) => each.clusterId === present?.clusterId) ?? all[0] ?? null
+  const ancestors = all.slice(0, invitedAncestorsMax)
+  return { clusterId: member.identity.clusterId, id, members, bring, parent, ancestors }
 }
 
 /** Removes the joiner at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
@@ -136,7 +147,7 @@ function sendInvitation(
   const response: InvitationReply = { error: null }
   const { id } = paired.joiner
   const completeOrRemove = async (): Promise<void> => {
-    const joined = await paired.complete(invitationFor(ports, id, bring))
+    const joined = await paired.complete(invitationFor(ports, paired.joiner, bring))
     if (joined.ok) return
     response.error = joined.error.message
     log.warn(`app: ${id} was added to the group but failed to join: ${response.error}`)

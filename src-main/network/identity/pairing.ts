@@ -162,6 +162,11 @@ export type JoinerInfo = Readonly<z.infer<typeof joinerSchema>>
 export const hostSchema = z.object({ id: deviceIdSchema, name: nameSchema, bring: z.boolean() })
 export type Host = Readonly<z.infer<typeof hostSchema>>
 
+const ancestorSchema = z.object({ clusterId: clusterIdSchema, index: countSchema })
+
+/** So many fit into an invitation beside the members. A joiner tells a more distant relation from the notes. */
+export const invitedAncestorsMax = 128
+
 /** What the joiner needs to find the others. Sent once its addition is committed, or queued. */
 export const invitationSchema = z.object({
   clusterId: clusterIdSchema,
@@ -171,8 +176,10 @@ export const invitationSchema = z.object({
   members: membersSchema,
   /** The addition is queued, so `members` lacks the joiner. */
   queueToken: queueTokenSchema.optional(),
-  /** The group that this one was recovered from, and how far their logs are the same; null: none, or not known. */
-  parent: z.object({ clusterId: clusterIdSchema, index: countSchema }).nullable().catch(null),
+  /** For a joiner up to 0.6.0: the ancestor that it is in, or else the nearest; null: none, or not known. */
+  parent: ancestorSchema.nullable().catch(null),
+  /** The groups that this one was recovered from, nearest first, and how far their logs are the same. Absent up to 0.6.0. */
+  ancestors: lenient(z.array(ancestorSchema).max(invitedAncestorsMax).readonly()),
 })
 export type Invitation = Readonly<z.infer<typeof invitationSchema>>
 

@@ -39,6 +39,7 @@ const icons: Readonly<Record<ActivityKind, LucideIcon>> = {
   merged: GitMerge,
   conflict: GitMerge,
   'kept-both': GitMerge,
+  revived: ArchiveRestore,
   trashed: Trash2,
   deleted: Trash2,
   'versions-deleted': Trash2,

@@ -3,6 +3,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { type FileRecord, fileKey, toNamedFile } from '../../../../src-shared/files/file.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { migrateFiles, type Relink } from '../../../core/attachments/migrate-files.ts'
+import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
 import type { Brought } from '../../../features/guests/guest-table.ts'
 import { moveFiles, moveParcels } from '../../../features/guests/moving.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
@@ -10,7 +11,6 @@ import { openDocument } from '../../../logic/edits/opening.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import type { GuestMembership } from '../guest-membership.ts'
 import { lostParcels } from './lost-parcels.ts'
-import { type NoteSide, sideOf } from './note-side.ts'
 
 /** A history that does not come in this many rounds is one that the host lacks. Each round follows an answered greeting. */
 export const historyRoundsMax = 3

@@ -3,14 +3,21 @@ import type { DeviceId } from '../../../../src-shared/base/ids.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Relink } from '../../../core/attachments/migrate-files.ts'
+import {
+  type Changed,
+  detailsAt,
+  lastCommonIndex,
+  repeatedChanges,
+  untracedChanges,
+} from '../../../core/notes/diverged/merge-metadata.ts'
+import { type NoteSide, newCommands, Stamps } from '../../../core/notes/diverged/note-side.ts'
+import { metadataCommands } from '../../../core/notes/diverged/repeated-commands.ts'
 import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
 import { sealQueue } from '../../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../../logic/edits/parcels/parcel.ts'
 import { appendParcels, filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
 import { conflictWithoutSides } from '../../../logic/edits/queue.ts'
-import { lostMetadata } from './lost-metadata.ts'
-import { lostClock, lostText } from './lost-text.ts'
-import { type NoteSide, type Sides, Stamps } from './note-side.ts'
+import { lostClock, lostText, type Sides } from './lost-text.ts'
 
 const none: ParcelList = { start: '', parcels: [] }
 
@@ -45,6 +52,27 @@ function findLostCommits(
   const commands = lostMetadata(mine, sides.theirs?.note ?? created, sides, stamps)
   const metadata = commands.map((command) => ({ command, clock: lostClock }))
   return { start: text.start, parcels: [...text.parcels, ...metadata] }
+}
+
+/** `present`: what the host's note has, or will be created with. */
+function lostMetadata(
+  mine: NoteSide,
+  present: Changed['note'],
+  { theirs, shared, isSameGroup }: Sides,
+  stamps: Stamps,
+): readonly NoteCommand[] {
+  const { note } = mine
+  const since = theirs === null ? 0 : Math.max(shared, lastCommonIndex(mine, theirs))
+  if (note.index <= since) return []
+  const commands = mine.steps.flatMap(({ index, command }) =>
+    metadataCommands(command, () => false).filter((each) => !stamps.take(each) && index > since),
+  )
+  const ours = { note, commands }
+  const host = { note: present, commands: newCommands(theirs, mine, isSameGroup ? since : 0) }
+  const repeated = repeatedChanges(ours, host, detailsAt(mine, since))
+  if (mine.knowsAllAfter(since)) return repeated
+  const header = { noteId: note.id, client: '', seq: 0, at: note.updatedAt }
+  return [...untracedChanges(ours, host, header), ...repeated]
 }
 
 /** Of a deleted note, only text that was typed on this phone and never reached the deleted one is rescued, as if it were pending. */

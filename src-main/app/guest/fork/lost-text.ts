@@ -3,12 +3,26 @@ import { assert } from '../../../../src-shared/base/assert.ts'
 import { dataKindIn } from '../../../../src-shared/base/data-kind.ts'
 import type { CreateNote, NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import type { NoteSide, Stamps } from '../../../core/notes/diverged/note-side.ts'
 import { pendingCreation } from '../../../logic/edits/creation.ts'
 import type { Parcel, ParcelList } from '../../../logic/edits/parcels/parcel.ts'
 import { filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
 import { conflictWithoutSides } from '../../../logic/edits/queue.ts'
 import { textAt } from '../../../storage/history-files/note-history.ts'
-import type { NoteSide, Sides, Stamps } from './note-side.ts'
+
+export interface Sides {
+  /** In the lost log. Null: its creation is pending. */
+  readonly mine: NoteSide | null
+  readonly theirs: NoteSide | null
+  /** The host's tombstone. */
+  readonly purged: Purged | null
+  /** The host has had the lost log up to this index at least. */
+  readonly shared: number
+  readonly isSameGroup: boolean
+  /** Whether the host took this pending command along when it changed its group. */
+  isBrought(command: NoteCommand): boolean
+}
 
 /** The lowest clock: what was committed comes before all that is pending. */
 export const lostClock = 1

@@ -10,9 +10,9 @@ import {
   textAt,
   versionsOf,
 } from '../../../storage/history-files/note-history.ts'
+import { detailsOf } from '../../notes/diverged/details.ts'
 import { chosenNote, type ExportedNote } from '../export-paths.ts'
 import { marksIn } from './copy-marks.ts'
-import { detailsOf } from './details.ts'
 import { bareLineage, type Fingerprint, fingerprintOf, type Lineage } from './lineage.ts'
 
 /** Of a note's older committed versions, and again of its unsent ones. */

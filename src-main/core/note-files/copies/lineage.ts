@@ -1,7 +1,7 @@
 /** What a phone's zip says about the past of a note, so that an import finds the last version that both sides hold. */
 import { z } from 'zod'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import { detailsSchema } from './details.ts'
+import { detailsSchema } from '../../notes/diverged/details.ts'
 
 const count = z.int().min(0)
 const short = z.string().max(64)

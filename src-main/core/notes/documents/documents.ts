@@ -233,13 +233,17 @@ export class Documents {
    * Takes over commands that this device left pending under a former id in this group. Resolves when they are durable; false:
    * their text needs a new note, because the group has no such note and no parcel makes it.
    */
-  async adopt(left: PendingNote, former: Omit<Former, 'now'>): Promise<boolean> {
+  async adopt(
+    left: PendingNote,
+    former: Omit<Former, 'now'>,
+    amend = (adopted: PendingNote): PendingNote => adopted,
+  ): Promise<boolean> {
     const { client: now, state } = this.#ports
     const note = this.#notes.committedNote(left.noteId)
     const purged = state().purged.get(left.noteId)
     const pending = adoptPending(left, note, { ...former, now }, purged !== undefined)
     if (pending === null) return purged !== undefined && !hasUnappliedText(left, null, purged)
-    if (pending.commands.length > 0) await this.enqueue(pending)
+    if (pending.commands.length > 0) await this.enqueue(amend(pending))
     return true
   }
 

@@ -4,15 +4,13 @@
  */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import {
-  type NoteHistory,
-  textAt,
-  textsBefore,
-} from '../../../storage/history-files/note-history.ts'
+import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
+import { textsBefore } from '../../../storage/history-files/note-history.ts'
 import type { NewGroup } from './new-group.ts'
 
 /** One time limit for all fetches together, because the user's writes wait during a migration. */
 const fetchingMsMax = 20_000
+const connectingPollMs = 250
 
 export class KnownToGroup {
   readonly #member: NewGroup
@@ -23,36 +21,33 @@ export class KnownToGroup {
     this.#deadline = member.clock.now() + fetchingMsMax
   }
 
-  /** The text that the group's note had at this revision; null: unknown or forgotten. */
-  async textAt(id: NoteId, rev: number): Promise<string | null> {
-    const history = await this.history(id)
-    return history === null ? null : textAt(history, rev)
-  }
-
   /** Whether any older version of the group's note had this text. */
   async hadText(id: NoteId, text: string): Promise<boolean> {
-    const history = await this.history(id)
-    for (const older of history === null ? [] : textsBefore(history))
+    const side = await this.side(id)
+    for (const older of side === null ? [] : textsBefore(side.history))
       if (older === text) return true
     return false
   }
 
   /** The commands that changed the group's note. */
   async commands(id: NoteId): Promise<readonly NoteCommand[]> {
-    await this.history(id)
-    return this.#member.history.commands(id)
+    return (await this.side(id))?.steps.map(({ command }) => command) ?? []
   }
 
-  /** The note's history, which may be incomplete if time ran out. Null if the group has no such note. */
-  async history(id: NoteId): Promise<NoteHistory | null> {
+  /** The note with its history, which may be incomplete if time ran out. Null if the group has no such note. */
+  async side(id: NoteId): Promise<NoteSide | null> {
     const { texts, history, fetcher, clock } = this.#member
     const read = async () => {
       const note = await texts.note(id)
-      return note === undefined ? null : history.read(note)
+      return note === undefined ? null : sideOf(note, await history.frames(id))
     }
-    const noteHistory = await read()
+    const side = await read()
+    if (side === null || (side.history.isComplete && side.hasStepsAfter(0))) return side
+    // A join that goes on after a restart has no connection yet.
+    while (!fetcher.isAnyPeerOnline && clock.now() < this.#deadline)
+      await new Promise<void>((resolve) => clock.after(connectingPollMs, resolve))
     const leftMs = this.#deadline - clock.now()
-    if (noteHistory === null || noteHistory.isComplete || leftMs <= 0) return noteHistory
+    if (leftMs <= 0) return side
     await new Promise((resolve, reject) => {
       const stopTimer = clock.after(leftMs, () => resolve(false))
       fetcher.fetch(id).then(resolve, reject).finally(stopTimer)

@@ -5,13 +5,12 @@ import type { ConflictRecord, Note } from '../../../../src-shared/notes/replicat
 import { type Changes, replacing } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { NoteDraft } from '../../../logic/edits/draft.ts'
 import type { AuthorOf } from '../../../logic/edits/parcels/authors.ts'
-import { authoredCommands } from '../../../logic/edits/parcels/handover.ts'
 import { withoutParcels } from '../../../logic/edits/parcels/unsealing.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { resolvedConflictOf } from '../../../logic/edits/resolving.ts'
 import { spliceAll } from '../../../logic/edits/text.ts'
 import { type Author, Authors } from '../../../storage/history-files/authors.ts'
-import type { HistoryFrame, StepFrame } from '../../../storage/history-files/frames.ts'
+import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory, textAt } from '../../../storage/history-files/note-history.ts'
 
 export interface LocalVersion {
@@ -33,10 +32,6 @@ export interface LocalNote {
   readonly keptRev: number
   /** A title that was overwritten, and waits for its review. */
   readonly lostTitle: string | null
-  /** The applied commands, as far as known, and the pending ones, whose index is infinite. */
-  readonly steps: readonly Pick<StepFrame, 'index' | 'command'>[]
-  /** `steps` has every change of the note's title, tags and fields. */
-  readonly isComplete: boolean
 }
 
 export interface LocalSources {
@@ -86,16 +81,10 @@ export function localNote(sources: LocalSources): LocalNote {
   text = textOfVersions(versions)
   rev++
   addVersion(draft.text, draft.updatedAt)
-  const authored = pending === null ? [] : authoredCommands(pending)
-  const later = authored.map((command) => ({ index: Number.POSITIVE_INFINITY, command }))
   return {
     versions,
     keptRev: Math.max(0, ...unsent.map((each) => (each.kind === 'note.forget' ? each.before : 0))),
     lostTitle: conflicts.find((conflict) => conflict.kind === 'title')?.lost ?? null,
-    steps: [...applied, ...later],
-    isComplete:
-      note === null ||
-      (applied.at(-1)?.index === note.index && frames.every(({ kind }) => kind !== 'gap')),
   }
 }
 

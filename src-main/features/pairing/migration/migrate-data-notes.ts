@@ -28,9 +28,8 @@ import { type MigratedData, placeholderMetadata } from '../../../core/attachment
 import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { historyOf } from '../../../storage/history-files/note-history.ts'
-import type { KnownToGroup } from './known-to-group.ts'
-import type { MigratedNote, Sides } from './migrate-history.ts'
 import { addMissingMetadata, wasMigrated } from './migrate-metadata.ts'
+import type { MigratedNote, Migration, Sides } from './migration.ts'
 
 export class DataMigration {
   readonly #sides: Sides
@@ -46,20 +45,16 @@ export class DataMigration {
   /** The notes whose id the group has given to another note, by their new ids. */
   readonly separated = new Map<NoteId, MigratedNote>()
 
-  /** `isRelated`: both groups have a common past, so what the new one has deleted stays deleted. */
-  constructor(
-    sides: Sides,
-    drafts: readonly MigratedNote[],
-    known: KnownToGroup,
-    isRelated: boolean,
-  ) {
-    const { from, to } = sides
+  constructor(sides: Migration, drafts: readonly MigratedNote[]) {
+    const { from, to, known } = sides
+    // After a common past, what the new group has deleted stays deleted.
+    const { isRelated } = sides.split
     this.#sides = sides
     this.#isRelated = isRelated
     this.#drafts = new Map(drafts.map((draft) => [draft.id, draft]))
     this.#files = DataFiles.from(drafts)
     this.#intake = new DataIntake(to, {
-      history: (id) => known.history(id),
+      history: async (id) => (await known.side(id))?.history ?? null,
       files: from.state.files,
       hasNote: (id) => this.#drafts.has(id) || (isRelated && from.state.purged.has(id)),
       hasName: (key) => this.#files.at(key) !== null || isNamed(from.state.files.get(key)),

@@ -3,47 +3,61 @@ import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
-import { deduplicationKey, metadataCommands } from '../../../core/notes/repeated-commands.ts'
-import type { NoteDraft } from '../../../logic/edits/draft.ts'
+import {
+  detailsAt,
+  lastCommonIndex,
+  repeatedChanges,
+  untracedChanges,
+} from '../../../core/notes/diverged/merge-metadata.ts'
+import { type NoteSide, newCommands, sideOf } from '../../../core/notes/diverged/note-side.ts'
+import {
+  deduplicationKey,
+  metadataCommands,
+} from '../../../core/notes/diverged/repeated-commands.ts'
 import { isFromFile } from '../../../logic/edits/file-creation.ts'
 import { authorIn } from '../../../logic/edits/parcels/authors.ts'
+import { authoredCommands } from '../../../logic/edits/parcels/handover.ts'
 import { restorationFields } from '../../../logic/edits/restorations/records.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import type { Author } from '../../../storage/history-files/authors.ts'
-import { historyWith } from '../../../storage/history-files/note-history.ts'
-import type { KnownToGroup } from './known-to-group.ts'
+import {
+  type HistoryVersion,
+  historyWith,
+  type NoteHistory,
+  textAt,
+  versionsOf,
+} from '../../../storage/history-files/note-history.ts'
 import type { LastState } from './last-state.ts'
 import { type LocalNote, localNote } from './local-versions.ts'
-import type { NewGroup } from './new-group.ts'
-import { commonFirstVersion, commonVersion, replaySince, replayWhole } from './replay.ts'
+import { restoringEdited } from './migrate-deletions.ts'
+import type { MigratedNote, Migration, Sides } from './migration.ts'
+import {
+  commonFirstVersion,
+  commonVersion,
+  replaySince,
+  replayWhole,
+  versionAtRev,
+} from './replay.ts'
 
-export interface Sides {
-  readonly from: LastState
-  readonly to: NewGroup
+/** The id of a note that comes to a group which has deleted it permanently. */
+export function revivedId({ to }: Sides, id: NoteId): NoteId {
+  return sha256Hex(`brought ${id} ${to.selfId}`).slice(0, 32)
 }
-
-interface Divergence {
-  readonly known: KnownToGroup
-  readonly since: number
-  /** Both groups have the same log up to `since`. */
-  readonly isRelated: boolean
-}
-
-export type MigratedNote = NoteDraft & { readonly id: NoteId }
 
 /**
  * Creates a note that the group lacks; under a new id, if it was deleted there. Resolves when it is durable. False: a version is
  * too large, and nothing was migrated.
  */
 export async function migrateWhole(
-  { from, to }: Sides,
+  sides: Sides,
   draft: MigratedNote,
   id = draft.id,
 ): Promise<boolean> {
+  const { from, to } = sides
   const isPurged = to.machine.state.purged.has(id)
-  const noteId = isPurged ? sha256Hex(`brought ${id} ${to.selfId}`).slice(0, 32) : id
+  const noteId = isPurged ? revivedId(sides, id) : id
   if (isPurged && to.documents.isIdTaken(noteId)) return true // An attempt before a crash has migrated it.
-  const local = await readLocal(from, draft)
+  const { local } = await readLocal(from, draft)
   if (to.documents.isIdTaken(noteId)) return false
   const pending = replayWhole({ noteId, client: to.selfId }, local, draft)
   if (pending !== null) await to.documents.enqueue(pending)
@@ -51,60 +65,114 @@ export async function migrateWhole(
 }
 
 /**
- * Migrates a note that both groups have: adds our versions since the last common one, and our metadata changes after log index `since`.
- * Resolves, once that is durable, to what was migrated: `all`; `text` if the local history may lack metadata changes; or `nothing` if
- * there is no common version, or a version is too large.
+ * Migrates a note that both groups have: merges our versions and metadata three-way, from the newest common version. `isOlder`: the
+ * group has had our text. Resolves when that is durable. False: there is no common version, or a version is too large.
  */
 export async function migrateDiverged(
-  { from, to }: Sides,
+  migration: Migration,
   draft: MigratedNote,
-  { known, since, isRelated }: Divergence,
-): Promise<'all' | 'text' | 'nothing'> {
+  isOlder: boolean,
+): Promise<boolean> {
+  const { from, to, known, split } = migration
   const { id } = draft
-  const local = await readLocal(from, draft)
-  const history = await known.history(id)
-  const theirs = new Set((await known.commands(id)).map(deduplicationKey))
+  const { local, mine } = await readLocal(from, draft)
+  const theirs = await known.side(id)
   await to.texts.load(id)
   const note = loadedNote(to.machine.state, id)
-  if (history === null || note === undefined) return 'nothing'
-  const versions = historyWith(history, note)
-  const descended = commonVersion(local.versions, versions)
-  const common =
-    descended ?? (isFromFile(draft) ? commonFirstVersion(local.versions, versions) : null)
-  if (common === null) return 'nothing'
-  // A complete history is more reliable than the seqs, because a rename changes a note without consuming a seq.
-  const isWhole = history.isComplete && note.historyStart === undefined
-  const isMissing = (command: NoteCommand, index: number): boolean => {
-    const isSeqUsed = command.seq <= (note.seqs[command.client]?.seq ?? 0)
-    return (
-      !theirs.has(deduplicationKey(command)) && (!isSeqUsed || (isWhole && Number.isFinite(index)))
-    )
-  }
-  const isOpenThere = (conflictIndex: number) =>
-    conflictIndex <= since && note.conflicts.some(({ index }) => index === conflictIndex)
+  if (theirs === null || note === undefined) return false
+  const history = historyWith(theirs.history, note)
+  const shared = split.isRelated && mine ? Math.max(split.index, lastCommonIndex(mine, theirs)) : 0
+  const sharedRev = split.isRelated && mine ? lastSharedRev(mine.history, history, shared) : 0
+  const descended =
+    commonVersion(local.versions, history) ?? versionAtRev(local.versions, sharedRev)
+  const mayShareFile = isFromFile(draft) && !isOlder
+  const common = descended ?? (mayShareFile ? commonFirstVersion(local.versions, history) : null)
+  if (common === null) return false
   // Without a common version, the notes were created independently from one file. The exception is a canvas or a base that related
   // groups have each converted from their shared attachment: it counts as one note, which either may have deleted.
-  const isIndependent = descended === null && !(isRelated && dataKindOf(draft.fields) !== null)
-  // If they were created independently, all our changes are new to the group. But trashing our note must not trash theirs.
-  const isNew = (command: NoteCommand, index: number) =>
-    isIndependent ? command.kind !== 'note.trash' : index > since
-  const metadata = local.steps
-    .filter(({ index, command }) => isNew(command, index) && isMissing(command, index))
-    .flatMap(({ command }) => metadataCommands(command, isOpenThere))
+  const isIndependent =
+    descended === null && !(split.isRelated && dataKindOf(draft.fields) !== null)
+  const since = split.isRelated || isIndependent ? shared : broughtIndex(mine, theirs)
+  // Trashing our own note must not trash theirs.
+  const commands = mergedMetadata(migration, draft, { mine, theirs, since }).filter(
+    ({ kind }) => !isIndependent || kind !== 'note.trash',
+  )
+  const versions = isOlder ? local.versions.slice(0, common.count) : local.versions
   const target = { noteId: id, client: to.selfId }
-  // Had this device known that their note is in the trash, it would have made a new note of the file. So the note is restored.
-  if (isIndependent && note.trashed && !draft.trashed)
-    metadata.push({ kind: 'note.restore', ...target, seq: 0, at: draft.updatedAt })
+  const header = { ...target, seq: 0, at: draft.updatedAt }
+  const ours = { text: isOlder ? common.text : draft.text, trashed: draft.trashed, commands }
+  // Had this device known that their independent note is in Trash, it would have made a new note of the file.
+  const restoring = restoringEdited(ours, note, isIndependent ? null : common.text, header)
   // The merge needs the records of both groups' restorations.
   const withRecords = { ...note, fields: { ...note.fields, ...restorationFields(draft.fields) } }
-  const group = { note: withRecords, history: versions, common }
-  const pending = replaySince(target, local.versions, group, metadata)
-  if (pending === null) return 'nothing'
-  if (pending.commands.length > 0) await to.documents.enqueue(pending)
-  return local.isComplete ? 'all' : 'text'
+  const group = { note: withRecords, history, common }
+  const pending = replaySince(target, versions, group, [...commands, ...restoring])
+  if (pending !== null && pending.commands.length > 0) await to.documents.enqueue(pending)
+  return pending !== null
 }
 
-async function readLocal(from: LastState, draft: MigratedNote): Promise<LocalNote> {
+/** For a history of theirs that lacks the version: our newest revision up to the log index, or with the same text there. 0: none. */
+function lastSharedRev(mine: NoteHistory, theirs: NoteHistory, index: number): number {
+  const isShared = (version: HistoryVersion): boolean => {
+    if (theirs.known.has(version.rev)) return false
+    const text = textAt(theirs, version.rev)
+    return text === null ? version.index <= index : text === textAt(mine, version.rev)
+  }
+  return versionsOf(mine).find(isShared)?.rev ?? 0
+}
+
+/** Their note came by a join, and its creation stands for our commands up to its time. This is the index of the last. */
+function broughtIndex(mine: NoteSide | null, theirs: NoteSide): number {
+  const creation = theirs.steps[0]?.command
+  const at = creation?.kind === 'note.create' ? (creation.updatedAt ?? '') : theirs.note.updatedAt
+  return mine?.steps.findLast(({ command }) => command.at <= at)?.index ?? 0
+}
+
+interface Diverged {
+  /** Null: its creation is pending. */
+  readonly mine: NoteSide | null
+  readonly theirs: NoteSide
+  /** The group has our commands up to this index of our log. */
+  readonly since: number
+}
+
+function mergedMetadata(
+  { from, to, split }: Migration,
+  draft: MigratedNote,
+  { mine, theirs, since }: Diverged,
+): readonly NoteCommand[] {
+  const { seqs, conflicts } = theirs.note
+  const theirSince = split.isRelated ? since : 0
+  const isTraced = theirs.knowsAllAfter(theirSince)
+  const isSeqFree = ({ client, seq }: NoteCommand): boolean => seq > (seqs[client]?.seq ?? 0)
+  // A history is more reliable than the seqs: a copy uses them again, and a rename changes a note without consuming one.
+  const applied = newCommands(mine, theirs, since).filter(
+    (each) => isTraced || isSeqFree(each) || each.at > (seqs[each.client]?.at ?? ''),
+  )
+  const had = new Set(theirs.steps.map(({ command }) => deduplicationKey(command)))
+  const queue = from.pending.get(draft.id)
+  const unsent = (queue === undefined ? [] : authoredCommands(queue)).filter(
+    (each) => isSeqFree(each) && !had.has(deduplicationKey(each)),
+  )
+  const isOpenThere = (conflictIndex: number): boolean =>
+    conflictIndex <= theirSince && conflicts.some(({ index }) => index === conflictIndex)
+  const commands = [...applied, ...unsent].flatMap((each) => metadataCommands(each, isOpenThere))
+  const ours = { note: draft, commands }
+  const group = {
+    note: theirs.note,
+    commands: newCommands(theirs, mine, theirSince),
+    hasGaps: !isTraced,
+  }
+  const repeated = repeatedChanges(ours, group, mine && detailsAt(mine, since))
+  if (mine === null || mine.knowsAllAfter(since) || !isTraced || !split.isRelated) return repeated
+  const header = { noteId: draft.id, client: to.selfId, seq: 0, at: draft.updatedAt }
+  return [...untracedChanges(ours, group, header), ...repeated]
+}
+
+async function readLocal(
+  from: LastState,
+  draft: MigratedNote,
+): Promise<{ readonly local: LocalNote; readonly mine: NoteSide | null }> {
   const { state, selfId } = from
   const localName = state.members.get(selfId)?.name
   // Phones are not members, so they have no name here. A placeholder is enough, because a window names a phone by its id.
@@ -115,5 +183,7 @@ async function readLocal(from: LastState, draft: MigratedNote): Promise<LocalNot
   const note = loadedNote(state, draft.id) ?? null
   const frames = note === null ? [] : await from.frames(draft.id)
   const pending = from.pending.get(draft.id) ?? null
-  return localNote({ note, frames, pending, draft, nameAuthor, authorOf: authorIn(state.members) })
+  const authorOf = authorIn(state.members)
+  const local = localNote({ note, frames, pending, draft, nameAuthor, authorOf })
+  return { local, mine: note && sideOf(note, frames) }
 }

@@ -1,11 +1,13 @@
-/** Migrates what is not text to another group: titles, tags and fields, and permanent deletions. */
+/** Migrates the title, tags and fields of a note that has no common version with the group's. */
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { keysOf, tagKey } from '../../../core/notes/diverged/details.ts'
 import { draftOfDocument } from '../../../logic/edits/document.ts'
 import { applyMetadataEdit, type MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { authorField, broughtField } from '../../../storage/history-files/authors.ts'
-import type { MigratedNote, Sides } from './migrate-history.ts'
+import type { MigratedNote } from './migration.ts'
 import type { NewGroup } from './new-group.ts'
 
 /** True if an attempt before a crash already migrated the note. Other members may have edited it since. */
@@ -14,11 +16,13 @@ export function wasMigrated(to: NewGroup, id: NoteId): boolean {
   return isPending || loadedNote(to.machine.state, id)?.seqs[to.selfId] !== undefined
 }
 
-/** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */
+/** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing, and adds nothing that one of `theirs` has removed. */
 export async function addMissingMetadata(
   to: NewGroup,
   { id, title, tags, fields, origin }: MigratedNote,
+  theirs: readonly NoteCommand[] = [],
 ): Promise<void> {
+  const changed = new Set(theirs.flatMap(keysOf))
   await to.texts.load(id)
   const open = to.documents.find(id)
   const known = open === null ? null : draftOfDocument(open.document)
@@ -27,13 +31,17 @@ export async function addMissingMetadata(
   const isUnmoved =
     origin !== null && known.origin !== null && fields.notebook === notebookOfPath(origin.path)
   const isSkipped = (field: string) =>
-    field === authorField || field === broughtField || (field === 'notebook' && isUnmoved)
+    changed.has(field) ||
+    field === authorField ||
+    field === broughtField ||
+    (field === 'notebook' && isUnmoved)
   const missing = Object.entries(fields).filter(
     ([field]) => !isSkipped(field) && !Object.hasOwn(known.fields, field),
   )
+  const add = tags.filter((tag) => !known.tags.includes(tag) && !changed.has(tagKey(tag)))
   const edits: MetadataEdit[] = [
     { kind: 'title', title: known.title ?? title },
-    { kind: 'tags', add: tags.filter((tag) => !known.tags.includes(tag)), remove: [] },
+    { kind: 'tags', add, remove: [] },
     ...missing.map(([field, value]) => ({ kind: 'set', field, value }) as const),
   ]
   const at = open.document.pending.commands.at(-1)?.at ?? open.document.note?.updatedAt ?? ''
@@ -44,17 +52,4 @@ export async function addMissingMetadata(
   }
   if (document === open.document) to.documents.release(open)
   else await to.documents.edit(open, document)
-}
-
-/** Repeats the purges made here after log index `shared`, where the groups diverged, unless the new group has changed the note since. */
-export async function migratePurges({ from, to }: Sides, shared: number): Promise<void> {
-  const purging = [...from.state.purged.values()].map(async ({ id, index }) => {
-    if (index <= shared) return
-    const theirs = await to.texts.note(id)
-    if (theirs === undefined || theirs.index > shared || wasMigrated(to, id)) return
-    const open = to.documents.find(id)
-    const purged = open && applyMetadataEdit(open.document, { kind: 'purge' }, theirs.updatedAt)
-    if (open !== null && purged?.ok) await to.documents.edit(open, purged.value)
-  })
-  await Promise.all(purging)
 }

@@ -1,28 +1,29 @@
 /**
  * Decides what a device takes along when it joins a group or recovers its own. `from` is the old membership, `to` the new one. The new
- * group may be the same group, an unrelated one, or a related one: after a recovery, two groups have the same log up to the index
- * `shared`. A migration is repeated after a crash, so it skips the notes that it has migrated already.
+ * group may be the same group, an unrelated one, or a related one: after a recovery, two groups have the same log up to their
+ * split. A migration is repeated after a crash, so it skips the notes that it has migrated already.
  */
 import { dataKindIn, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { asLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import type { LastSeq, Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { isFormerData } from '../../../core/attachments/data-notes/file-versions.ts'
-import { migrateFiles } from '../../../core/attachments/migrate-files.ts'
-import type { Parent } from '../../../core/data-dir/parent-file.ts'
-import { planText, textAt } from '../../../core/notes/writes/based-edit.ts'
+import { migrateFiles, type Relink } from '../../../core/attachments/migrate-files.ts'
+import type { Ancestor } from '../../../core/data-dir/parent-file.ts'
+import { textAt } from '../../../core/notes/writes/based-edit.ts'
 import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
 import { draftOf } from '../../../logic/edits/draft.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
-import { revAfter, textOf } from '../../../logic/edits/queue.ts'
+import { revAfter } from '../../../logic/edits/queue.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf, type OldGroup } from './last-state.ts'
 import { DataMigration } from './migrate-data-notes.ts'
-import { type MigratedNote, migrateDiverged, migrateWhole, type Sides } from './migrate-history.ts'
-import { addMissingMetadata, migratePurges, wasMigrated } from './migrate-metadata.ts'
+import { judgeDeleted, keptOutOfTrash, migratePurges } from './migrate-deletions.ts'
+import { migrateDiverged, migrateWhole, revivedId } from './migrate-history.ts'
+import { addMissingMetadata, wasMigrated } from './migrate-metadata.ts'
+import type { MigratedNote, Migration, Sides } from './migration.ts'
 import type { NewGroup } from './new-group.ts'
+import { findSplit } from './split.ts'
 
 /** Whether the membership has a note with a title or text. Empty notes do not count, and neither do canvases and bases. */
 export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'documents'>): boolean {
@@ -40,102 +41,106 @@ export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'doc
   return [...documents.pendingCreations()].some(isWritten)
 }
 
+/** What the user is told of a join. */
+export interface MigrationReport {
+  /** The canvases and bases that have got a numbered name. */
+  readonly numbered: readonly NoteId[]
+  /** The notes that have got a new id, because the group had deleted theirs permanently. */
+  readonly revived: readonly NoteId[]
+}
+
 /**
- * Proposes the old membership's notes to the new group, keeping their ids and versions. The same text is not migrated twice. For a
- * note with shared history (a recovered group), only the missing edits are migrated; when the device rejoins the same group, only
- * its unsent edits.
- * Resolves when everything is durable in the new outbox; the old files are then no longer needed. The result lists
- * the canvases and bases that have got a numbered name.
+ * Proposes to the new group what it lacks of the old membership's notes, keeping their ids and versions. Resolves when everything is
+ * durable in the new outbox; the old files are then no longer needed.
  */
 export async function migrateNotes(
   before: OldGroup,
   to: NewGroup,
-  parents: Parents,
-): Promise<readonly NoteId[]> {
-  const isSameGroup = before.identity.clusterId === to.identity.clusterId
+  ancestors: Readonly<Record<keyof Sides, readonly Ancestor[]>>,
+): Promise<MigrationReport> {
+  const { clusterId } = to.identity
+  const isSameGroup = before.identity.clusterId === clusterId
   const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.loadAll()])
-  const shared = sharedIndex(from, to, parents)
-  const known = new KnownToGroup(to)
-  // Only a sole voter can have forked, that is, committed something that a related group has not. If it still has the id of that group,
-  // or of its parent, it is a restored backup. Otherwise it has recovered, and is probably just behind.
-  const isBackup = isSameGroup || parents.to?.clusterId === from.clusterId
-  const mayBeForked = before.isAlone() && (isBackup || shared > 0)
-  const forked = mayBeForked ? await findForkedNotes({ from, to }, known, isBackup) : new Set()
-  const isContained = (id: NoteId): boolean =>
-    !forked.has(id) && isContainedInGroup({ from, to }, id, shared)
-  const isShared = (id: NoteId): boolean => isSameGroup && isContained(id)
-  // An index in the shared part of the log is no proof by itself: a restored backup may have committed other entries there.
-  const isNewer = (id: NoteId): boolean =>
-    (loadedNote(from.state, id)?.index ?? 0) > shared || !isContained(id)
-  const drafts = [...draftsOf(from)]
-  const written = drafts.filter(({ id }) => isNewer(id) || from.pending.has(id))
-  const notes = written.map(({ id, text, origin, fields }) => ({
-    id,
-    body: text,
-    origin,
-    ...dataKindIn(fields),
-  }))
+  const split = findSplit(
+    { ...from, ancestors: ancestors.from, isAlone: before.isAlone() },
+    { clusterId, ancestors: ancestors.to, state: to.machine.state },
+  )
+  const migration = { from, to, split, known: new KnownToGroup(to) }
+  const all = [...draftsOf(from)]
+  const drafts = all.filter(({ purged }) => !purged)
+  const notes = drafts
+    .filter(({ id }) => !isContained(migration, id) || from.pending.has(id))
+    .map(({ id, text, origin, fields }) => ({ id, body: text, origin, ...dataKindIn(fields) }))
   const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
-  const data = new DataMigration({ from, to }, drafts, known, isSameGroup || shared > 0)
-  const relink = await migrateFiles(from, to, { index: shared, notes, newNotes }, (files) =>
+  const data = new DataMigration(migration, drafts)
+  const relink = await migrateFiles(from, to, { ...split, notes, newNotes }, (files) =>
     data.run(files),
   )
-  // The notes whose text here is only an earlier version of the group's, and so must not be merged in.
-  const older = new Set<NoteId>()
-  for (const { id, text } of written) {
-    // After a known split, an edit that gives an older text is a deliberate return to it.
-    if (isShared(id) || (shared > 0 && from.state.notes.has(id))) continue
-    const isOther = (to.machine.state.notes.get(id)?.body ?? text) !== text
-    if (isOther && (await known.hadText(id, text))) older.add(id)
-  }
-  const migration = { from, to, histories: await historiesFor({ from, to }, known) }
-  const migrations: Promise<unknown>[] = data
-    .filterRemaining(pendingOf(from))
-    .filter(({ id }) => isShared(id))
-    .map((draft) => migrateUnsent(migration, draft))
-  // In an unrelated group, what was done here since a recovery or a conversion is still new.
-  const since = shared > 0 ? shared : (parents.from?.index ?? Number.POSITIVE_INFINITY)
-  const migrateNote = async (draft: MigratedNote): Promise<void> => {
-    const { id, text } = draft
-    const isNew = isNewer(id) || !from.state.notes.has(id)
-    const relinked = { ...draft, text: relink(draft) }
-    const isInGroup = to.machine.state.notes.has(id)
-    // Other devices may bring the same parcels to a related group. They stay parcels, so that they are applied once.
-    const isCarried = from.pending.get(id)?.carried !== undefined && !from.state.notes.has(id)
-    if (isCarried && shared > 0 && relinked.text === text) return migrateUnsent(migration, draft)
-    if (isNew && isInGroup && !isBackup && !older.has(id) && !wasMigrated(to, id)) {
-      const migrated = await migrateDiverged(migration, relinked, {
-        known,
-        since,
-        isRelated: shared > 0,
-      })
-      if (migrated === 'all' && shared > 0) return
-    }
-    await to.texts.load(id)
-    await migrateText(draft, relinked)
-    if (isNew) await addMissingMetadata(to, draft)
-  }
-  const migrateText = (
-    draft: MigratedNote,
-    relinked: MigratedNote,
-  ): Promise<unknown> | 'nothing' => {
-    const { id, text } = draft
-    if (wasMigrated(to, id)) return 'nothing'
-    const isSameText = loadedNote(to.machine.state, id)?.body === text
-    if (isSameText && !keepsText(from.pending.get(id))) return 'nothing'
-    const merged = migrateSince(migration, draft, !isNewer(id))
-    return merged ?? (isSameText || older.has(id) ? 'nothing' : migrateAsNew(migration, relinked))
-  }
-  for (const draft of data.filterRemaining(drafts)) {
-    if (!isShared(draft.id) && !isBlank(from, draft)) migrations.push(migrateNote(draft))
-  }
+  const remaining = data.filterRemaining(all)
+  const migrations = remaining.map((draft) => migrateNote(migration, draft, relink))
   for (const [id, draft] of data.separated) {
     const created = migrateAsNew(migration, { ...draft, text: relink(draft) }, id)
     migrations.push(created.then(() => addMissingMetadata(to, { ...draft, id })))
   }
-  if (!isBackup) migrations.push(migratePurges(migration, shared))
+  const purging = all.filter(({ id, purged }) => purged && !isContained(migration, id))
+  if (split.isRelated) migrations.push(migratePurges(migration, purging))
   await Promise.all(migrations)
-  return data.numbered
+  const revived = remaining
+    .filter(({ id }) => to.machine.state.purged.has(id))
+    .map(({ id }) => revivedId(migration, id))
+  return { numbered: data.numbered, revived: revived.filter((id) => to.documents.isIdTaken(id)) }
+}
+
+/** True if the group has had every committed change of this note that the old membership has. */
+function isContained({ from, to, split }: Migration, id: NoteId): boolean {
+  const mine = loadedNote(from.state, id)
+  if (mine === undefined) return from.clusterId === to.identity.clusterId
+  if (mine.index > split.index) return false
+  // A damaged state has another text after the same log.
+  const theirs = loadedNote(to.machine.state, id)
+  return theirs === undefined || (textAt(theirs, mine.rev) ?? mine.body) === mine.body
+}
+
+async function migrateNote(
+  migration: Migration,
+  draft: MigratedNote,
+  relink: Relink,
+): Promise<void> {
+  const { from, to, split } = migration
+  const { id } = draft
+  const tombstone = split.isRelated ? to.machine.state.purged.get(id) : undefined
+  const verdict = tombstone && (await judgeDeleted(migration, tombstone))
+  const hasCommitted = isContained(migration, id) || verdict === 'unchanged'
+  const relinked = hasCommitted ? draft : { ...draft, text: relink(draft) }
+  // Other devices may bring the same parcels to a related group. They stay parcels, so that they are applied once.
+  const isCarried = !from.state.notes.has(id) && from.pending.get(id)?.carried !== undefined
+  if (hasCommitted || (isCarried && split.isRelated && relinked.text === draft.text)) {
+    const amend = (adopted: PendingNote) => keptOutOfTrash(migration, draft, adopted)
+    return migrateUnsent(migration, draft, await historyFor(migration, id), amend)
+  }
+  if (draft.purged || isBlank(from, draft)) return
+  if (to.machine.state.notes.has(id)) return mergeNote(migration, draft, relinked)
+  if (!wasMigrated(to, id))
+    await migrateAsNew(migration, { ...relinked, trashed: draft.trashed || verdict === 'in-doubt' })
+  await addMissingMetadata(to, draft)
+}
+
+/** Both groups have the note. Without a common version both texts are kept. What only our creation has set is added. */
+async function mergeNote(
+  migration: Migration,
+  draft: MigratedNote,
+  relinked: MigratedNote,
+): Promise<void> {
+  const { from, to, split, known } = migration
+  const { id, text } = draft
+  const hasCommonPast = split.isRelated && from.state.notes.has(id)
+  const isSameText = (await to.texts.note(id))?.body === text
+  // After a common past, an edit that gives an older text is a deliberate return to it.
+  const isOlder = !isSameText && !hasCommonPast && (await known.hadText(id, text))
+  const isMerged = wasMigrated(to, id) || (await migrateDiverged(migration, relinked, isOlder))
+  if (isMerged && hasCommonPast) return
+  if (!isMerged && !isSameText && !isOlder) await migrateAsNew(migration, relinked)
+  await addMissingMetadata(to, draft, await known.commands(id))
 }
 
 /** Whether the note has no title and never had a text. A note that was emptied has versions to keep. */
@@ -156,79 +161,17 @@ async function migrateAsNew(sides: Sides, draft: MigratedNote, id = draft.id): P
   await documents.migrate(id, { title, body, tags, fields, origin, at }, trashed)
 }
 
-interface Migration extends Sides {
-  /**
-   * The group's applied commands for each note whose seqs cannot tell which pending commands were applied: it has parcels, or the group
-   * has applied a later seq of this device.
-   */
-  readonly histories: ReadonlyMap<NoteId, readonly NoteCommand[]>
-}
-
-async function historiesFor({ from, to }: Sides, known: KnownToGroup) {
-  const histories = new Map<NoteId, readonly NoteCommand[]>()
-  for (const [id, { commands, carried }] of from.pending) {
-    const used = to.machine.state.notes.get(id)?.seqs[from.selfId]?.seq ?? 0
-    const isNeeded = carried !== undefined || commands.some(({ seq }) => seq < used)
-    if (isNeeded) histories.set(id, await known.commands(id))
-  }
-  return histories
-}
-
 /**
- * Finds the notes whose text differs from the group's text at the same revision. Checks only revisions that are too old for
- * `isContainedInGroup`, by fetching the history. If the history lacks the revision too, `isUnknownForked` decides.
+ * The group's applied commands, if the seqs cannot tell which pending commands are among them: the note has parcels, or the group has
+ * applied a later seq of this device.
  */
-async function findForkedNotes(
-  { from, to }: Sides,
-  known: KnownToGroup,
-  isUnknownForked: boolean,
-): Promise<Set<NoteId>> {
-  const forked = new Set<NoteId>()
-  for (const mine of Array.from(from.state.notes.values(), asLoaded)) {
-    const theirs = loadedNote(to.machine.state, mine.id)
-    if (theirs === undefined || textAt(theirs, mine.rev) !== null) continue
-    const then = await known.textAt(mine.id, mine.rev)
-    if (then === null ? isUnknownForked : then !== mine.body) forked.add(mine.id)
-  }
-  return forked
-}
-
-/** The groups that the old and the new membership's groups were recovered from. */
-export interface Parents {
-  readonly from: Parent | null
-  readonly to: Parent | null
-}
-
-/** The index up to which two different groups have the same log: one was recovered from the other, or both from a third. */
-function sharedIndex({ clusterId }: LastState, to: NewGroup, parents: Parents): number {
-  if (parents.to?.clusterId === clusterId) return parents.to.index
-  if (parents.from === null) return 0
-  if (parents.from.clusterId === to.identity.clusterId) return parents.from.index
-  const isSibling = parents.to?.clusterId === parents.from.clusterId
-  return isSibling ? Math.min(parents.from.index, parents.to?.index ?? 0) : 0
-}
-
-/** Whether there are pending edits that leave the text as it was: a title, tags, the trash, or versions that were taken back. */
-function keepsText(pending: PendingNote | undefined): boolean {
-  return pending !== undefined && textOf(pending) === pending.baseText
-}
-
-/**
- * True if the group has every committed change of this note that the old membership has, or has purged the note. May be false
- * for a cloned directory: both clones commit on their own under the same group id.
- */
-function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): boolean {
-  const mine = loadedNote(from.state, id)
-  if (mine === undefined || to.machine.state.purged.has(id)) return true
-  const theirs = loadedNote(to.machine.state, id)
-  if (theirs === undefined) return false
-  const isKnown = ([client, { seq, at, index }]: [string, LastSeq]): boolean => {
-    if (mine.index <= shared && index > shared) return true // a command after the split that changed nothing
-    const last = theirs.seqs[client]
-    return last !== undefined && (last.seq > seq || (last.seq === seq && last.at === at))
-  }
-  const then = textAt(theirs, mine.rev)
-  return Object.entries(mine.seqs).every(isKnown) && (then === null || then === mine.body)
+async function historyFor(
+  { from, to, known }: Migration,
+  id: NoteId,
+): Promise<readonly NoteCommand[]> {
+  const { commands = [], carried } = from.pending.get(id) ?? {}
+  const used = to.machine.state.notes.get(id)?.seqs[from.selfId]?.seq ?? 0
+  return carried !== undefined || commands.some(({ seq }) => seq < used) ? known.commands(id) : []
 }
 
 /**
@@ -242,77 +185,31 @@ export async function migratePending(from: LastState, to: NewGroup): Promise<voi
   await to.attachments.naming.pendingTrash.add(from.pendingFiles.filter(isFormerData))
   await to.attachments.naming.replacements.adopt(from.replacements)
   await to.attachments.naming.changes.adopt(from.fileChanges)
-  const migration = { from, to, histories: new Map() }
-  await Promise.all([...pendingOf(from)].map((draft) => migrateUnsent(migration, draft)))
+  await Promise.all([...draftsOf(from)].map((draft) => migrateUnsent({ from, to }, draft)))
 }
 
-/** Migrates a note's unsent edits from the old membership. */
-async function migrateUnsent(migration: Migration, draft: MigratedNote): Promise<void> {
-  const { from, to } = migration
+/** Migrates a note's unsent edits from the old membership. `history`: see `historyFor`. */
+async function migrateUnsent(
+  sides: Sides,
+  draft: MigratedNote,
+  history: readonly NoteCommand[] = [],
+  amend?: (adopted: PendingNote) => PendingNote,
+): Promise<void> {
+  const { from, to } = sides
   const { id, purged } = draft
   const queue = from.pending.get(id)
+  if (queue === undefined) return
+  await to.texts.load(id)
   if (wasMigrated(to, id)) return
-  if (queue === undefined || (await adopt(migration, queue)) || purged) return
-  await migrateAsNew(migration, draft)
+  if ((await to.documents.adopt(queue, { before: from.selfId, history }, amend)) || purged) return
+  await migrateAsNew(sides, draft)
   await addMissingMetadata(to, draft)
 }
 
-function adopt({ from, to, histories }: Migration, queue: PendingNote): Promise<boolean> {
-  const history = histories.get(queue.noteId) ?? []
-  return to.documents.adopt(queue, { before: from.selfId, history })
-}
-
-/**
- * For a note with a common ancestor in both groups: merges the edits made since the groups diverged. Returns null if no common
- * revision is known, and 'nothing' if there is nothing to migrate. `isOlder`: the group's note descends from ours, or was deleted.
- */
-function migrateSince(
-  migration: Migration,
-  { id, text }: MigratedNote,
-  isOlder: boolean,
-): Promise<unknown> | 'nothing' | null {
-  const { from, to } = migration
-  const mine = loadedNote(from.state, id)
-  const theirs = loadedNote(to.machine.state, id)
-  if (mine === undefined) return null
-  const queue = from.pending.get(id)
-  const adoptUnsent = () => (queue === undefined ? 'nothing' : adopt(migration, queue))
-  if (isOlder && (queue === undefined || theirs !== undefined)) return adoptUnsent()
-  if (theirs === undefined) return null
-  const baseRev = commonRev(mine, theirs)
-  if (baseRev === null) return null
-  if (baseRev === mine.rev) return adoptUnsent()
-  const open = to.documents.find(id)
-  if (open === null) return null
-  const request = { baseRev, body: text, isLive: () => false }
-  const planned = planText(open.document, request)
-  if (!planned.ok) return null
-  // The merge runs here and not in a thread, because the caller needs the outcome synchronously.
-  const { work, args, finish } = planned.value
-  const merged = finish(open.document, work(...args), mine.updatedAt)
-  return merged.ok ? to.documents.edit(open, merged.value) : null
-}
-
-/** The newest revision at which both notes had the same text; null if they retain none. */
-function commonRev(mine: Note, theirs: Note): number | null {
-  for (let rev = Math.min(mine.rev, theirs.rev); rev > 0; rev--) {
-    const text = textAt(mine, rev)
-    const other = textAt(theirs, rev)
-    if (text === null || other === null) return null
-    if (text === other) return rev
-  }
-  return null
-}
-
-function* pendingOf(from: LastState) {
-  for (const draft of draftsOf(from, true)) if (from.pending.has(draft.id)) yield draft
-}
-
-/** Every note with its pending edits applied, including trashed notes. */
-function* draftsOf({ state, pending }: LastState, withPurged = false) {
+/** Every note with its pending edits applied, including those in Trash and those whose purge is pending. */
+function* draftsOf({ state, pending }: LastState) {
   for (const id of new Set([...state.notes.keys(), ...pending.keys()])) {
     const draft = draftOf(loadedNote(state, id) ?? null, pending.get(id) ?? null)
-    if (draft === null || (draft.purged && !withPurged)) continue
-    yield { id, ...draft }
+    if (draft !== null) yield { id, ...draft }
   }
 }

@@ -16,7 +16,7 @@ export interface NewGroup {
   readonly documents: Documents
   readonly texts: Pick<TextEviction, 'note' | 'load' | 'loadAll'>
   readonly attachments: IntakeGroup['attachments']
-  readonly history: Pick<History, 'read' | 'commands'>
+  readonly history: Pick<History, 'frames'>
   /** Fetches a note's history from the other devices. True: it is complete. */
-  readonly fetcher: { fetch(id: NoteId): Promise<boolean> }
+  readonly fetcher: { readonly isAnyPeerOnline: boolean; fetch(id: NoteId): Promise<boolean> }
 }

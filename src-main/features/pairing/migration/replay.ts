@@ -71,6 +71,12 @@ export function commonFirstVersion(
   return textAt(theirs, 1) === text ? { count: 1, rev: 1, text } : null
 }
 
+/** Our version with this revision, which the group is known to have had, even if its history no longer shows that. */
+export function versionAtRev(local: readonly LocalVersion[], rev: number): CommonVersion | null {
+  const count = local.findIndex((version) => version.rev === rev) + 1
+  return count === 0 ? null : { count, rev, text: textOfVersions(local.slice(0, count)) }
+}
+
 /** Creates a note that the group does not have. Null if a version is too large for one command. */
 export function replayWhole(
   target: Target,

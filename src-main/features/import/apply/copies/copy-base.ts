@@ -6,13 +6,9 @@ import {
   markedText,
   marksIn,
 } from '../../../../core/note-files/copies/copy-marks.ts'
-import {
-  type Details,
-  detailsOf,
-  differingKeys,
-} from '../../../../core/note-files/copies/details.ts'
 import { fingerprintOf, type Lineage } from '../../../../core/note-files/copies/lineage.ts'
 import type { NoteTexts } from '../../../../core/note-files/reading/known-note.ts'
+import { type Details, detailsOf, differingKeys } from '../../../../core/notes/diverged/details.ts'
 import { stateAt } from '../../../../core/notes/reading/note-state.ts'
 import { type Document, draftOfDocument } from '../../../../logic/edits/document.ts'
 import type { HistoryFrame } from '../../../../storage/history-files/frames.ts'

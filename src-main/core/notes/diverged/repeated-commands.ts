@@ -2,9 +2,9 @@
  * Prepares commands for being repeated in another log: by a device that changes its group, or by a phone after a fork, when its host
  * has lost the log that the phone had copied.
  */
-import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { resolvedConflictOf } from '../../logic/edits/resolving.ts'
-import { authorField } from '../../storage/history-files/authors.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { resolvedConflictOf } from '../../../logic/edits/resolving.ts'
+import { authorField } from '../../../storage/history-files/authors.ts'
 
 /** The part of a command that needs no revision of the text. `isOpenThere`: whether a conflict is unresolved in the other log. */
 export function metadataCommands(

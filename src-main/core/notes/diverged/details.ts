@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
 import { fieldNames } from '../../../../src-shared/notes/fields.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 
@@ -12,14 +13,31 @@ export type Details = Readonly<z.infer<typeof detailsSchema>>
 const tagSign = '#'
 const shownFields: readonly string[] = [...fieldNames, renamedField]
 
-export function detailsOf(note: Pick<Note, 'title' | 'tags' | 'fields' | 'trashed'>): Details {
+type DetailEdit = Extract<MetadataEdit, { kind: 'title' | 'tags' | 'set' | 'trash' | 'restore' }>
+
+export function detailsOf(
+  note: Pick<Note, 'title' | 'tags' | 'fields' | 'trashed'>,
+  hasField = (name: string): boolean => shownFields.includes(name),
+): Details {
   const { title, tags, fields, trashed } = note
   return {
     ...(title !== null && { title }),
-    ...Object.fromEntries(tags.map((tag) => [tagSign + tag, true])),
-    ...Object.fromEntries(Object.entries(fields).filter(([name]) => shownFields.includes(name))),
+    ...Object.fromEntries(tags.map((tag) => [tagKey(tag), true])),
+    ...Object.fromEntries(Object.entries(fields).filter(([name]) => hasField(name))),
     ...(trashed && { trashed }),
   }
+}
+
+export function tagKey(tag: string): string {
+  return tagSign + tag
+}
+
+/** The keys that a command sets. */
+export function keysOf(command: NoteCommand): readonly string[] {
+  if (command.kind === 'note.tags') return [...command.add, ...command.remove].map(tagKey)
+  if (command.kind === 'note.set') return [command.field]
+  if (command.kind === 'note.title') return ['title']
+  return command.kind === 'note.trash' || command.kind === 'note.restore' ? ['trashed'] : []
 }
 
 export function differingKeys(one: Details, other: Details): string[] {
@@ -27,8 +45,8 @@ export function differingKeys(one: Details, other: Details): string[] {
 }
 
 /** The edits that give these keys the values that they have in `details`. */
-export function editsTo(details: Details, keys: readonly string[]): MetadataEdit[] {
-  return keys.map((key): MetadataEdit => {
+export function editsTo(details: Details, keys: readonly string[]): DetailEdit[] {
+  return keys.map((key): DetailEdit => {
     const value = details[key] ?? null
     if (key === 'title') return { kind: 'title', title: value === null ? null : String(value) }
     if (key === 'trashed') return { kind: value ? 'trash' : 'restore' }

@@ -1,43 +1,48 @@
-/** A note in each of two logs that have forked. */
+/** A note in one of two logs that have diverged. */
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import { deduplicationKey } from '../../../core/notes/repeated-commands.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
 import type { HistoryFrame, StepFrame } from '../../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory } from '../../../storage/history-files/note-history.ts'
+import { deduplicationKey } from './repeated-commands.ts'
 
 export interface NoteSide {
   readonly note: Note
+  readonly frames: readonly HistoryFrame[]
   readonly history: NoteHistory
   /** The commands that changed it, as far as known. */
   readonly steps: readonly StepFrame[]
   /** Whether `steps` has all that are kept after this log index. */
   hasStepsAfter(index: number): boolean
-}
-
-export interface Sides {
-  /** In the lost log. Null: its creation is pending. */
-  readonly mine: NoteSide | null
-  readonly theirs: NoteSide | null
-  /** The host's tombstone. */
-  readonly purged: Purged | null
-  /** The host has had the lost log up to this index at least. */
-  readonly shared: number
-  readonly isSameGroup: boolean
-  /** Whether the host took this pending command along when it changed its group. */
-  isBrought(command: NoteCommand): boolean
+  /** The same, and none of them was deleted with the older versions. */
+  knowsAllAfter(index: number): boolean
 }
 
 export function sideOf(note: Note, frames: readonly HistoryFrame[]): NoteSide {
   const steps = frames.filter((frame) => frame.kind === 'step')
   const lastGap = frames.findLast((frame) => frame.kind === 'gap')?.index ?? 0
   const unknownUpTo = (steps.at(-1)?.index ?? 0) < note.index ? note.index : lastGap
+  const firstKept = note.historyStart === undefined ? 0 : (steps[0]?.index ?? note.index)
   return {
     note,
+    frames,
     steps,
     history: historyOf(note, frames),
     hasStepsAfter: (index) => unknownUpTo <= index,
+    knowsAllAfter: (index) => Math.max(unknownUpTo, firstKept) <= index,
   }
+}
+
+/** The commands of `side` after a log index that `other` has not had. */
+export function newCommands(
+  side: NoteSide | null,
+  other: NoteSide | null,
+  since: number,
+): readonly NoteCommand[] {
+  const stamps = new Stamps(other)
+  return (side?.steps ?? [])
+    .filter(({ index, command }) => !stamps.take(command) && index > since)
+    .map(({ command }) => command)
 }
 
 /**

@@ -1,0 +1,126 @@
+/** Decides between a deletion on one side of a join, and an edit on the other [E25]. */
+import { noTrashRecord } from '../../../../src-shared/notes/edited-in-trash.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
+import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
+import { addCommand, textOf, writesText } from '../../../logic/edits/queue.ts'
+import { isBareTemplate } from '../../../logic/edits/template-creation.ts'
+import { loadedNote } from '../../../logic/replicated/state.ts'
+import { wasMigrated } from './migrate-metadata.ts'
+import type { MigratedNote, Migration } from './migration.ts'
+import { hasSeq, type Split } from './split.ts'
+
+/** Whether a note has words that the other side had not seen when it deleted the note permanently. */
+type Verdict = 'unchanged' | 'edited' | 'in-doubt'
+
+/** Of our committed note, which a related group has deleted permanently. */
+export async function judgeDeleted({ from, split }: Migration, purged: Purged): Promise<Verdict> {
+  const mine = loadedNote(from.state, purged.id)
+  if (mine === undefined || mine.index <= split.index) return 'unchanged'
+  return judge(sideOf(mine, await from.frames(mine.id)), purged, split)
+}
+
+function judge(side: NoteSide, { seqs, index, client, seq }: Purged, split: Split): Verdict {
+  const writes = writesAfter(side, split.index)
+  const isUnseen = (write: (typeof writes)[number]): boolean => {
+    if (seqs !== undefined) return !hasSeq({ seqs }, write)
+    const isLater = write.index > Math.min(split.indexMax, index - 1)
+    return isLater || (write.client === client && write.seq >= seq)
+  }
+  if (writes.some(isUnseen)) return 'edited'
+  // The tombstone itself shows that the note was created there.
+  const isSeen = writes.every(({ isCreation }) => isCreation)
+  return isSeen || (seqs !== undefined && !split.mayBeCopy) ? 'unchanged' : 'in-doubt'
+}
+
+/** The commands that have changed the text or the title. Without a history, any may have. */
+function writesAfter({ note, steps, knowsAllAfter }: NoteSide, index: number) {
+  const known = steps
+    .filter(({ command }) => writesText(command) || command.kind === 'note.title')
+    .filter(({ command }) => command.kind !== 'note.create' || !isBareTemplate(command))
+    .map(({ index, command }) => ({
+      ...command,
+      index,
+      isCreation: command.kind === 'note.create',
+    }))
+  const last = Object.entries(note.seqs).map(([client, each]) => {
+    return { ...each, client, isCreation: false }
+  })
+  return (knowsAllAfter(index) ? known : last).filter((write) => write.index > index)
+}
+
+/** Repeats our permanent deletions, unless the group has edited the note since. In doubt, it goes to Trash. */
+export async function migratePurges(
+  migration: Migration,
+  pending: readonly MigratedNote[],
+): Promise<void> {
+  const { from, to, split, known } = migration
+  const unsent = pending.map(({ id }) => ({
+    id,
+    index: Number.POSITIVE_INFINITY,
+    client: '',
+    seq: 0,
+  }))
+  const purging = [...from.state.purged.values(), ...unsent].map(async (purged) => {
+    const theirs = await to.texts.note(purged.id)
+    if (theirs === undefined || wasMigrated(to, purged.id)) return
+    const isUntouched = theirs.index <= split.index
+    const side = isUntouched ? null : await known.side(purged.id)
+    if (side !== null && (split.isKnown || judge(side, purged, split) === 'edited')) return
+    await to.texts.load(purged.id)
+    const open = to.documents.find(purged.id)
+    if (open === null) return
+    const kind = isUntouched && split.isKnown ? 'purge' : 'trash'
+    const deleted = applyMetadataEdit(open.document, { kind }, theirs.updatedAt)
+    if (deleted.ok && deleted.value !== open.document) await to.documents.edit(open, deleted.value)
+    else to.documents.release(open)
+  })
+  await Promise.all(purging)
+}
+
+interface Edited {
+  readonly text: string
+  readonly trashed: boolean
+}
+
+/**
+ * The commands that keep a note out of Trash, if one side has put it there and the other has edited its text since `baseText`.
+ * `commands` are ours, and are applied first.
+ */
+export function restoringEdited(
+  ours: Edited & { readonly commands: readonly NoteCommand[] },
+  theirs: Note,
+  baseText: string | null,
+  header: Pick<NoteCommand, 'noteId' | 'client' | 'seq' | 'at'>,
+): readonly NoteCommand[] {
+  const last = ours.commands.findLast(
+    ({ kind }) => kind === 'note.trash' || kind === 'note.restore',
+  )
+  const endsInTrash = last === undefined ? theirs.trashed : last.kind === 'note.trash'
+  const isEdited = ({ text, trashed }: Edited): boolean => !trashed && text !== baseText
+  const sides = [ours, { text: theirs.body, trashed: theirs.trashed }]
+  const isSame = baseText !== null && ours.text === theirs.body
+  if (!endsInTrash || isSame || !sides.some(isEdited)) return []
+  return [
+    { kind: 'note.set', ...header, ...noTrashRecord, merge: 'last' },
+    { kind: 'note.restore', ...header },
+  ]
+}
+
+/** The same for unsent edits. Within one group they are offline edits, which stay in Trash and are marked there. */
+export function keptOutOfTrash(
+  { from, to }: Migration,
+  { id, text, trashed, updatedAt: at }: MigratedNote,
+  adopted: PendingNote,
+): PendingNote {
+  const theirs = loadedNote(to.machine.state, id)
+  const baseText = from.pending.get(id)?.baseText ?? ''
+  if (theirs === undefined || from.clusterId === to.identity.clusterId) return adopted
+  const { commands } = adopted
+  if (commands.some(({ kind }) => kind === 'note.purge')) return adopted
+  const ours = { text: textOf(adopted) === theirs.body ? baseText : text, trashed, commands }
+  const header = { noteId: id, client: to.selfId, seq: 0, at }
+  return restoringEdited(ours, theirs, baseText, header).reduce(addCommand, adopted)
+}

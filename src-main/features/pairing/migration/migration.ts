@@ -1,0 +1,19 @@
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteDraft } from '../../../logic/edits/draft.ts'
+import type { KnownToGroup } from './known-to-group.ts'
+import type { LastState } from './last-state.ts'
+import type { NewGroup } from './new-group.ts'
+import type { Split } from './split.ts'
+
+export interface Sides {
+  readonly from: LastState
+  readonly to: NewGroup
+}
+
+/** What all steps of a join share. */
+export interface Migration extends Sides {
+  readonly split: Split
+  readonly known: KnownToGroup
+}
+
+export type MigratedNote = NoteDraft & { readonly id: NoteId }

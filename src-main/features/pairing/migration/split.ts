@@ -1,0 +1,124 @@
+/** Finds how far the old and the new group have the same log: after recoveries, or because one is a copy of the other's folder. */
+import { asLoaded } from '../../../../src-shared/notes/evicted-text.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import type { Ancestor } from '../../../core/data-dir/parent-file.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
+import { loadedNote, type NotesState } from '../../../logic/replicated/state.ts'
+
+export interface Split {
+  /** Both have a common past. If not, `index` is 0. */
+  readonly isRelated: boolean
+  /** Both logs are the same up to this index. */
+  readonly index: number
+  /** They differ after this one. What lies between the two is in doubt. */
+  readonly indexMax: number
+  /** A recovery has recorded it, or the device has only followed the group. Otherwise the notes have told it. */
+  readonly isKnown: boolean
+  /** One side may be a copy of the other's folder, and have used the same seqs for other commands. */
+  readonly mayBeCopy: boolean
+}
+
+export interface SplitSide {
+  readonly clusterId: string
+  /** Nearest first. */
+  readonly ancestors: readonly Ancestor[]
+  /** With all texts loaded. */
+  readonly state: NotesState
+}
+
+interface OldSide extends SplitSide {
+  readonly committedIndex: number
+  readonly isAlone: boolean
+}
+
+const unbounded = Number.POSITIVE_INFINITY
+
+export function findSplit(from: OldSide, to: SplitSide): Split {
+  const theirLine = lineOf(to)
+  const [common] = [...lineOf(from)].flatMap(([clusterId, index]) => {
+    const other = theirLine.get(clusterId)
+    return other === undefined ? [] : Math.min(index, other)
+  })
+  const proven = provenIndex(from.state, to.state)
+  if (common === undefined && proven === 0)
+    return { isRelated: false, index: 0, indexMax: 0, isKnown: false, mayBeCopy: false }
+  const lacking = firstLackingIndex(from.state, to.state)
+  // The end of the old log may have been replaced.
+  const recorded = Math.min(common ?? 0, from.committedIndex)
+  // A sole voter commits by itself. If it has the id of the group or of an ancestor, it may be a copy or a restored backup.
+  const isSoleVoter = from.isAlone && (common === undefined || theirLine.has(from.clusterId))
+  const mayBeCopy = isSoleVoter || lacking <= recorded
+  const isKnown = common !== undefined && !mayBeCopy
+  const index = isKnown ? Math.max(recorded, proven) : Math.min(proven, lacking - 1)
+  const indexMax = Math.min(
+    common === undefined || proven > common ? unbounded : common,
+    lacking - 1,
+  )
+  return { isRelated: true, index, indexMax, isKnown, mayBeCopy }
+}
+
+/** Whether their note has had every command of ours. A copy uses the same seqs for other commands, so it may only seem so. */
+function hasSeqsOf(mine: Note, theirs: Pick<Note, 'seqs'>): boolean {
+  return Object.entries(mine.seqs).every(([client, last]) => hasSeq(theirs, { client, ...last }))
+}
+
+export function hasSeq(
+  { seqs }: Pick<Note, 'seqs'>,
+  { client, seq, at }: { readonly client: string; readonly seq: number; readonly at: string },
+): boolean {
+  const last = seqs[client]
+  return last !== undefined && (last.seq > seq || (last.seq === seq && last.at === at))
+}
+
+/** The group and its ancestors, nearest first, each with the index up to which the group has its log. */
+function lineOf({ clusterId, ancestors }: SplitSide): ReadonlyMap<string, number> {
+  let index = unbounded
+  const line = new Map([[clusterId, index]])
+  for (const ancestor of ancestors) {
+    index = Math.min(index, ancestor.index)
+    line.set(ancestor.clusterId, index)
+  }
+  return line
+}
+
+/** The highest index at which both states show the same entry. */
+function provenIndex(ours: NotesState, theirs: NotesState): number {
+  let index = 0
+  for (const { id, addedAt } of ours.members.values()) {
+    if (theirs.members.get(id)?.addedAt === addedAt) index = Math.max(index, addedAt, 1)
+  }
+  for (const mine of Array.from(ours.notes.values(), asLoaded)) {
+    const other = loadedNote(theirs, mine.id)
+    if (other === undefined || touchedAt(mine) <= index) continue
+    const places = new Set(commandsOf(other).map(placeOf))
+    const same = commandsOf(mine).filter((command) => places.has(placeOf(command)))
+    index = Math.max(
+      index,
+      mine.chain === other.chain ? mine.index : 0,
+      ...same.map((each) => each.index),
+    )
+  }
+  return index
+}
+
+function commandsOf({ recent, seqs }: Note) {
+  return [...recent, ...Object.entries(seqs).map(([client, last]) => ({ client, ...last }))]
+}
+
+function placeOf({ index, client, at }: ReturnType<typeof commandsOf>[number]): string {
+  return `${index} ${client} ${at}`
+}
+
+/** An index up to which our log has something that theirs lacks. */
+function firstLackingIndex(ours: NotesState, theirs: NotesState): number {
+  let index = unbounded
+  for (const mine of Array.from(ours.notes.values(), asLoaded)) {
+    const other = loadedNote(theirs, mine.id)
+    const isLacking = other === undefined ? !theirs.purged.has(mine.id) : !hasSeqsOf(mine, other)
+    if (isLacking) index = Math.min(index, touchedAt(mine))
+  }
+  for (const purged of ours.purged.values()) {
+    if (!theirs.purged.has(purged.id)) index = Math.min(index, purged.index)
+  }
+  return index
+}

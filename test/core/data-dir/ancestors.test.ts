@@ -1,0 +1,68 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { readCompletedParent } from '../../../src-main/core/data-dir/former-groups.ts'
+import {
+  ancestorsOf,
+  parentFile,
+  writeParent,
+} from '../../../src-main/core/data-dir/parent-file.ts'
+import { createIdentity, soloIdentity } from '../../../src-main/network/identity/identity.ts'
+import { invitedAncestorsMax } from '../../../src-main/network/identity/pairing.ts'
+import { decodePairing, encodePairing } from '../../../src-main/network/identity/pairing-message.ts'
+import { fileVault } from '../../../src-main/network/identity/vault.ts'
+import { diskUnder } from '../../../src-main/storage/disk/disk-under.ts'
+import { member } from '../../network/transport/examples.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
+import { seededRandom } from '../../support/seeded-random.ts'
+
+const at = '2026-03-01T09:30:00.000Z'
+const [first, second, third] = ['a', 'b', 'c'].map((letter, number) => ({
+  clusterId: letter.repeat(32),
+  index: 10 * (number + 1),
+}))
+const fixture = readFileSync(new URL('./parent-2.fixture', import.meta.url), 'utf8')
+
+/** As 0.6.0 leaves it after three recoveries: each group names its parent. */
+async function recoveredThrice(): Promise<LyingDisk> {
+  const disk = new LyingDisk()
+  await disk.makeDir('identity')
+  await writeParent(disk, [third], at)
+  const archives = [[second, first], [third, second], [first]]
+  for (const [number, [{ clusterId }, ...parents]] of archives.entries()) {
+    await disk.makeDir(`old/${number}`)
+    const archive = diskUnder(disk, `old/${number}`)
+    const identity = { ...soloIdentity(seededRandom(number), 'Desk'), clusterId }
+    await createIdentity(archive, fileVault, identity)
+    await writeParent(archive, parents, at)
+  }
+  return disk
+}
+
+const stored = (disk: LyingDisk) => String(disk.files().get(parentFile.path))
+
+test('a start fills in the ancestors from old/, and stores them as version 2', async () => {
+  const disk = await recoveredThrice()
+  expect(JSON.parse(stored(disk))).toEqual({ version: 1, ...third, at })
+  expect(ancestorsOf(await readCompletedParent(disk))).toEqual([third, second, first])
+  expect(stored(disk)).toBe(fixture)
+  await disk.remove(`old/0/${parentFile.path}`)
+  expect(ancestorsOf(await readCompletedParent(disk))).toEqual([third, second, first])
+})
+
+test('a start on a full disk knows the ancestors, though it cannot store them', async () => {
+  const disk = await recoveredThrice()
+  disk.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
+  expect(ancestorsOf(await readCompletedParent(disk))).toEqual([third, second, first])
+  expect(JSON.parse(stored(disk)).version).toBe(1)
+})
+
+test('an invitation carries `invitedAncestorsMax` ancestors, and is valid without a longer list', () => {
+  const received = (count: number) => {
+    const ancestors = Array.from({ length: count }, () => first)
+    const group = { clusterId: third.clusterId, members: [member('1')], parent: first }
+    const invitation = { ...group, id: '7', bring: true, ancestors }
+    return decodePairing(encodePairing({ kind: 'invitation', invitation })).invitation
+  }
+  expect(received(invitedAncestorsMax).ancestors).toHaveLength(invitedAncestorsMax)
+  expect(received(invitedAncestorsMax + 1)).toMatchObject({ parent: first, ancestors: undefined })
+})

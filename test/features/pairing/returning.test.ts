@@ -1,0 +1,111 @@
+/** A device that comes back undoes nothing that was done meanwhile, and loses nothing that was done on it. */
+import { cp } from 'node:fs/promises'
+import { afterEach, expect, test } from 'vitest'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
+import { notesOn, run } from '../../app/support/operations.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+async function create(device: Device, body: string, more = {}): Promise<string> {
+  return applied(await device.notes.create({ body, ...more }, wait)).id
+}
+
+async function recoverWithout(device: Device, name: string, lost: Device): Promise<void> {
+  await house.stop(lost)
+  await until('it may recover', async () => (await device.group.recovering()).allowed)
+  value(await device.group.recover(name))
+}
+
+/** Resolves to the group's notes by their texts. */
+async function add(host: Device, joiner: Device) {
+  await house.pair(host, joiner, true)
+  await until('all is sent', async () => (await joiner.status()).outbox.pending === 0)
+  const notes = await joiner.notes.all()
+  const texts = await Promise.all(notes.map(({ id }) => textOf(joiner, id)))
+  expect(new Set(texts).size).toBe(notes.length)
+  return Object.fromEntries(notes.map((note, at) => [texts[at], note]))
+}
+
+async function filesOf(device: Device): Promise<string[]> {
+  return (await device.files.list({ note: null, unused: null })).map(({ path }) => path).sort()
+}
+
+test('[E25] a laptop that turns up after two recoveries brings its edits, and nothing that was deleted', async () => {
+  const dir = await house.newDir()
+  const desk = await house.start('Desk')
+  const lost = await house.start('Laptop', dir)
+  const bill = await create(desk, 'Bill', { tags: ['unpaid', 'home'], pinned: true })
+  const [secret, draft, plan] = [
+    await create(desk, 'Secret'),
+    await create(desk, 'Draft'),
+    await create(desk, 'Plan'),
+  ]
+  for (const name of ['scan.txt', 'photo.txt'])
+    value(await desk.files.put(name, [toUtf8(name)], wait))
+  await house.pair(desk, lost)
+  await house.settled([desk, lost])
+  await recoverWithout(desk, 'Desk', lost)
+  applied(await desk.notes.edit(bill, { tags: ['home'], pinned: false }, wait))
+  for (const id of [secret, draft]) value(await notesOn(desk).purge(id, wait))
+  applied(await notesOn(desk).trash(plan, wait))
+  for (const name of ['scan.txt', 'photo.txt']) {
+    value(await desk.files.mark(name, 'trashed'))
+    value(await desk.files.mark(name, 'purged'))
+  }
+  value(await desk.files.put('photo.txt', [toUtf8('another photo')], wait))
+  // The second recovery is made by a device that has never been in the first group.
+  const next = await house.start('Next')
+  await house.pair(desk, next)
+  await house.settled([desk, next])
+  await recoverWithout(next, 'Next', desk)
+
+  const laptop = await house.start('Laptop', dir)
+  for (const [id, body] of [
+    [draft, 'Draft, finished'],
+    [plan, 'Plan B'],
+  ])
+    value(await laptop.notes.putText(id, { baseRev: null, body }, { ms: 0 }))
+  const notes = await add(next, laptop)
+  expect(Object.keys(notes).sort()).toEqual(['Bill', 'Draft, finished', 'Plan B'])
+  expect(notes.Bill).toMatchObject({ tags: ['home'], pinned: false })
+  expect(notes['Plan B']).toMatchObject({ id: plan, trashed: false })
+  const revived = notes['Draft, finished']
+  expect(revived.id).not.toBe(draft)
+  expect(revived.trashed).toBe(false)
+  expect(await filesOf(laptop)).toEqual(['photo.txt'])
+  const event = await until('the report', async () => {
+    const { events } = await run(laptop, 'activity/list', { cursor: null, limit: 100 })
+    return events.find(({ kind }) => kind === 'revived')
+  })
+  expect(event.notes).toEqual([revived.id])
+})
+
+test.each(['the old laptop', 'the new laptop'])(
+  '[E24] a copied laptop keeps its move and its tag when %s adds the other',
+  async (host) => {
+    const [dir, copy] = [await house.newDir(), await house.newDir()]
+    const first = await house.start('Laptop', dir)
+    const bill = await create(first, 'Bill', { tags: ['unpaid'], notebook: 'Inbox' })
+    const secret = await create(first, 'Secret')
+    await house.stop(first)
+    await cp(dir, copy, { recursive: true })
+    const [old, fresh] = [await house.start('Laptop', dir), await house.start('Laptop', copy)]
+    applied(await fresh.notes.edit(bill, { tags: ['paid'], notebook: 'Archive' }, wait))
+    value(await notesOn(fresh).purge(secret, wait))
+    value(await fresh.files.put('receipt.txt', [toUtf8('receipt')], wait))
+    applied(await old.notes.edit(bill, { pinned: true }, wait))
+
+    const isOldHost = host === 'the old laptop'
+    const notes = await (isOldHost ? add(old, fresh) : add(fresh, old))
+    expect(notes.Bill).toMatchObject({ tags: ['paid'], notebook: 'Archive', pinned: true })
+    // No recovery has recorded when the two parted, so the joiner's deletion is not final.
+    expect(notes.Secret?.trashed).toBe(isOldHost ? true : undefined)
+    await until('the file', async () => (await filesOf(old)).join() === 'receipt.txt')
+  },
+)
