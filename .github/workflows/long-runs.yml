@@ -20,6 +20,7 @@ jobs:
         command:
           - npm run sim -- --minutes 30
           - npm run sim -- joining --seeds 500
+          - npm run sim -- returning --seeds 500
           - npm run sim -- guests --seeds 500
           - npm run sim -- editing --runs 500
           - npm run sim -- carrying --runs 500

@@ -23,6 +23,7 @@ const simulations: Readonly<
   histories,
   joining: (options) => group(options, 'joining'),
   mutants,
+  returning: (options) => group(options, 'returning'),
   traveling: (options) => group(options, 'traveling'),
 }
 

@@ -2,6 +2,7 @@ import { runGuests } from './guests/run.ts'
 import { runCopied } from './joining/copied.ts'
 import { runJoining } from './joining/run.ts'
 import { runTraveling } from './joining/traveling.ts'
+import { runReturning } from './returning/run.ts'
 import { runSeed } from './run.ts'
 
 /** The simulations that share one runner and one report. */
@@ -10,6 +11,7 @@ export const worlds = {
   group: runSeed,
   guests: runGuests,
   joining: runJoining,
+  returning: runReturning,
   traveling: runTraveling,
 } as const
 

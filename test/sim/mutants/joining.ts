@@ -58,9 +58,30 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'what a copy of a directory agreed with itself counts as known to the group',
     file: 'src-main/features/pairing/migration/migrate-notes.ts',
-    from: 'if (theirs === undefined) return false',
-    to: 'if (theirs === undefined) return true',
+    from: 'if (mine.index > split.index) return false',
+    to: 'if (!split.isRelated) return false',
     tests,
+  },
+  {
+    name: 'a second recovery forgets the first',
+    file: 'src-main/core/data-dir/founding.ts',
+    from: ', ...ancestors], at)',
+    to: '], at)',
+    also: [
+      {
+        file: 'src-main/core/data-dir/former-groups.ts',
+        from: 'archived.get(clusterId) ?? []',
+        to: '[]',
+      },
+    ],
+    world: 'returning',
+  },
+  {
+    name: 'a returning device brings a purged note that it has not edited',
+    file: 'src-main/features/pairing/migration/migrate-deletions.ts',
+    from: "if (writes.some(isUnseen)) return 'edited'",
+    to: "if (side.note.index > split.index) return 'edited'",
+    world: 'returning',
   },
   {
     name: 'a member is let into its own group under a second name',
