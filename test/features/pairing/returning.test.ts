@@ -41,11 +41,9 @@ test('[E25] a laptop that turns up after two recoveries brings its edits, and no
   const desk = await house.start('Desk')
   const lost = await house.start('Laptop', dir)
   const bill = await create(desk, 'Bill', { tags: ['unpaid', 'home'], pinned: true })
-  const [secret, draft, plan] = [
-    await create(desk, 'Secret'),
-    await create(desk, 'Draft'),
-    await create(desk, 'Plan'),
-  ]
+  const secret = await create(desk, 'Secret')
+  const draft = await create(desk, 'Draft')
+  const plan = await create(desk, 'Plan')
   for (const name of ['scan.txt', 'photo.txt'])
     value(await desk.files.put(name, [toUtf8(name)], wait))
   await house.pair(desk, lost)
@@ -89,13 +87,15 @@ test('[E25] a laptop that turns up after two recoveries brings its edits, and no
 test.each(['the old laptop', 'the new laptop'])(
   '[E24] a copied laptop keeps its move and its tag when %s adds the other',
   async (host) => {
-    const [dir, copy] = [await house.newDir(), await house.newDir()]
+    const dir = await house.newDir()
+    const copy = await house.newDir()
     const first = await house.start('Laptop', dir)
     const bill = await create(first, 'Bill', { tags: ['unpaid'], notebook: 'Inbox' })
     const secret = await create(first, 'Secret')
     await house.stop(first)
     await cp(dir, copy, { recursive: true })
-    const [old, fresh] = [await house.start('Laptop', dir), await house.start('Laptop', copy)]
+    const old = await house.start('Laptop', dir)
+    const fresh = await house.start('Laptop', copy)
     applied(await fresh.notes.edit(bill, { tags: ['paid'], notebook: 'Archive' }, wait))
     value(await notesOn(fresh).purge(secret, wait))
     value(await fresh.files.put('receipt.txt', [toUtf8('receipt')], wait))
