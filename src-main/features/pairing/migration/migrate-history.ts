@@ -92,7 +92,8 @@ export async function migrateDiverged(
   // groups have each converted from their shared attachment: it counts as one note, which either may have deleted.
   const isIndependent =
     descended === null && !(split.isRelated && dataKindOf(draft.fields) !== null)
-  const since = split.isRelated || isIndependent ? shared : broughtIndex(mine, theirs)
+  // In an unrelated group, the creation of their note stands for an unknown part of our commands.
+  const since = split.isRelated || isIndependent ? shared : migration.parentIndex
   // Trashing our own note must not trash theirs.
   const commands = mergedMetadata(migration, draft, { mine, theirs, since }).filter(
     ({ kind }) => !isIndependent || kind !== 'note.trash',
@@ -121,13 +122,6 @@ function lastSharedRev(mine: NoteHistory, theirs: NoteHistory, index: number): n
   return versionsOf(mine).find(isShared)?.rev ?? 0
 }
 
-/** Their note came by a join, and its creation stands for our commands up to its time. This is the index of the last. */
-function broughtIndex(mine: NoteSide | null, theirs: NoteSide): number {
-  const creation = theirs.steps[0]?.command
-  const at = creation?.kind === 'note.create' ? (creation.updatedAt ?? '') : theirs.note.updatedAt
-  return mine?.steps.findLast(({ command }) => command.at <= at)?.index ?? 0
-}
-
 interface Diverged {
   /** Null: its creation is pending. */
   readonly mine: NoteSide | null
@@ -151,7 +145,7 @@ function mergedMetadata(
   )
   const had = new Set(theirs.steps.map(({ command }) => deduplicationKey(command)))
   const queue = from.pending.get(draft.id)
-  const unsent = (queue === undefined ? [] : authoredCommands(queue)).filter(
+  const unsent = (queue && Number.isFinite(since) ? authoredCommands(queue) : []).filter(
     (each) => isSeqFree(each) && !had.has(deduplicationKey(each)),
   )
   const isOpenThere = (conflictIndex: number): boolean =>

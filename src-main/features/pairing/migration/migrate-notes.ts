@@ -65,7 +65,8 @@ export async function migrateNotes(
     { ...from, ancestors: ancestors.from, isAlone: before.isAlone() },
     { clusterId, ancestors: ancestors.to, state: to.machine.state },
   )
-  const migration = { from, to, split, known: new KnownToGroup(to) }
+  const parentIndex = ancestors.from[0]?.index ?? Number.POSITIVE_INFINITY
+  const migration = { from, to, split, parentIndex, known: new KnownToGroup(to) }
   const all = [...draftsOf(from)]
   const drafts = all.filter(({ purged }) => !purged)
   const notes = drafts

@@ -13,6 +13,8 @@ export interface Sides {
 /** What all steps of a join share. */
 export interface Migration extends Sides {
   readonly split: Split
+  /** What the old log has after this index was done since its recovery or conversion; infinite without one. */
+  readonly parentIndex: number
   readonly known: KnownToGroup
 }
 
