@@ -43,8 +43,12 @@ export type StoredRemoval = Readonly<z.infer<typeof removalSchema>>
 
 export const settingsFile: JsonFile<DeviceSettings> = {
   path: 'settings.json',
-  version: 1,
+  version: 2,
   schema,
+  migrations: { 1: schema },
+  // Version 2 adds the languages, and is written only while there are some.
+  encode: ({ pictureLanguages = [], ...first }) =>
+    pictureLanguages.length === 0 ? { ...first, version: 1 } : { ...first, pictureLanguages },
   stringify: formatIndented,
 }
 

@@ -28,12 +28,23 @@ test('saved settings are read back, also after a crash', async () => {
   expect(await readSettings(after)).toEqual({ ok: true, value: settings })
 })
 
+test('version 2 is written only while pictures are read, and is read back', async () => {
+  const disk = new LyingDisk()
+  const stored = () => JSON.parse(String(disk.files().get(settingsFile.path)))
+  await writeSettings(disk, { ...settings, pictureLanguages: [] })
+  expect(stored()).toEqual({ version: 1, ...settings })
+  const reading = { ...settings, pictureLanguages: ['eng', 'deu'] }
+  await writeSettings(disk, reading)
+  expect(stored()).toEqual({ version: 2, ...reading })
+  expect(await readSettings(disk)).toEqual({ ok: true, value: reading })
+})
+
 test('a newer or damaged settings file is rejected with an error that names it', async () => {
   const disk = new LyingDisk()
-  disk.tamper(settingsFile.path, bytes('{"version":2,"name":"x"}'))
+  disk.tamper(settingsFile.path, bytes('{"version":3,"name":"x"}'))
   expect(await readSettings(disk)).toEqual({
     ok: false,
-    error: { kind: 'newer', file: settingsFile.path, version: 2 },
+    error: { kind: 'newer', file: settingsFile.path, version: 3 },
   })
   for (const text of ['', '{', 'null', '{"version":1,"name":""}', '{"version":"1"}']) {
     disk.tamper(settingsFile.path, bytes(text))
