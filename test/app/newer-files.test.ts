@@ -180,6 +180,7 @@ const preventingStart: Record<string, Planter> = {
   'names/kept-notes.json': plant,
   'renames/*.json': plant,
   'joining/invitation.json': plant,
+  'queued-additions.json': plant,
   'switch.json': plant,
   'joining/*/': (dir) => {
     for (const part of ['identity', 'wal', 'snap', 'outbox'])
