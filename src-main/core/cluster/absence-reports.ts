@@ -8,10 +8,10 @@ import type { MemberView } from './status-sentence.ts'
 import { noticedHoursMin, type Uptime } from './uptime.ts'
 
 /** Earlier releases reject it. */
-export const absencesRequest = 'group/absences'
+const absencesRequest = 'group/absences'
 const requestMs = 5_000
 /** Ticks that a leader of an earlier release gets to make a due swap by its own record. */
-export const olderLeaderTicks = 10
+const olderLeaderTicks = 10
 
 const absencesSchema = z.object({
   ran: z.array(countSchema).max(noticedHoursMin),

@@ -18,7 +18,7 @@ import { listQueued } from './queue-lines.ts'
 /** How often the peer is asked, a failed step is tried again, and the time limits are checked. */
 export const roundMs = 10_000
 
-export interface QueueMemberships {
+interface QueueMemberships {
   readonly current: PairingMember
   readonly entering: { readonly member: Pick<PairingMember, 'selfId'> } | null
   readonly isSwitching: boolean

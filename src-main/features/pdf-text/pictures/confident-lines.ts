@@ -9,7 +9,7 @@ export interface Word {
 export const wordConfidenceMin = 50
 /** A line needs a word of this confidence, and `sureLettersMin` letters or digits in it. An ideograph counts for one and a half. */
 export const sureConfidenceMin = 80
-export const sureLettersMin = 3
+const sureLettersMin = 3
 /** The share of a line's letters that must be in kept words. */
 const keptShareMin = 0.5
 
