@@ -153,6 +153,33 @@ test('results update as notes come and go, and an incomplete operator is ignored
   await expect(page.getByText('1 note', { exact: true })).toBeVisible()
 })
 
+test('the best match is first, stays under the pointer, and opens at its excerpt', async ({
+  page,
+  device,
+}) => {
+  const lines = 'line\n'.repeat(200)
+  await device.addAll([
+    { body: 'Monday\nRead about Dijkstra, and took the shortest way home.', age: 1 },
+    {
+      body: `Dijkstra’s algorithm\nThe shortest summary.\n${lines}Dijkstra finds shortest paths.\n${lines}`,
+      age: 2,
+    },
+  ])
+  await page.goto(device.open)
+  const rows = page.getByRole('option')
+  await expect(rows).toHaveText([/^Monday/, /^Dijkstra’s/])
+  await field(page).fill('dijkstra shortest')
+  await expect(rows).toHaveText([/^Dijkstra’s.*Dijkstra finds shortest paths/, /^Monday/])
+  await rows.first().hover()
+  await device.add({ body: 'Dijkstra, shortest' })
+  await expect(page.getByText('3 notes', { exact: true })).toBeVisible()
+  await expect(rows).toHaveText([/^Dijkstra’s/, /^Monday/])
+  await rows.first().click()
+  await expect(page.locator('.cm-line', { hasText: 'Dijkstra finds' })).toBeInViewport()
+  await field(page).hover()
+  await expect(rows).toHaveText([/^Dijkstra, shortest/, /^Dijkstra’s/, /^Monday/])
+})
+
 test('a phrase is found and marked across hidden marks, also beside OR', async ({
   page,
   device,
