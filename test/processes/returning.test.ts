@@ -38,6 +38,7 @@ test('8b723e2 returns to an updated device that has recovered twice under it, an
 
   await desk.end('SIGTERM')
   await Promise.all([desk.use().start(), laptop.start()])
+  await get(desk, '/v1/status') // it answers once the notes are open
   expect(parent()).toMatchObject({ version: 2, earlier: [{}] })
   await edit(laptop, bill, (text) => `${text} for May`, '?wait=0')
   await join(desk, laptop)
