@@ -21,6 +21,8 @@ jobs:
           - npm run sim -- --minutes 30
           - npm run sim -- joining --seeds 500
           - npm run sim -- returning --seeds 500
+          - npm run sim -- copied --seeds 500
+          - npm run sim -- traveling --seeds 500
           - npm run sim -- guests --seeds 500
           - npm run sim -- editing --runs 500
           - npm run sim -- carrying --runs 500
