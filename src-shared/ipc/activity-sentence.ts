@@ -79,7 +79,7 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
     case 'revived':
       return message(
         'activity.revived',
-        'The group had permanently deleted notes that may have edits from this device. Added again, or put in Trash: {notes}',
+        'Deleted permanently on another device, but kept for the edits made here: {notes}. If those may be older than the deletion, the note is in Trash.',
         { notes },
       )
     case 'assistant':
