@@ -288,7 +288,12 @@ export function wantedTerms(conditions: readonly Condition[]): readonly SearchTe
   return positiveConditions(conditions).flatMap((each) => (each.kind === 'words' ? each.term : []))
 }
 
-/** The patterns to highlight. */
+/** The patterns to highlight. Beside other words, “a” is the word and not each such letter. */
 export function highlightPatterns(conditions: readonly Condition[]): readonly RegExp[] {
-  return wantedTerms(conditions).map(({ pattern }) => pattern)
+  const terms = wantedTerms(conditions)
+  return terms.map(({ text, pattern }) =>
+    terms.length > 1 && /^[a-z]$/i.test(text)
+      ? new RegExp(wordEdge + pattern.source + wordEdge, pattern.flags)
+      : pattern,
+  )
 }

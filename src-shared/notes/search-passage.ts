@@ -11,6 +11,8 @@ export const passageLengthMax = 140
 /** Further words of a search, and further matches of one word, are not looked at. */
 export const passageWordsMax = 12
 export const passageMatchesMax = 2_000
+/** Beside other words, one of this length counts only as a whole word: “how” is in “however” and in “shown”. */
+export const shortWordLengthMax = 3
 /** Of a longer text, in UTF-16 units, the source is searched instead of the plain text, because a parse would take too long. */
 export const excerptParseLengthMax = 65_536
 
@@ -34,10 +36,12 @@ interface RatedPassage extends Passage {
 
 /** Between passages with equally many words, the order of the patterns decides, then whole words, then nearness. */
 export function passageOf(text: string, patterns: readonly RegExp[]): Passage | null {
-  const matches = patterns
+  const all = patterns
     .slice(0, passageWordsMax)
     .flatMap((pattern, word) => matchesOfWord(text, pattern, word, patterns.length === 1))
     .sort((a, b) => a.from - b.from)
+  const telling = all.filter(({ from, to, edges }) => edges === 2 || to - from > shortWordLengthMax)
+  const matches = telling.length > 0 ? telling : all
   const latest = new Map<number, Match>()
   let best: RatedPassage | null = null
   for (const match of matches) {

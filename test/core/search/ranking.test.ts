@@ -17,6 +17,7 @@ import {
   passageMatchesMax,
   passageOf,
   passageWordsMax,
+  shortWordLengthMax,
   startOfPassage,
 } from '../../../src-shared/notes/search-passage.ts'
 import { sampleQueries, sampleText } from '../derived/full-scan.ts'
@@ -233,6 +234,26 @@ test.each([
   expect(startOfPassage(trip, patternsOf(query), { title, excerpt: hit?.excerpt ?? '' })).toBe(
     trip.indexOf(opened),
   )
+})
+
+test('short words inside longer ones neither choose the passage nor mark every letter', async () => {
+  const text = `Links\n\nHowever, a block links to its heading later.${filler(9)}\n\n## Link to a heading\n`
+  const query = 'how to link to a heading'
+  const title = 'Links'
+  const [hit] = (await (await indexed([{ title, text }])).search({ query, limit: 1 })).hits
+  expect(hit?.excerpt).toContain('Link to a heading')
+  const opened = startOfPassage(text, patternsOf(query), { title, excerpt: hit?.excerpt ?? '' })
+  expect(opened).toBe(text.indexOf('Link to a heading'))
+  const isMarked = (query: string, word: string) =>
+    patternsOf(query).some((each) => each.test(word))
+  expect([isMarked('a plum', 'cake'), isMarked('a plum', 'A'), isMarked('a', 'cake')]).toEqual([
+    false,
+    true,
+    true,
+  ])
+  const wordsWith = (length: number) =>
+    passageOf('plum marmalade', patternsOf(`plum ${'marmalade'.slice(0, length)}`))?.words
+  expect([wordsWith(shortWordLengthMax), wordsWith(shortWordLengthMax + 1)]).toEqual([1, 2])
 })
 
 test('a text too long to be parsed also shows its best passage, and opens there', async () => {
