@@ -214,7 +214,7 @@ test('additions that wait count towards the size of a group', async () => {
   const enqueue = (id: number) =>
     travels.world.ask(
       queue.enqueue({ ...entry, id: String(id) }, async () => ({ ok: true })),
-      1_000,
+      roundMs,
     )
   for (let id = 1; id <= membersMax - 3; id++) await enqueue(id)
   expect(queue.blocker()).toBe(null)
