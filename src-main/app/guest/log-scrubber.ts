@@ -30,6 +30,7 @@ export class LogScrubber {
   readonly #failed: (error: unknown) => void
   /** The run before this one may have ended too soon. */
   #isDue = true
+  #isSecondTry = false
   #snapshotIndex = 0
   #notBefore = Number.NEGATIVE_INFINITY
   #scrubbing: Promise<unknown> | null = null
@@ -103,9 +104,11 @@ export class LogScrubber {
     if (scrubbed?.notes === notes && scrubbed.versions === versions) return
     files.journal.erase(upTo)
     await replica.snapshot()
-    if (await files.journal.scrub())
-      await writeJsonFile(options.disk, scrubbedFile, { notes, versions })
+    const isClean = await files.journal.scrub()
+    if (isClean) await writeJsonFile(options.disk, scrubbedFile, { notes, versions })
     else this.#isDue = true
-    this.#notBefore = clock.now() + logScrubEveryMs
+    // Entries that arrived meanwhile keep their segment. It is sealed now, so one more snapshot frees it.
+    this.#isSecondTry = !isClean && !this.#isSecondTry
+    if (!this.#isSecondTry) this.#notBefore = clock.now() + logScrubEveryMs
   }
 }
