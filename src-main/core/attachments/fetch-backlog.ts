@@ -54,6 +54,11 @@ export class FetchBacklog {
     this.#pauseMs = Math.min(2 * this.#pauseMs, refusedPauseMsMax)
   }
 
+  /** Allows one more try. A device that is met again may soon be gone, and no measurement tells whether there is room by now. */
+  endPause(): void {
+    if (this.#refused !== null) this.#refused = { ...this.#refused, until: this.#clock.now() }
+  }
+
   /** Takes a measurement of the room. Returns whether that changes which contents fit. */
   setSpare(spare: number): boolean {
     const low = Math.min(spare, this.#spare)

@@ -105,6 +105,7 @@ export class Fetcher {
 
   start(): void {
     this.#isClosed = false
+    this.#backlog.endPause()
     this.scheduleScan()
   }
 
