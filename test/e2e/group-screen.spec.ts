@@ -46,6 +46,7 @@ test('adding a device by code reports a wrong code and asks about its existing n
     address: '127.0.0.1:47111',
     code: '1234567890',
     bring: true,
+    recover: false,
     queue: true,
   })
 })
@@ -210,7 +211,13 @@ test('a removed device behind a firewall types the code of a member, and brings 
   await page.getByRole('button', { name: 'Join…' }).click()
   await page.keyboard.type('123456')
   await page.keyboard.press('Enter')
-  const request = { address: '127.0.0.1:47111', code: '123456', bring: true, queue: true }
+  const request = {
+    address: '127.0.0.1:47111',
+    code: '123456',
+    bring: true,
+    recover: false,
+    queue: true,
+  }
   await expect.poll(() => device.proxy.requests('devices/add')).toContainEqual(request)
 })
 
