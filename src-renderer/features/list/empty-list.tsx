@@ -10,13 +10,11 @@ import { type Filter, titleOf } from '../../notes/browse.ts'
 import { type BrowseState, useBrowse } from '../../notes/browse-store.ts'
 import { isSearching, soughtIn } from '../../notes/search-state.ts'
 import { Button } from '../../ui/button.tsx'
-import { defer } from '../../ui/deferred.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
 import './file-hits.css'
-
-const PictureOffer = defer(async () => (await import('./picture-search.tsx')).PictureOffer)
+import { PictureOffer } from './picture-search.tsx'
 
 export function EmptyList() {
   const browse = useBrowse()

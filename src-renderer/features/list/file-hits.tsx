@@ -12,7 +12,6 @@ import type { Highlight } from '../../../src-shared/notes/search-matches.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { isSearching } from '../../notes/search-state.ts'
-import { defer } from '../../ui/deferred.tsx'
 import { rowForKey } from '../../ui/keys.ts'
 import type { MenuItem } from '../../ui/menu-items.ts'
 import { escapeBidi, formatNumber } from '../../ui/number-format.ts'
@@ -23,8 +22,7 @@ import { useRouter } from '../../workspace/router.ts'
 import { highlightMatches } from './highlighted.tsx'
 import { PictureThumbnail } from './thumbnail.tsx'
 import './file-hits.css'
-
-const UnreadPictures = defer(async () => (await import('./picture-search.tsx')).UnreadPictures)
+import { UnreadPictures } from './picture-search.tsx'
 
 /** The PDF page that a row opens instead of its note, when only the PDF matches. */
 export function pageInstead(hit: SearchHit | null | undefined): FileHit | undefined {
