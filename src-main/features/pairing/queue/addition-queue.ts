@@ -9,7 +9,7 @@ import { failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { checkJoinerFormat } from '../joiner-format.ts'
 import type { PairingMember } from '../pairing-member.ts'
-import { hostStep, joinerStep, type QueueStep } from './next-step.ts'
+import { hostStep, joinerStep, needsLeader, type QueueStep } from './next-step.ts'
 import { PeerChecks, type PeerChecksPorts } from './peer-checks.ts'
 import { isLive, type NewEntry, QueueEntries, type StageChange } from './queue-entries.ts'
 import type { QueueEntry } from './queue-file.ts'
@@ -35,8 +35,8 @@ export class AdditionQueue {
   readonly #ports: AdditionQueuePorts
   readonly #entries: QueueEntries
   readonly #checks: PeerChecks
-  /** Entries whose pairing is not over. Nothing else touches them. */
-  readonly #pairing = new Set<DeviceId>()
+  /** Entries that are being set up, or whose join is being deleted. Nothing else touches them. */
+  readonly #locked = new Set<DeviceId>()
   /** Entries with a step under way, or with one that failed in this round. */
   readonly #stepping = new Map<DeviceId, 'busy' | 'failed'>()
   #stopRounds: (() => void) | null = null
@@ -46,7 +46,7 @@ export class AdditionQueue {
     this.#ports = ports
     this.#entries = new QueueEntries({ ...ports, changed: () => this.#onChange() })
     this.#checks = new PeerChecks(ports, {
-      withToken: (token) => this.#listPaired().find((entry) => entry.token === token),
+      withToken: (token) => this.#listUnlocked().find((entry) => entry.token === token),
       onPeerKnows: (id) => this.#onPeerKnows(id),
     })
   }
@@ -67,7 +67,7 @@ export class AdditionQueue {
   }
 
   list(): readonly QueuedAddition[] {
-    return listQueued(this.#listPaired(), this.#ports.memberships.current)
+    return listQueued(this.#listUnlocked(), this.#ports.memberships.current)
   }
 
   /** The name of the host that this device waits for; null if it does not wait. */
@@ -93,7 +93,7 @@ export class AdditionQueue {
   ): Promise<Outcome<null, Text>> {
     const { id } = entry
     const stage = entry.hostId === null ? 'waiting' : 'canceled'
-    this.#pairing.add(id)
+    this.#locked.add(id)
     try {
       await this.#entries.add(entry, stage)
       const settled = await settle()
@@ -102,7 +102,7 @@ export class AdditionQueue {
     } catch (error) {
       return fail(causeOf(error))
     } finally {
-      this.#pairing.delete(id)
+      this.#locked.delete(id)
       this.#onChange()
     }
   }
@@ -110,7 +110,7 @@ export class AdditionQueue {
   /** At the user's request. After the commit it is an ordinary removal. For an addition that has ended, it dismisses the notice. */
   async cancel(id: DeviceId): Result<null> {
     const { current, isSwitching } = this.#ports.memberships
-    const entry = this.#listPaired().find((each) => each.id === id)
+    const entry = this.#listUnlocked().find((each) => each.id === id)
     if (entry === undefined || isSwitching || id === current.selfId)
       return failWith('unknown-device', message('queue.unknown', 'That pairing no longer waits.'))
     if (isLive(entry) && entry.hostId !== null && current.roster.memberIds().includes(id))
@@ -126,14 +126,14 @@ export class AdditionQueue {
   /** Call when the group has changed. Starts the steps that are due. */
   check(): void {
     if (!this.#isOpen || this.#ports.memberships.isSwitching) return
-    for (const entry of this.#listPaired()) {
+    for (const entry of this.#listUnlocked()) {
       const step = this.#stepping.has(entry.id) ? null : this.#nextStep(entry)
       if (step !== null) void this.#runStep(entry, step)
     }
   }
 
-  #listPaired(): readonly QueueEntry[] {
-    return this.#entries.all.filter(({ id }) => !this.#pairing.has(id))
+  #listUnlocked(): readonly QueueEntry[] {
+    return this.#entries.all.filter(({ id }) => !this.#locked.has(id))
   }
 
   #onChange(): void {
@@ -147,13 +147,14 @@ export class AdditionQueue {
     }
     this.#ports.onQueueChange()
     this.check()
-    for (const entry of this.#listPaired()) if (entry.stage === 'canceled') this.#checks.send(entry)
+    for (const entry of this.#listUnlocked())
+      if (entry.stage === 'canceled') this.#checks.send(entry)
   }
 
   #round(): void {
     for (const [id, state] of this.#stepping) if (state === 'failed') this.#stepping.delete(id)
     this.check()
-    for (const entry of this.#listPaired()) {
+    for (const entry of this.#listUnlocked()) {
       // The joiner asks too, because a firewall may keep the host from telling it.
       const isAsking = entry.hostId === null && entry.stage === 'waiting'
       if (isAsking || entry.stage === 'canceled') this.#checks.send(entry)
@@ -177,8 +178,8 @@ export class AdditionQueue {
       // A link is reported before its hello, which says whether the device is still joining.
       hasArrived: roster.versionOf(id) !== null && roster.joinStageOf(id) === 'complete',
     })
-    const isLocal = step?.kind === 'move' || step?.kind === 'forget'
-    return isLocal || (self.leaderId !== null && self.groupBlocker() === null) ? step : null
+    if (step === null || !needsLeader(step)) return step
+    return self.leaderId !== null && self.groupBlocker() === null ? step : null
   }
 
   async #runStep(entry: QueueEntry, step: QueueStep): Promise<void> {
@@ -191,8 +192,7 @@ export class AdditionQueue {
     this.#ports.log.info(`app: the queued addition of ${entry.id}: cannot ${step.kind} now`)
     // The majority may last only seconds, and a change that lost its leader has waited already.
     const hasLeader = this.#ports.memberships.current.self.leaderId !== null
-    const isLocal = step.kind === 'move' || step.kind === 'forget'
-    if (hasLeader || isLocal) this.#stepping.set(entry.id, 'failed')
+    if (hasLeader || !needsLeader(step)) this.#stepping.set(entry.id, 'failed')
     else this.#stepping.delete(entry.id)
   }
 
@@ -226,8 +226,8 @@ export class AdditionQueue {
     const { memberships } = this.#ports
     if (memberships.entering?.member.selfId === entry.id) {
       if (memberships.isSwitching) throw new Error('this device is finishing the join')
-      this.#pairing.add(entry.id)
-      await memberships.abandonJoin().finally(() => this.#pairing.delete(entry.id))
+      this.#locked.add(entry.id)
+      await memberships.abandonJoin().finally(() => this.#locked.delete(entry.id))
     }
     await this.#entries.move(entry, change)
   }

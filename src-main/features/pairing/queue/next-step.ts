@@ -7,8 +7,11 @@ import type { QueueEntry } from './queue-file.ts'
 export type QueueStep =
   | ({ readonly kind: 'move' } & StageChange)
   | { readonly kind: 'forget' }
-  /** Changes of the group, which need a leader. */
   | { readonly kind: 'add' | 'announce' | 'remove' }
+
+export function needsLeader({ kind }: QueueStep): boolean {
+  return kind !== 'move' && kind !== 'forget'
+}
 
 export interface HostFacts {
   readonly isExpired: boolean
