@@ -72,7 +72,7 @@ const layers = [
   ['core/undoing'],
   readdirSync(join(root, 'src-main/features')).map((name) => `features/${name}`),
   ['app'],
-  ['entry/operations'],
+  ['entry/operations', 'entry/collections'],
   ['entry/serve', 'entry/phone'],
   ['entry/mcp'],
   ['entry/shell', 'entry/cli'],
@@ -505,8 +505,13 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/app/doctor': { ...deviceModule('app'), modules: below('app') },
   'src-main/app/threads': { ...deviceModule('app'), modules: below('app') },
   'src-main/entry/operations': deviceModule('operations', 'hono', '@hono/node-server'),
+  'src-main/entry/collections': {
+    modules: [...base, 'src-shared/ipc', 'src-main/storage/disk', 'src-main/storage/host'],
+    packages: ['node:*'],
+  },
   'src-main/entry/serve': {
     modules: [
+      'src-main/entry/collections',
       'src-main/entry/operations',
       scheduling,
       ...base,
@@ -560,6 +565,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/storage/host/system-clock.ts',
       'src-main/storage/host/system-random.ts',
       'src-main/network/identity/vault.ts',
+      'src-main/entry/collections',
       'src-main/entry/operations/desktop-calls.ts',
       'src-main/entry/operations/window-handlers.ts',
       // Both shells take the same options, serve the same page and take in what was left for them.
@@ -594,6 +600,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/features/import/archive-names.ts',
       'src-main/features/import/folder-listing.ts',
       'src-main/features/import/limits.ts',
+      'src-main/entry/collections',
       'src-main/entry/serve/api-client.ts',
       'src-main/entry/mcp/server.ts',
       'src-main/entry/operations/note-lookup.ts',

@@ -1,8 +1,8 @@
 /** Finds the device behind a data directory: the desktop app, a headless device, or one that is opened for the command. */
-import { existsSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { readdirSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
+import { hasNotes } from '../collections/list.ts'
 import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
 import { CommandError, type Context, exitCodes } from './command.ts'
 import { shellWord } from './printable.ts'
@@ -27,10 +27,6 @@ export class NoNotesYet extends CommandError {
   constructor(dataDir: string) {
     super(`There are no notes in ${dataDir} yet.`)
   }
-}
-
-export function hasNotes(dataDir: string): boolean {
-  return ['identity', 'wal', 'inbox', 'switch.json'].some((name) => existsSync(join(dataDir, name)))
 }
 
 export function dataDirOption({ dataDir, isDataDirGiven }: Context): string {

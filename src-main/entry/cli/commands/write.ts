@@ -1,6 +1,7 @@
 import { isDate } from '../../../../src-shared/time/local-time.ts'
+import { hasNotes } from '../../collections/list.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
-import { type Connection, hasNotes, withDevice } from '../connection.ts'
+import { type Connection, withDevice } from '../connection.ts'
 import { findEditor } from '../editor.ts'
 import { displayId, findWritableNote, readNote, syncNotice, type Written } from '../notes.ts'
 import { formatTime, quoteTitle } from '../printable.ts'
