@@ -23,7 +23,7 @@ import { takesKeys } from './app/takes-keys.ts'
 import { guardUndelivered } from './app/undelivered-keys.tsx'
 import { openBridge, type WindowBridge } from './bridge/bridge.ts'
 import { createCommands } from './commands/commands.ts'
-import { notOnPhone } from './commands/phone-commands.ts'
+import { notInBrowser, notOnPhone } from './commands/phone-commands.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
 import { finishTitleLine } from './features/links/title-line.ts'
 import { applyAppearance } from './features/settings/appearance.ts'
@@ -71,7 +71,7 @@ export async function startWindow(
     features.flatMap((feature) => feature.commands ?? []),
     {
       notices,
-      leftOut: bridge.shell === 'phone' ? notOnPhone : undefined,
+      leftOut: { phone: notOnPhone, browser: notInBrowser, desktop: undefined }[bridge.shell],
       missing: (needs) => missingReason(needs, services),
       wrongKind: (command) => wrongKindReason(command, services.workspace),
       isNoteComing: () => isNoteComing(services),

@@ -569,6 +569,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/entry/operations/desktop-calls.ts',
       'src-main/entry/operations/window-handlers.ts',
       // Both shells take the same options, serve the same page and take in what was left for them.
+      'src-main/entry/serve/api-client.ts',
       'src-main/entry/serve/assets.ts',
       'src-main/entry/serve/file-response.ts',
       'src-main/entry/serve/inbox.ts',

@@ -9,6 +9,7 @@ import { attachmentsFeature, pictureTextFeature } from '../features/attachments/
 import { backupFeature } from '../features/backup/feature.ts'
 import { canvasFeature, canvasViewer } from '../features/canvas/feature.tsx'
 import type { CardPorts } from '../features/canvas/ports.ts'
+import { collectionsFeature } from '../features/collections/feature.ts'
 import { openDay } from '../features/daily/daily-actions.ts'
 import { dailyFeature } from '../features/daily/feature.tsx'
 import { devicesFeature } from '../features/devices/feature.ts'
@@ -24,6 +25,7 @@ import { listFeature } from '../features/list/feature.ts'
 import { noteFeature } from '../features/note/feature.ts'
 import { outlineFeature } from '../features/outline/feature.ts'
 import { pdfViewer } from '../features/pdf/viewer.tsx'
+import { suggestAccent } from '../features/settings/appearance.ts'
 import { settingsFeature } from '../features/settings/feature.tsx'
 import { tasksFeature } from '../features/tasks/feature.tsx'
 import { baseViewer, viewsFeature } from '../features/views/feature.tsx'
@@ -96,6 +98,7 @@ export function createFeatures(services: Services): readonly Feature[] {
     graphFeature,
     tasksFeature(services, (date, where, period) => openDay(services, date, where, period)),
     dailyFeature(services),
+    collectionsFeature(services, suggestAccent),
     ...unlessPhone(() => [
       importFeature(services, attach),
       devicesFeature(services),

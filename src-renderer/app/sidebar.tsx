@@ -4,6 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { useBridge } from '../bridge/bridge.ts'
 import { useCommands } from '../commands/commands.ts'
 import { BackupLine, MirrorLine } from '../features/backup/backup-line.tsx'
+import { CollectionButton } from '../features/collections/collection-button.tsx'
 import { SidebarNav } from '../features/list/sidebar-nav.tsx'
 import { GroupPanel } from '../features/status/group-panel.tsx'
 import { IconButton } from '../ui/button.tsx'
@@ -18,7 +19,7 @@ export function Sidebar() {
   return (
     <>
       <header className="pane-bar sidebar-bar">
-        <p className="brand">Quire</p>
+        <CollectionButton />
         {has('devices.open') ? (
           <IconButton
             label={t('Manage devices')}

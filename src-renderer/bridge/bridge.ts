@@ -11,6 +11,7 @@ import { mayBeOpened, mediaKindOf } from '../../src-shared/files/media.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Bridge } from '../../src-shared/ipc/calls.ts'
+import type { DesktopCollections } from '../../src-shared/ipc/collections.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type {
   DesktopBridge,
@@ -52,6 +53,7 @@ export interface WindowBridge extends Bridge {
   readonly menus: DesktopMenus | null
   /** Only the desktop app has them. */
   readonly reminders?: DesktopReminders
+  readonly collections?: DesktopCollections
   readonly connection: Readable<Connection>
   retryNow(): void
   /** Accepts a pasted address or token. Returns an error message, or null on success. */
@@ -129,6 +131,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     desktop: desktop.preferences,
     menus: desktop.menus,
     reminders: desktop.reminders,
+    collections: desktop.collections,
     connection,
     call: (name, request) => desktop.call(name, request),
     subscribe: shareEvents(desktop),

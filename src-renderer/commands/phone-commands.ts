@@ -1,9 +1,15 @@
-import { type CommandId, phoneCommands } from '../../src-shared/ipc/commands.ts'
+import { allCommands, type CommandId, phoneCommands } from '../../src-shared/ipc/commands.ts'
 
 export const onlyOnPhone: ReadonlySet<CommandId> = new Set(phoneCommands.map(({ id }) => id))
 
+/** Only the desktop app can start another collection. */
+const onlyOnDesktop = allCommands.map(({ id }) => id).filter((id) => id.startsWith('collections.'))
+
+export const notInBrowser: ReadonlySet<CommandId> = new Set([...onlyOnPhone, ...onlyOnDesktop])
+
 /** The commands that the phone app leaves out. No menu, button or palette offers them there. */
 export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
+  ...onlyOnDesktop,
   // They need a device's files or its history.
   'files.import',
   'files.import-files',

@@ -1,16 +1,20 @@
+import { collectionName, collectionsState } from '../bridge/collections-state.ts'
 import { escapeBidi } from '../ui/number-format.ts'
 import type { Services } from './services.ts'
 
-/** Keeps the open note's title in the window or tab title. */
+/** Keeps the open note's title and the collection's name in the window or tab title. */
 export function followTitle({ store, browse }: Pick<Services, 'store' | 'browse'>): void {
   let displayed: string | null = null
   const show = (): void => {
-    const title = store.get().byId.get(browse.get().current ?? '')?.title ?? ''
+    const note = store.get().byId.get(browse.get().current ?? '')?.title ?? ''
+    const parts = [escapeBidi(note), collectionName(collectionsState.get()), 'Quire']
+    const title = parts.filter(Boolean).join(' · ')
     if (title === displayed) return // even an unchanged title costs a message to the browser process
     displayed = title
-    document.title = title === '' ? 'Quire' : `${escapeBidi(title)} · Quire`
+    document.title = title
   }
   store.subscribe(show)
   browse.subscribe(show)
+  collectionsState.subscribe(show)
   show()
 }

@@ -1,4 +1,5 @@
 /** Collections as a window sees them. Only the desktop app has them; each runs in a process of its own. */
+import type { NoteId } from '../base/ids.ts'
 import type { Outcome } from '../base/outcome.ts'
 
 /** In characters. */
@@ -37,4 +38,6 @@ export interface DesktopCollections {
   change(change: CollectionChange): Promise<Outcome<string, string>>
   /** Shows a collection's window, and starts it if it is not running. */
   open(dataDir: string): Promise<Outcome<null, string>>
+  /** Shows a note in the other collection that has it. False: it is in this one, or in none. */
+  openElsewhere(note: NoteId): Promise<boolean>
 }

@@ -3,6 +3,7 @@ import type { Outcome } from '../base/outcome.ts'
 import type { CallError } from '../i18n/fields.ts'
 import type { LanguageSetting } from '../i18n/languages.ts'
 import type { Bridge } from './calls.ts'
+import type { DesktopCollections } from './collections.ts'
 import type { CommandId } from './commands.ts'
 
 /** An attached file to be saved or opened outside the app. */
@@ -19,7 +20,8 @@ export type Unconfirmed = { readonly notes: number; readonly why: string } | nul
 export interface DesktopOptions {
   readonly keepsRunning: boolean | null
   readonly atLogin: boolean
-  readonly quickNoteKeys: boolean
+  /** Null: another collection takes the quick notes. */
+  readonly quickNoteKeys: boolean | null
   readonly reminders: boolean
   readonly spelling: boolean | null
   /** The quick note shortcut with this system's key names. */
@@ -123,6 +125,7 @@ export interface DesktopBridge extends Bridge {
   readonly preferences: DesktopPreferences
   readonly menus: DesktopMenus
   readonly reminders: DesktopReminders
+  readonly collections: DesktopCollections
   /**
    * Shows a save dialog and writes these notes (null: all) as a zip of Markdown, which it names by `title`. Returns the file name,
    * or null if canceled.

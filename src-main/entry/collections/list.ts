@@ -111,11 +111,15 @@ export function isMissing(list: CollectionList, dataDir: string): boolean {
  * damaged list. Unlike `--data-dir` it never names a folder that is still to be made.
  */
 export function findCollection(list: CollectionList, wanted: string): Outcome<string, string> {
-  const dataDir = isAbsolute(wanted)
-    ? resolve(wanted)
-    : list.all.find((each) => isSameName(shownName(each), wanted))?.dataDir
+  const dataDir = folderMeantBy(list, wanted)
   if (dataDir === undefined) return fail(listProblem(list) ?? unknownName(list, wanted))
   return isMissing(list, dataDir) ? fail(missingFolder(dataDir)) : ok(dataDir)
+}
+
+/** Uses no catalog, which the desktop app has not loaded yet when it needs the folder. */
+export function folderMeantBy(list: CollectionList, wanted: string): string | undefined {
+  if (isAbsolute(wanted)) return resolve(wanted)
+  return list.all.find(({ name }) => isSameName(name ?? 'My notes', wanted))?.dataDir
 }
 
 function unknownName(list: CollectionList, name: string): string {

@@ -16,10 +16,11 @@ export interface StartRequest {
   readonly isAdding: boolean
 }
 
-const quickNoteFlag = '--quick-note'
+export const quickNoteFlag = '--quick-note'
 export const backgroundFlag = '--background'
 export const noSandboxFlag = '--no-sandbox'
 const addVerb = 'add'
+const flags = { ...serveFlags, collection: { type: 'string' } } as const
 
 /** Chromium adds and reorders arguments, so each one is searched for at any position. */
 export function parseStartRequest(argv: readonly string[]): StartRequest {
@@ -39,15 +40,44 @@ const oneTimeOptions = ['quick-note', 'background', 'restore', 'partial', 'passp
  * those of a second instance Chromium has separated the options from their values.
  */
 export function argumentsFor(request: StartRequest, own: readonly string[]): string[] {
-  const dropped = tokensOf(own).flatMap((token) => {
-    if (token.kind !== 'option' || !oneTimeOptions.includes(token.name)) return []
-    return token.inlineValue === false ? [token.index, token.index + 1] : [token.index]
-  })
   return [
-    ...own.filter((each, index) => !dropped.includes(index) && noteInLink(each) === null),
+    ...withoutOptions(own, oneTimeOptions).filter((each) => noteInLink(each) === null),
     ...(request.isQuickNote ? [quickNoteFlag] : []),
     ...(request.note === null ? [] : [noteLink(request.note)]),
   ]
+}
+
+/** Options that belong to one data folder. The others say how to run on this machine. */
+const folderOptions = ['data-dir', 'collection', 'name', 'mirror', 'api-port', 'peer-port']
+
+/** The arguments for another collection's process, from this one's. A folder of null is the default collection. */
+export function argumentsOfSibling(own: readonly string[], dataDir: string | null): string[] {
+  const shared = withoutOptions(own, [...oneTimeOptions, ...folderOptions])
+  return withCollection(
+    shared.filter((each) => noteInLink(each) === null),
+    dataDir,
+  )
+}
+
+/** Names the collection by its folder, which outlasts a rename. Null: the default collection. */
+export function withCollection(args: readonly string[], dataDir: string | null): string[] {
+  const others = withoutOptions(args, ['data-dir', 'collection'])
+  return dataDir === null ? others : [...others, `--collection=${dataDir}`]
+}
+
+function withoutOptions(args: readonly string[], names: readonly string[]): string[] {
+  const dropped = tokensOf(args).flatMap((token) => {
+    if (token.kind !== 'option' || !names.includes(token.name)) return []
+    return token.inlineValue === false ? [token.index, token.index + 1] : [token.index]
+  })
+  return args.filter((_, index) => !dropped.includes(index))
+}
+
+/** The last value of an option; empty if it has none. Null: it is not given. */
+export function optionValue(args: readonly string[], name: keyof typeof flags): string | null {
+  const given = tokensOf(args).filter((token) => token.kind === 'option' && token.name === name)
+  const last = given.at(-1)
+  return last?.kind === 'option' ? (last.value ?? '') : null
 }
 
 /** The text of `quire add TEXT…`. Empty: read it from standard input. Null: the command is not `add`. */
@@ -70,7 +100,7 @@ function positionalsOf(args: readonly string[]) {
 }
 
 function tokensOf(args: readonly string[]) {
-  const options = { options: serveFlags, strict: false, allowPositionals: true } as const
+  const options = { options: flags, strict: false, allowPositionals: true } as const
   return parseArgs({ args: [...args], ...options, tokens: true }).tokens
 }
 
@@ -79,18 +109,20 @@ export function deviceOptions(
   args: readonly string[],
   { from, dataDir }: { readonly from: string; readonly dataDir: string },
 ): Outcome<ServeOptions, string> {
+  if (optionValue(args, 'data-dir') !== null && optionValue(args, 'collection') !== null)
+    return fail('Use either --collection or --data-dir.')
   const given = [`--data-dir=${dataDir}`, ...givenOptions(args, from)]
   try {
-    return serveOptionsOf(parseArgs({ args: given, options: serveFlags }).values, from, {})
+    return serveOptionsOf(parseArgs({ args: given, options: flags }).values, from, {})
   } catch (error) {
     return fail(error instanceof Error ? error.message : String(error))
   }
 }
 
-/** The serve options on the command line, with `--data-dir` made absolute. */
+/** Quire's own options on the command line, with `--data-dir` made absolute. */
 export function givenOptions(args: readonly string[], from: string): readonly string[] {
   return tokensOf(args).flatMap((token) => {
-    if (token.kind !== 'option' || !Object.hasOwn(serveFlags, token.name)) return []
+    if (token.kind !== 'option' || !Object.hasOwn(flags, token.name)) return []
     const { name, value } = token
     if (value === undefined) return [`--${name}`]
     const isPath = ['data-dir', 'restore', 'passphrase-file', 'mirror'].includes(name)

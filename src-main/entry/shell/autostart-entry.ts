@@ -29,3 +29,25 @@ export function isSwitchedOn(entry: string): boolean {
 export function argumentsOf(entry: string): string | null {
   return /^Exec="(?:[^"\\]|\\.)*"(.*)$/m.exec(entry)?.[1] ?? null
 }
+
+/** The program on the Exec line, still quoted. */
+export function programOf(entry: string): string | null {
+  return /^Exec=("(?:[^"\\]|\\.)*")/m.exec(entry)?.[1] ?? null
+}
+
+/** The same for macOS (launchd.plist(5)). The app may have started other collections, which must outlive it. */
+export function launchAgent(label: string, command: readonly string[]): string {
+  const element = (text: string): string =>
+    `<string>${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</string>`
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<plist version="1.0">
+<dict>
+<key>Label</key>${element(label)}
+<key>ProgramArguments</key><array>${command.map(element).join('')}</array>
+<key>RunAtLoad</key><true/>
+<key>ProcessType</key><string>Interactive</string>
+<key>AbandonProcessGroup</key><true/>
+</dict>
+</plist>
+`
+}

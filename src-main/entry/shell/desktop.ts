@@ -3,6 +3,7 @@ import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promis
 import { app, type BrowserWindow, globalShortcut, powerMonitor } from 'electron'
 import type { StartRequest } from './arguments.ts'
 import { closingOf, type GroupState, quitQuestion, shouldAskToKeepRunning } from './closing.ts'
+import { Collections } from './collections.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import type { DeviceLink } from './device-link.ts'
 import { Flushing, lossQuestion } from './flushing.ts'
@@ -46,6 +47,7 @@ export class DesktopApp {
   readonly #ports: DesktopPorts
   readonly #windows: Windows
   readonly #preferences: Preferences
+  readonly #collections: Collections
   readonly #pageServed: Promise<void>
   #tray: TrayIcon | null = null
   #reminders: ReminderSchedule | null = null
@@ -91,9 +93,19 @@ export class DesktopApp {
       closed: (contentsId) => this.#link?.device.windowClosed(windowName(contentsId)),
       broken: (text) => ports.failed(new Error(text)),
     })
+    this.#collections = new Collections({
+      windows: this.#windows,
+      hasNote: async (id) => (await (await link).device.notes.read(id, { linearizable: false })).ok,
+      changed: (before) => {
+        void this.#preferences.followCollections(before)
+        this.#tray?.redraw()
+      },
+      quit: () => app.quit(),
+    })
     this.#preferences = new Preferences({
       settings,
       windows: this.#windows,
+      collections: this.#collections,
       notes,
       built,
       languageChanged: () => this.#tray?.redraw(),
@@ -159,10 +171,11 @@ export class DesktopApp {
     if (this.#ending !== null) return
     this.#tray = new TrayIcon(this.#ports.built, platform, {
       open: () => this.#windows.bringToFront(),
-      quickNote: () => this.#windows.openQuick(),
+      quickNote: () => void this.#collections.openQuickNote(),
       quit: () => app.quit(),
     })
     this.#tray.setStatus(await link.device.status())
+    this.#collections.watch()
     await link.importInbox()
     const { startReminders } = await import('./reminders.ts')
     if (this.#ending !== null) return
@@ -187,6 +200,7 @@ export class DesktopApp {
   async handleStartRequest(request: StartRequest): Promise<boolean> {
     await this.#link?.importInbox()
     if (request.isAdding || request.isBackground) return true
+    if (request.note !== null && (await this.#collections.openElsewhere(request.note))) return true
     if (this.#ending !== null) return false
     if (request.note !== null) this.#windows.showNote(request.note)
     else if (request.isQuickNote) this.#windows.openQuick()
@@ -267,7 +281,8 @@ export class DesktopApp {
 
   async #mayCloseLast(window: BrowserWindow): Promise<boolean> {
     if (platform === 'darwin') return true
-    const { keepsRunning, quickNoteKeys: hasKeys } = this.#ports.settings.get()
+    const { keepsRunning } = this.#ports.settings.get()
+    const hasKeys = this.#preferences.options.quickNoteKeys === true
     const hasTray = await (this.#tray?.show() ?? isTrayVisible(platform))
     const hasReminders = keepsRunning === 'ask' && (await this.#reminders?.hasUpcoming()) === true
     const state = {

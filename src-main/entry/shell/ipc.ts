@@ -94,7 +94,7 @@ export function servePreferences(preferences: Preferences): void {
   )
 }
 
-function handleFromApp(channel: string, handler: IpcHandler): void {
+export function handleFromApp(channel: string, handler: IpcHandler): void {
   ipcMain.handle(channel, (event, ...args: unknown[]) => {
     if (!isAppFrame(event.senderFrame)) throw new Error('this frame may not make calls')
     return handler(event, ...args)

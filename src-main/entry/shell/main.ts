@@ -5,13 +5,15 @@ import { join } from 'node:path'
 import { app, dialog, Menu } from 'electron'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Device } from '../../app/device/open-device.ts'
+import { findCollection, readCollections } from '../collections/list.ts'
 import type { ServeOptions } from '../serve/options.ts'
-import { argumentsFor, parseStartRequest, textToAdd } from './arguments.ts'
+import { argumentsFor, optionValue, parseStartRequest, textToAdd } from './arguments.ts'
 import { askChoice } from './ask-choice.ts'
 import { DesktopApp } from './desktop.ts'
 import { SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
 import { loadDeviceCode } from './load-device.ts'
+import { ownCollection, readOwnCollection } from './own-collection.ts'
 import { registerScheme } from './pages.ts'
 import { preparePlatform } from './platform-setup.ts'
 import { failureQuestion } from './problem.ts'
@@ -29,11 +31,13 @@ export interface Program {
 /** The code is stored when the functions of the first screen have run too, in ms after the start. */
 const storeCodeMs = 1_000
 
-export function main({ args, options, profile }: Launch, program: Program): void {
+export function main(launch: Launch, program: Program): void {
+  const { args, options, profile, defaultDir } = launch
   // Without this listener Electron would quit. Whether to quit is decided before the last window closes.
   app.on('window-all-closed', () => undefined)
-  if (!options.ok) return void refuse(options.error)
+  if (!options.ok) return void refuse(options.error, launch)
   const { dataDir } = options.value
+  readOwnCollection(defaultDir, dataDir)
   const text = textToAdd(args)
   if (text !== null) void add(dataDir, text)
   else if (!profile.ok) {
@@ -45,9 +49,12 @@ export function main({ args, options, profile }: Launch, program: Program): void
   else app.quit() // the running instance gets our arguments through 'second-instance'
 }
 
-async function refuse(reason: string): Promise<void> {
+async function refuse(reason: string, { defaultDir, unfound }: Launch): Promise<void> {
   await applyLanguage('system')
-  dialog.showErrorBox(t('Quire couldn’t start'), reason)
+  const found = unfound === null ? null : findCollection(readCollections(defaultDir), unfound)
+  // Before the app is ready, Linux would only print it, which nobody sees at login.
+  if (found !== null) await app.whenReady()
+  dialog.showErrorBox(t('Quire couldn’t start'), found?.ok === false ? found.error : reason)
   app.exit(2)
 }
 
@@ -135,10 +142,14 @@ function run(
     return !hasFailed
   }
 
-  /** Null: the start failed, and the user has been told. */
+  /** Null: the start failed, and the user has been told; or it was meant for another collection. */
   const start = async (): Promise<DesktopApp | null> => {
     try {
       await applyLanguage(settings.get().language)
+      if (await handLinkOver(args)) {
+        app.exit()
+        return null
+      }
       if (settings.isNewer) await reportNewerSettings()
       desktop = new DesktopApp({ settings, notes, built, failed: onFailure })
       await desktop.openFirst(parseStartRequest(args))
@@ -176,6 +187,14 @@ function run(
   app.on('before-quit', (event) => {
     if (desktop !== null && !hasFailed && !desktop.mayQuit()) event.preventDefault()
   })
+}
+
+/** The system gives every link to the default collection, which must not show its notes for another one's link. */
+async function handLinkOver(args: readonly string[]): Promise<boolean> {
+  const { note } = parseStartRequest(args)
+  const isNamed = (optionValue(args, 'collection') ?? optionValue(args, 'data-dir')) !== null
+  if (note === null || isNamed || ownCollection().list.all.length === 1) return false
+  return (await import('./collection-processes.ts')).openNoteElsewhere(note)
 }
 
 function reportUnstored(error: unknown): void {

@@ -72,10 +72,16 @@ function fileMenu(isMac: boolean): Submenu {
     tIn('menu', 'File'),
     [
       'note.new',
-      menu('new', t('New'), ['template.new', 'drawing.new', 'canvas.new']),
+      menu('new', t('New'), ['template.new', 'drawing.new', 'canvas.new'], ['tab.new']),
       'quick-note',
+      menu(
+        'collections',
+        t('Collections'),
+        ['collections.open', 'collections.new', 'collections.add'],
+        ['collections.rename', 'collections.remove'],
+      ),
     ],
-    isMac ? ['tab.new', 'tab.close', 'close-window'] : ['tab.new', 'tab.close'],
+    isMac ? ['tab.close', 'close-window'] : ['tab.close'],
     [
       menu(
         'import',

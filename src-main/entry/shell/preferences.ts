@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
 import { app, globalShortcut, nativeTheme } from 'electron'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import type { LanguageSetting } from '../../../src-shared/i18n/languages.ts'
@@ -10,12 +11,14 @@ import type {
 } from '../../../src-shared/ipc/desktop.ts'
 import { appVersion } from '../../app/version.ts'
 import { channels } from './channels.ts'
-import type { Colors, SettingsFile } from './desktop-settings.ts'
+import type { Collections } from './collections.ts'
+import { type Colors, SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
 import { canMinimize, hasGlobalShortcuts, isWayland } from './linux-session.ts'
 import { isLoginItemStale, openAtLogin, opensAtLogin } from './login-item.ts'
 import { menuTemplate } from './menu.ts'
 import { openPath } from './outside.ts'
+import { ownCollection, quickNoteCollection } from './own-collection.ts'
 import { checkSpelling } from './pages.ts'
 import { notice, type Question, showQuestion } from './question.ts'
 import { quickNoteShortcut } from './quick-note-shortcut.ts'
@@ -25,6 +28,7 @@ import type { Windows } from './windows.ts'
 export interface PreferencesPorts {
   readonly settings: SettingsFile
   readonly windows: Windows
+  readonly collections: Pick<Collections, 'openQuickNote'>
   /** The folder of the notes. */
   readonly notes: string
   /** The folder of the built files. */
@@ -34,6 +38,8 @@ export interface PreferencesPorts {
 
 const { platform } = process
 const quickNote = quickNoteShortcut(platform)
+/** The collection that had the shortcut lets go of it when it has read the list. These are the pauses before each try, in ms. */
+const takeOverWaitsMs = [0, 1_500, 3_000, 10_000]
 
 /** The user's desktop settings and the menus that change them. */
 export class Preferences {
@@ -58,9 +64,34 @@ export class Preferences {
   apply(): void {
     if (this.#isApplied) return
     this.#isApplied = true
-    if (this.#ports.settings.get().quickNoteKeys) this.#registerShortcut()
+    if (this.#wantsShortcut) this.#registerShortcut()
     if (isLoginItemStale(platform)) void this.#openAtLogin(true)
     this.#showMenu()
+  }
+
+  get #wantsShortcut(): boolean {
+    return this.#ports.settings.get().quickNoteKeys && quickNoteCollection() === null
+  }
+
+  /** The shortcut moves with the quick notes. `before`: the folder of the collection that took them until now. */
+  async followCollections(before: string): Promise<void> {
+    const isMoved = before !== ownCollection().list.quickNote
+    const isHere = quickNoteCollection() === null
+    if (!isHere) globalShortcut.unregister(quickNote.accelerator)
+    else if (isMoved && ownCollection().isListed) {
+      const { quickNoteKeys } = new SettingsFile(`${before}-window`).get()
+      this.#ports.settings.change({ quickNoteKeys })
+    }
+    this.#publishOptions()
+    if (isMoved) await this.#takeShortcutOver()
+  }
+
+  async #takeShortcutOver(): Promise<void> {
+    for (const ms of takeOverWaitsMs) {
+      await wait(ms, null, { ref: false })
+      if (!this.#wantsShortcut || globalShortcut.isRegistered(quickNote.accelerator)) return
+      this.#registerShortcut()
+    }
   }
 
   get options(): DesktopOptions {
@@ -69,7 +100,7 @@ export class Preferences {
     return {
       keepsRunning: isMac ? null : keepsRunning === 'yes',
       atLogin: opensAtLogin(platform),
-      quickNoteKeys,
+      quickNoteKeys: quickNoteCollection() === null ? quickNoteKeys : null,
       reminders,
       spelling: isMac ? null : spelling,
       quickNoteKeysLabel: quickNote.label,
@@ -124,9 +155,14 @@ export class Preferences {
         checkSpelling(platform, isEnabled)
       }
     }
+    this.#publishOptions()
+  }
+
+  #publishOptions(): void {
     this.#showMenu()
     const { options } = this
-    for (const { webContents } of windows.all) webContents.send(channels.optionsChanged, options)
+    for (const { webContents } of this.#ports.windows.all)
+      webContents.send(channels.optionsChanged, options)
   }
 
   async #openAtLogin(on: boolean): Promise<void> {
@@ -144,7 +180,7 @@ export class Preferences {
   }
 
   #showMenu(): void {
-    const { settings, windows, notes, built } = this.#ports
+    const { settings, windows, collections, notes, built } = this.#ports
     app.setAboutPanelOptions({
       applicationName: 'Quire',
       applicationVersion: appVersion,
@@ -160,7 +196,7 @@ export class Preferences {
     const template = menuTemplate(platform, state, {
       run: (id) => windows.run(id),
       turn: (name, on) => void this.turn(name, on),
-      quickNote: () => windows.openQuick(),
+      quickNote: () => void collections.openQuickNote(),
       about: () => app.showAboutPanel(),
       licenses: () => void openPath(licenses),
       notesFolder: () => void openPath(notes),

@@ -1,4 +1,5 @@
 import { contextBridge, ipcRenderer } from 'electron'
+import type { CollectionsState } from '../../../src-shared/ipc/collections.ts'
 import { type CommandId, isCommandId } from '../../../src-shared/ipc/commands.ts'
 import type { EventName, Events } from '../../../src-shared/ipc/contract.ts'
 import type {
@@ -78,6 +79,14 @@ const desktop: DesktopBridge = {
       return listen(channels.reminders, () => listener(reminders))
     },
     answer: (id, button) => ipcRenderer.invoke(channels.answerReminder, id, button),
+  },
+  collections: {
+    get: () => ipcRenderer.invoke(channels.collections),
+    subscribe: (listener) =>
+      listen(channels.collectionsChanged, (state) => listener(state as CollectionsState)),
+    change: (change) => ipcRenderer.invoke(channels.changeCollections, change),
+    open: (dataDir) => ipcRenderer.invoke(channels.openCollection, dataDir),
+    openElsewhere: (note) => ipcRenderer.invoke(channels.openElsewhere, note),
   },
   openFile: (file) => ipcRenderer.invoke(channels.openFile, file),
   export: (ids, title) => ipcRenderer.invoke(channels.export, ids, title),

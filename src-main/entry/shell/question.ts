@@ -6,6 +6,7 @@ import {
   type MessageBoxReturnValue,
 } from 'electron'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { appTitle } from './own-collection.ts'
 
 /** A message box whose choices are names instead of button indices. */
 export interface Question<Choice extends string> {
@@ -41,7 +42,7 @@ export async function showQuestion<Choice extends string>(
   const at = (choice: Choice) => choices.findIndex(([, meant]) => meant === choice)
   const options: MessageBoxOptions = {
     type,
-    title: 'Quire',
+    title: appTitle(),
     message,
     detail,
     buttons: choices.map(([label]) => label),

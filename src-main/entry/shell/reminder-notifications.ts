@@ -3,6 +3,7 @@ import { type NativeImage, Notification, type NotificationConstructorOptions } f
 import { currentLocale, t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
+import { ownName } from './own-collection.ts'
 import type { Question } from './question.ts'
 
 export type ReminderChoice = 'open' | 'done' | 'later'
@@ -41,7 +42,7 @@ export class ReminderNotifications {
       [tIn('task', 'Done'), 'done'],
       [tIn('task', 'Later'), 'later'],
     ] as const
-    const body = [timeText(task), task.noteTitle].filter(Boolean).join(' · ')
+    const body = [ownName(), timeText(task), task.noteTitle].filter(Boolean).join(' · ')
     const withdrawn = new AbortController()
     const question: Question<ReminderChoice | 'close'> = {
       type: 'info',
@@ -78,9 +79,10 @@ export class ReminderNotifications {
   }
 
   showSummary(tasks: readonly ListedTask[], open: () => void): void {
-    const title = t('{count, plural, one {# reminder} other {# reminders}}', {
+    const count = t('{count, plural, one {# reminder} other {# reminders}}', {
       count: tasks.length,
     })
+    const title = [ownName(), count].filter(Boolean).join(' · ')
     const named = tasks.slice(0, namedTasksMax).map(titleOf)
     const body = [...named, t('{count, number} more', { count: tasks.length - named.length })].join(
       '\n',

@@ -2,6 +2,7 @@
 import type { MenuItemConstructorOptions } from 'electron'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { DesktopOptionName, DesktopOptions } from '../../../src-shared/ipc/desktop.ts'
+import { quickNoteLabel, quitLabel } from './own-collection.ts'
 
 type Item = MenuItemConstructorOptions
 
@@ -41,14 +42,14 @@ export function shellItems(isMac: boolean, options: DesktopOptions, actions: She
   const keys = options.quickNoteKeysLabel
   return {
     ...editingItems(),
-    'quick-note': { label: t('Quick note'), click: () => actions.quickNote() },
+    'quick-note': { label: quickNoteLabel(), click: () => actions.quickNote() },
     'switch.quickNoteKeys': toggle('quickNoteKeys', t('Quick note shortcut ({keys})', { keys })),
     'switch.keepsRunning': toggle('keepsRunning', t('Keep running when the window is closed')),
     'switch.atLogin': toggle('atLogin', t('Start at login')),
     'switch.reminders': toggle('reminders', t('Show reminders')),
     'switch.spelling': toggle('spelling', t('Check spelling')),
     'close-window': { role: 'close', label: t('Close window') },
-    quit: { role: 'quit', label: t('Quit Quire') },
+    quit: { role: 'quit', label: quitLabel() },
     'zoom-in': { role: 'zoomIn', label: t('Zoom in') },
     // The plus key without Shift, as in browsers.
     'zoom-in-unshifted': {

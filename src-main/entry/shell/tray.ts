@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { Menu, type MenuItemConstructorOptions, Tray } from 'electron'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
-import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { isTrayVisible } from './linux-session.ts'
+import { appTitle, openLabel, quickNoteLabel, quitLabel } from './own-collection.ts'
 
 export interface TrayActions {
   open(): void
@@ -16,10 +16,10 @@ function trayTemplate(sentence: string, actions: TrayActions): MenuItemConstruct
   return [
     { label: sentence, enabled: false },
     { type: 'separator' },
-    { label: t('Open Quire'), click: () => actions.open() },
-    { label: t('Quick note'), click: () => actions.quickNote() },
+    { label: openLabel(), click: () => actions.open() },
+    { label: quickNoteLabel(), click: () => actions.quickNote() },
     { type: 'separator' },
-    { label: t('Quit Quire'), click: () => actions.quit() },
+    { label: quitLabel(), click: () => actions.quit() },
   ]
 }
 
@@ -65,7 +65,7 @@ export class TrayIcon {
   #create(): void {
     this.#tray?.destroy()
     this.#tray = new Tray(this.#image)
-    this.#tray.setToolTip('Quire')
+    this.#tray.setToolTip(appTitle())
     // Some Linux desktops never send 'click', so the menu has the same action.
     if (this.#platform !== 'darwin') this.#tray.on('click', () => this.#actions.open())
     this.#tray.on('balloon-click', () => this.#actions.open())
@@ -86,6 +86,7 @@ export class TrayIcon {
   /** Linux shows a changed menu only when it is set again. */
   redraw(): void {
     if (this.#status === null || this.#tray === null) return
+    this.#tray.setToolTip(appTitle())
     const template = trayTemplate(fieldText(this.#status, 'sentence'), this.#actions)
     this.#tray.setContextMenu(Menu.buildFromTemplate(template))
   }

@@ -14,6 +14,7 @@ import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
+import { collectionName, collectionsState } from '../../bridge/collections-state.ts'
 import type { NoteLink } from '../../editor/preview/link-ports.ts'
 import { notebookProblem, titleProblem } from '../../notes/name-problems.ts'
 import type { Notices } from '../../ui/announce.ts'
@@ -46,7 +47,10 @@ export function createFollowing(
   const open: Following['open'] = (id, { heading, block }, event) => {
     const at = block !== null ? { block } : heading !== null ? { heading } : undefined
     // On a canvas, a link to a heading alone has no note.
-    if (isNoteId(id)) openAt(id, { at, where: whereForLink(event) })
+    if (!isNoteId(id)) return
+    const openHere = (): void => openAt(id, { at, where: whereForLink(event) })
+    if (summary(id) !== undefined || collectionName(collectionsState.get()) === null) openHere()
+    else void bridge.collections?.openElsewhere(id).then((isOpened) => isOpened || openHere())
   }
   const create = async (from: NoteId | null, name: string): Promise<NoteId | string> => {
     const here = (from === null ? null : summary(from)?.notebook) ?? ''

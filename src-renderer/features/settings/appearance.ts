@@ -34,6 +34,12 @@ function read(): Appearance {
 
 export const appearance: Store<Appearance> = createStored(key, { read, isShared: true })
 
+/** Until the user has chosen a look, each further collection gets the next accent. */
+export function suggestAccent(place: number): void {
+  const accent = accents[place % accents.length]
+  if (accent !== undefined && localStorage.getItem(key) === null) appearance.merge({ accent })
+}
+
 /** On Linux, the desktop app's menu bar keeps the colors that it started with. */
 export const wasDarkAtStart = appearance.get().theme === 'dark'
 
