@@ -15,6 +15,8 @@ import { type Device, openDevice } from '../../src-main/app/device/open-device.t
 import { checkUp } from '../../src-main/app/doctor/inspect.ts'
 import type { Entry } from '../../src-main/consensus/raft/entry.ts'
 import { encodeConfChangeV2 } from '../../src-main/consensus/raft/wire/conf-change.ts'
+import { changeCollections } from '../../src-main/entry/collections/changes.ts'
+import { collectionsFolder, readCollections } from '../../src-main/entry/collections/list.ts'
 import { writeApiFile } from '../../src-main/entry/serve/api-file.ts'
 import { publishChannel } from '../../src-main/entry/serve/private-channel.ts'
 import { SettingsFile } from '../../src-main/entry/shell/desktop-settings.ts'
@@ -428,6 +430,14 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
     settings.change({ colours: 'dark' })
     expect(settings.isNewer).toBe(true)
     expect(settings.get().colours).toBe('dark')
+    expect(planted.isUnchanged()).toBe(true)
+  },
+  'collections.json': async (dir, name, version) => {
+    const defaultDir = join(await house.newDir(), 'Quire')
+    const planted = plant(collectionsFolder(defaultDir), name, version)
+    expect(readCollections(defaultDir)).toMatchObject({ all: [{ name: null }], problem: 'newer' })
+    const added = await changeCollections(defaultDir, { kind: 'add', name: 'Work', dataDir: dir })
+    expect(added).toEqual({ ok: false, error: expect.stringMatching(/newer version/) })
     expect(planted.isUnchanged()).toBe(true)
   },
   'reminders.json': async (dir, name, version) => {

@@ -105,10 +105,10 @@ export class DesktopApp {
     this.#preferences = new Preferences({
       settings,
       windows: this.#windows,
-      collections: this.#collections,
       notes,
       built,
       languageChanged: () => this.#tray?.redraw(),
+      openQuickNote: () => void this.#collections.openQuickNote(),
     })
     servePreferences(this.#preferences)
     const handlers = link.then((attached) => attached.handlers)

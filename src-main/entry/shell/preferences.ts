@@ -11,7 +11,6 @@ import type {
 } from '../../../src-shared/ipc/desktop.ts'
 import { appVersion } from '../../app/version.ts'
 import { channels } from './channels.ts'
-import type { Collections } from './collections.ts'
 import { type Colors, SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
 import { canMinimize, hasGlobalShortcuts, isWayland } from './linux-session.ts'
@@ -28,12 +27,12 @@ import type { Windows } from './windows.ts'
 export interface PreferencesPorts {
   readonly settings: SettingsFile
   readonly windows: Windows
-  readonly collections: Pick<Collections, 'openQuickNote'>
   /** The folder of the notes. */
   readonly notes: string
   /** The folder of the built files. */
   readonly built: string
   languageChanged(): void
+  openQuickNote(): void
 }
 
 const { platform } = process
@@ -180,7 +179,7 @@ export class Preferences {
   }
 
   #showMenu(): void {
-    const { settings, windows, collections, notes, built } = this.#ports
+    const { settings, windows, notes, built, openQuickNote } = this.#ports
     app.setAboutPanelOptions({
       applicationName: 'Quire',
       applicationVersion: appVersion,
@@ -196,7 +195,7 @@ export class Preferences {
     const template = menuTemplate(platform, state, {
       run: (id) => windows.run(id),
       turn: (name, on) => void this.turn(name, on),
-      quickNote: () => void collections.openQuickNote(),
+      quickNote: openQuickNote,
       about: () => app.showAboutPanel(),
       licenses: () => void openPath(licenses),
       notesFolder: () => void openPath(notes),
