@@ -82,6 +82,11 @@ export function formatDay(date: string, style: keyof typeof dayStyles): string {
   return format(Date.parse(`${date}T00:00Z`), dayStyles[style])
 }
 
+/** HH:mm as the user's clock shows it: "14:30" or "2:30 PM". */
+export function formatTime(time: string): string {
+  return format(Date.parse(`1970-01-01T${time}Z`), wallClock)
+}
+
 export function sameDay(a: number, b: number): boolean {
   return new Date(a).toDateString() === new Date(b).toDateString()
 }
@@ -104,6 +109,8 @@ const dayStyles = {
   monthOfYear: { month: 'long', year: 'numeric', timeZone: 'UTC' },
   fullDay: { dateStyle: 'full', timeZone: 'UTC' },
 } as const satisfies Record<string, Intl.DateTimeFormatOptions>
+
+const wallClock: Intl.DateTimeFormatOptions = { timeStyle: 'short', timeZone: 'UTC' }
 
 /** Cached, because creating a formatter takes longer than rendering a row of the list. */
 const formats = new WeakMap<Intl.DateTimeFormatOptions, Intl.DateTimeFormat>()

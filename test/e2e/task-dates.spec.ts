@@ -18,11 +18,10 @@ test('a chip turns overdue at midnight, and its picker changes its line while th
   await note.open(`Home\n\n- [ ] Call due: 2027-05-14${rest}`)
   const chips = page.locator('.task-chip')
   const picker = pickerOf(page)
-  await expect(chips).toHaveText(['due: 2027-05-14', '⏳ 2027-06-01'])
-  await expect(chips.first()).toHaveAttribute('data-hint', 'Today')
+  await expect(chips).toHaveText(['Today', /^Tue,? 1 Jun$/])
   await page.clock.setSystemTime('2027-05-15T00:00-07:00')
   await page.clock.fastForward(20_000)
-  await expect(chips.first()).toHaveAttribute('data-hint', 'Overdue')
+  await expect(chips.first()).toHaveText(/^Overdue, Fri,? 14 May$/)
 
   await chips.first().click()
   await dayOf(page, '2027-05-20').click()
@@ -151,8 +150,8 @@ test('a scheduled day takes a time and places its task, unless that has a due da
 }) => {
   const rest = '\n- [ ] Rent ⏳ 2027-06-01 📅 2027-06-05'
   await note.open(`Home\n\n- [ ] Sow ⏳ 2027-05-14${rest}`)
-  for (const chip of ['⏳ 2027-05-14', '⏳ 2027-06-01']) {
-    await page.locator('.task-chip', { hasText: chip }).click()
+  for (const index of [0, 1]) {
+    await page.locator('.task-chip[data-field="scheduled"]').nth(index).click()
     await pickerOf(page).getByLabel('Date in words').fill('tomorrow 3pm')
     await press(page, 'Enter')
   }
@@ -164,4 +163,50 @@ test('a scheduled day takes a time and places its task, unless that has a due da
   await runCommand(page, 'Show calendar')
   await dayOf(page, '2027-05-15').getByText('Sow').dragTo(dayOf(page, '2027-05-18'))
   await note.becomes(`Home\n\n- [ ] Sow ⏰ 15:00 ⏳ 2027-05-18${rest}`)
+})
+
+test.describe('with a clock of twelve hours', () => {
+  test.use({ locale: 'en-US' })
+
+  test('both hours are offered, and every spelling is drawn alike until the cursor reaches it', async ({
+    page,
+    note,
+  }) => {
+    const tasks = [
+      '- [x] Pay [scheduled:: 2027-05-12] 📅 2027-05-13 ✅ 2027-05-14',
+      '- [ ] **Sow (due:: 2027-05-21)** `🛫 2027-05-20`',
+    ].join('\n')
+    const head = `Home\n\n~~~tasks\nsort by description\n~~~\n\n${tasks}\n- [ ] Write`
+    const labels = ['Wed, May 12', 'Thu, May 13', 'Today', 'Fri, May 21']
+    const chips = page.locator('.cm-line > .task-chip, .cm-line .md-strong .task-chip')
+    await note.open(head)
+    await expect(page.locator('.list-task .task-chip')).toHaveText(labels)
+    await expect(chips).toHaveText(labels)
+    await expect(page.locator('.md-struck')).toHaveText(['Pay'])
+    await expectAccessible(page)
+
+    await press(page, 'ControlOrMeta+End')
+    await page.keyboard.type(' due: monday at 2:30')
+    await expect(page.locator('.cm-completionLabel')).toHaveText([
+      /^Mon, May 17 2:30\sPM$/,
+      /^Mon, May 17 2:30\sAM$/,
+    ])
+    await press(page, 'Enter', 'ArrowUp', 'ArrowUp', 'End')
+    await expect(chips).toHaveText([
+      '[scheduled:: 2027-05-12]',
+      '📅 2027-05-13',
+      '✅ 2027-05-14',
+      'Fri, May 21',
+      /^Mon, May 17 2:30\sPM$/,
+    ])
+    await note.becomes(`${head} due: 2027-05-17 14:30`)
+
+    await chips.last().click()
+    await pickerOf(page).getByLabel('Date in words').fill('every tuesday at 6')
+    await page.getByRole('button', { name: /^Or Tue, May 18 6:00\sAM$/ }).click()
+    await press(page, 'Enter')
+    await note.becomes(`${head} 🔁 every Tuesday due: 2027-05-18 06:00`)
+    await runCommand(page, 'Toggle reading view')
+    await expect(chips).toHaveText([...labels, 'Every Tuesday', /^Tue, May 18 6:00\sAM$/])
+  })
 })

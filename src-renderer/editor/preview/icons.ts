@@ -1,5 +1,8 @@
 /** Lucide's icons as plain elements: the editor's widgets are not React components. */
+import { __iconData as alarm } from 'lucide-react/icons/alarm-clock'
+import { __iconData as snooze } from 'lucide-react/icons/alarm-clock-plus'
 import { __iconData as bug } from 'lucide-react/icons/bug'
+import { __iconData as calendar } from 'lucide-react/icons/calendar'
 import { __iconData as check } from 'lucide-react/icons/check'
 import { __iconData as chevron } from 'lucide-react/icons/chevron-down'
 import { __iconData as circleCheck } from 'lucide-react/icons/circle-check'
@@ -10,12 +13,16 @@ import { __iconData as download } from 'lucide-react/icons/download'
 import { __iconData as file } from 'lucide-react/icons/file'
 import { __iconData as flame } from 'lucide-react/icons/flame'
 import { __iconData as merge } from 'lucide-react/icons/git-merge'
+import { __iconData as hourglass } from 'lucide-react/icons/hourglass'
 import { __iconData as info } from 'lucide-react/icons/info'
 import { __iconData as list } from 'lucide-react/icons/list'
 import { __iconData as maximize } from 'lucide-react/icons/maximize-2'
 import { __iconData as panel } from 'lucide-react/icons/panel-top-open'
 import { __iconData as pencil } from 'lucide-react/icons/pencil'
+import { __iconData as play } from 'lucide-react/icons/play'
+import { __iconData as plus } from 'lucide-react/icons/plus'
 import { __iconData as quote } from 'lucide-react/icons/quote'
+import { __iconData as repeat } from 'lucide-react/icons/repeat'
 import { __iconData as warning } from 'lucide-react/icons/triangle-exclamation-point'
 import { __iconData as cross } from 'lucide-react/icons/x'
 import { __iconData as zap } from 'lucide-react/icons/zap'
@@ -26,7 +33,9 @@ declare module 'lucide-react/icons/bug' {
 }
 
 const icons = {
+  alarm,
   bug,
+  calendar,
   check,
   chevron,
   circleCheck,
@@ -36,14 +45,19 @@ const icons = {
   download,
   file,
   flame,
+  hourglass,
   info,
   list,
   maximize,
   merge,
   panel,
   pencil,
+  play,
+  plus,
   question,
   quote,
+  repeat,
+  snooze,
   warning,
   zap,
 }

@@ -1,6 +1,8 @@
 import { forceParsing, syntaxTree } from '@codemirror/language'
-import type { EditorView } from '@codemirror/view'
+import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 import { fieldsIn, mayRepeat, referenceOf } from '../../../src-shared/tasks/fields.ts'
 import { isOpen, statusOf, type TaskStatus } from '../../../src-shared/tasks/line.ts'
 import { renderInlines } from '../../markdown/content.ts'
@@ -9,6 +11,7 @@ import { asUndoGroup } from '../../session/undo-groups.ts'
 import { awaitsRecurrence, loadRecurrence, recurrence, toggleBoxes } from '../task-checking.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { isLocked } from './mode.ts'
+import { type Chip, chipElement, chipsIn, drawChips } from './task-chips.ts'
 import { element, PropsWidget, TextWidget } from './widgets.ts'
 
 /** The box's name for a screen reader is the start of the task. UTF-16 units. */
@@ -31,8 +34,11 @@ export const tasks: Construct = {
     const bullet = task.parent?.parent?.name === 'BulletList' ? task.parent.firstChild : null
     const from = bullet !== null && bullet.from >= line.from ? bullet.from : box.from
     if (awaitsRecurrence(line)) void loadRecurrence()
-    if (isOpen(statusOf(state))) markUnknownRule(draw, box.to, line.to)
-    else draw.mark(box.to + 1, task.to, /x|-/i.test(state) ? 'md-done md-struck' : 'md-done')
+    const isPending = isOpen(statusOf(state))
+    const chips = draw.mode === 'source' ? [] : placedChips(draw, task, box.to, isPending)
+    for (const chip of chips) drawChip(draw, chip, line.to)
+    if (isPending) markUnknownRule(draw, box.to, line.to)
+    else markWords(draw, { from: box.to, to: task.to }, chips, state)
     if (draw.isRevealed(from, box.to)) return draw.mark(box.from, box.to, 'md-box-source')
     const label = draw.text(box.to, Math.min(line.to, box.to + labelLengthMax)).trim() || t('Task')
     draw.replace(from, box.to, new Checkbox({ state, label, isMarker: from < box.from }))
@@ -41,6 +47,9 @@ export const tasks: Construct = {
     const status = statusOf(sourceOf(rendering, node.getChild('TaskMarker')).slice(1, -1))
     const isDone = !isOpen(status)
     const content = element('span', '', renderInlines(rendering, node))
+    const { isImmediate, isDocument } = rendering.ports
+    // What is copied may be pasted back, so it keeps its text.
+    if (!isImmediate) drawChips(content, sourceOf(rendering, node), !isDone, isDocument)
     const box = element('input')
     box.type = 'checkbox'
     box.disabled = true
@@ -50,6 +59,69 @@ export const tasks: Construct = {
     rendering.ports.task?.(box, node.from)
     return task
   },
+}
+
+/** The visible tasks are drawn at each key, and nearly all are as before. */
+const chipsByText = new Map<string, readonly Chip[]>()
+const cachedTextsMax = 500
+
+/** A date in these counts, but is drawn as they are. */
+const literalNodes = /^(?:InlineCode|Wiki|URL|Autolink|InlineMath|Comment|HTML)/
+
+function placedChips(
+  draw: InlineDraw,
+  task: SyntaxNode,
+  start: number,
+  isPending: boolean,
+): readonly Chip[] {
+  const text = draw.text(start, draw.state.doc.lineAt(start).to)
+  const key = `${isPending}${text}`
+  const chips = chipsByText.get(key) ?? chipsIn(text, isPending)
+  if (chipsByText.size >= cachedTextsMax) chipsByText.clear()
+  chipsByText.set(key, chips)
+  return chips
+    .map((chip) => ({ ...chip, from: start + chip.from, to: start + chip.to }))
+    .filter(({ from }) => !literalNodes.test(task.resolveInner(from, 1).name))
+}
+
+/** The text also shows while the cursor is further on in the line: what is typed there may yet become part of it. */
+function drawChip(draw: InlineDraw, chip: Chip, lineEnd: number): void {
+  if (!draw.isRevealed(chip.from, lineEnd))
+    return draw.replace(chip.from, chip.to, new ChipWidget(chip))
+  const attributes = { 'data-field': chip.field }
+  draw.add(Decoration.mark({ class: 'task-chip is-source', attributes }), chip.from, chip.to)
+}
+
+class ChipWidget extends WidgetType {
+  readonly chip: Chip
+
+  constructor(chip: Chip) {
+    super()
+    this.chip = chip
+  }
+
+  override eq({ chip }: ChipWidget): boolean {
+    return chip.source === this.chip.source && chip.deadline === this.chip.deadline
+  }
+
+  override toDOM(): HTMLElement {
+    return chipElement(this.chip)
+  }
+
+  override ignoreEvent(): boolean {
+    return false
+  }
+}
+
+/** Marks a task that is not open, except for its chips and the spaces beside them. */
+function markWords(draw: InlineDraw, task: Span, chips: readonly Span[], state: string): void {
+  const classes = /x|-/i.test(state) ? 'md-done md-struck' : 'md-done'
+  let start = task.from
+  for (const { from, to } of [...chips, { from: task.to, to: task.to }]) {
+    const words = draw.text(start, from)
+    draw.mark(from - words.trimStart().length, start + words.trimEnd().length, classes)
+    start = to
+  }
 }
 
 /** The notice waits until the cursor has left the rule, which may be half typed. */

@@ -11,7 +11,7 @@ import { Button, classes, IconButton, ShowMore } from '../../ui/button.tsx'
 import { dragToDay } from '../../ui/drag-to-day.ts'
 import { dayEntriesMax, MonthGrid, MoreInDay } from '../../ui/month-grid.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
-import { formatDay } from '../../ui/time.ts'
+import { formatDay, formatTime } from '../../ui/time.ts'
 import { useMonth } from '../../ui/use-month.ts'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
 import { TaskRow } from './task-row.tsx'
@@ -154,7 +154,7 @@ function DayEntries({
 
 function EntryTime({ task }: { readonly task: Row }) {
   const { time } = agendaScheduleOf(task)
-  return time === null ? null : <time>{time} </time>
+  return time === null ? null : <time>{formatTime(time)} </time>
 }
 
 interface DayTasksProps {

@@ -3,8 +3,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
 import type { Priority } from '../../../src-shared/tasks/fields.ts'
+import { formatDue, formatMinute, formatRule } from '../../markdown/due-labels.ts'
 import { classes } from '../../ui/button.tsx'
-import { formatDue, formatMinute, usualRules } from './due-labels.ts'
 
 const priorityLabels: Readonly<Record<Priority, string>> = {
   highest: t('Highest priority'),
@@ -39,7 +39,7 @@ export function TaskDetails({ task, today }: TaskDetailsProps) {
         <span className={classes('task-rule', !ruleUnderstood && 'is-unknown')}>
           <Repeat size={12} aria-hidden />
           {ruleUnderstood
-            ? (usualRules.get(rule) ?? rule)
+            ? formatRule(rule)
             : t('Won’t repeat: “{rule}” isn’t understood', { rule })}
         </span>
       )}

@@ -12,11 +12,13 @@ import type {
   ViewResult,
   ViewRow,
 } from '../../../src-shared/ipc/views.ts'
+import { isOpen, statusOf } from '../../../src-shared/tasks/line.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
 import type { PrintPicture } from '../../editor/media/file-embedder.ts'
+import { drawChips } from '../../editor/preview/task-chips.ts'
 import { element } from '../../markdown/element.ts'
 import { cellHtml } from './cells/cell-html.ts'
-import { cellMarkdown } from './cells/cell-markdown.ts'
+import { cellMarkdown, datedText } from './cells/cell-markdown.ts'
 import { cellText, isEmpty, isList } from './cells/cell-text.ts'
 import { withUsualTitles } from './column-titles.ts'
 import { summaryLabel } from './layouts/column-menu.ts'
@@ -176,7 +178,10 @@ function items({ view, draw }: Printing, rows: readonly ViewRow[]): HTMLElement 
     const tasks = rows.map(({ task, cells: [text = null, note = null] }) => {
       const status = task?.status ?? ' '
       const box = /[ x]/i.test(status) ? draw(status !== ' ') : `[${status}]`
-      return element('li', '', box, ' ', draw(text), ' ', element('small', '', cellText(note)))
+      const dated = datedText(text)
+      const words = element('span', '', dated === null ? draw(text) : cellMarkdown(dated))
+      if (dated !== null) drawChips(words, dated, isOpen(statusOf(status)), true)
+      return element('li', '', box, ' ', words, ' ', element('small', '', cellText(note)))
     })
     return element('ul', 'is-none', tasks)
   }

@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { loadDateReader } from '../../../src-renderer/features/tasks/dates/date-words.ts'
+import { createDateReader } from '../../../src-renderer/features/tasks/dates/words/date-words.ts'
 
 const fridayEvening = '2027-05-14T20:00'
 
-async function read(words: string, locale = 'en-GB', now = fridayEvening) {
-  const found = (await loadDateReader(locale, locale))(words, new Date(now))
-  return found && `${found.day} ${found.time ?? ''}`.trim()
+function read(words: string, locale = 'en-GB', now = fridayEvening) {
+  const [found] = createDateReader(locale, locale)(words, new Date(now))
+  return found ? `${found.day} ${found.time ?? ''}`.trim() : null
 }
 
 afterEach(() => void vi.unstubAllEnvs())
@@ -28,8 +28,8 @@ test.each([
   ['may 13', '2028-05-13'],
   ['feb 29', '2028-02-29'],
   ['2026-01-02 09:30', '2026-01-02 09:30'],
-])('“%s” on a Friday evening is %s', async (words, date) => {
-  expect(await read(words)).toBe(date)
+])('“%s” on a Friday evening is %s', (words, date) => {
+  expect(read(words)).toBe(date)
 })
 
 test.each([
@@ -43,7 +43,7 @@ test.each([
   '40 euros',
   'in 99999 years',
   'in 9999999999 days',
-])('“%s” is no date', async (words) => expect(await read(words)).toBeNull())
+])('“%s” is no date', (words) => expect(read(words)).toBeNull())
 
 test.each([
   ['en-GB', '3/6', '2027-06-03'],
@@ -57,17 +57,34 @@ test.each([
   ['zh-Hans', '明天下午3点', '2027-05-15 15:00'],
   ['zh-Hans', '下周五', '2027-05-21'],
   ['zh-Hans', 'next friday', '2027-05-21'],
-])('in %s, “%s” is %s', async (locale, words, date) => {
-  expect(await read(words, locale)).toBe(date)
+])('in %s, “%s” is %s', (locale, words, date) => {
+  expect(read(words, locale)).toBe(date)
 })
 
 test.each(['America/Los_Angeles', 'Asia/Saigon', 'Pacific/Kiritimati'])(
   'in %s, tomorrow is the same day early and late, also when the clocks change',
-  async (zone) => {
+  (zone) => {
     vi.stubEnv('TZ', zone)
     for (const now of ['2027-03-13T00:10', '2027-03-13T23:50']) {
-      expect(await read('tomorrow', 'en', now)).toBe('2027-03-14')
-      expect(await read('tomorrow 0:30', 'en', now)).toBe('2027-03-14 00:30')
+      expect(read('tomorrow', 'en', now)).toBe('2027-03-14')
+      expect(read('tomorrow 0:30', 'en', now)).toBe('2027-03-14 00:30')
     }
   },
 )
+
+test.each([
+  ['31st', '2027-01-31T10:00', '2027-01-31'],
+  ['31st 9am', '2027-01-31T10:00', '2027-03-31 09:00'],
+  ['30th', '2027-01-31T10:00', '2027-03-30'],
+  ['5th', '2027-12-20T10:00', '2028-01-05'],
+  ['end of january', '2027-12-20T10:00', '2028-01-31'],
+  ['下周日', '2027-01-17T10:00', '2027-01-24'],
+  ['下周一', '2027-01-17T10:00', '2027-01-18'],
+  ['这周日', '2027-01-17T10:00', '2027-01-17'],
+  ['周末', '2027-01-17T10:00', '2027-01-17'],
+  ['晚上12点', '2027-12-31T22:00', '2028-01-01 00:00'],
+  ['monday at 6', fridayEvening, '2027-05-17 18:00'],
+  ['monday at 7', fridayEvening, '2027-05-17 07:00'],
+])('“%s” at %s is %s', (words, now, date) => {
+  expect(read(words, 'zh-Hans', now)).toBe(date)
+})

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
 import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
-import { chipsOf } from '../../../src-renderer/features/tasks/dates/chips.ts'
+import { chipsIn, labelOfChip } from '../../../src-renderer/editor/preview/task-chips.ts'
 import {
   completeDate,
   dueDistanceMax,
@@ -14,18 +14,26 @@ import { nextRows } from '../../../src-renderer/features/tasks/task-rows.ts'
 import { difference } from '../../../src-renderer/session/difference.ts'
 
 test.each([
-  ['- [ ] Pay 📅 2027-05-13', ['Overdue']],
-  ['> 1. [/] Pay [due:: 2027-05-13]', ['Overdue']],
-  ['- [ ] Pay ⏰ 2027-05-15 09:00', ['Tomorrow']],
-  ['- [ ] Pay ⏰ 09:00 🔁 every day 📅 2027-05-21', ['Fri', undefined, undefined]],
-  ['- [x] Pay 📅 2027-05-13', [undefined]],
-  ['- [-] Pay 📅 2027-05-13', [undefined]],
-  ['- [ ] Pay 📅 2027-02-30', []],
-  ['- Pay 📅 2027-05-13', []],
-])('the chips of “%s” say %j', (line, hints) => {
-  expect(
-    chipsOf(line, '2027-05-14').map(({ value }) => value.spec.attributes['data-hint']),
-  ).toEqual(hints)
+  ['Pay 📅 2027-05-13', ['Overdue, Thu 13 May']],
+  ['Pay [due:: 2027-05-14]', ['Today']],
+  ['Pay (due 2028-01-03)', ['3 Jan 2028']],
+  ['Pay due: 2027-05-21 2:00-3:00 pm', ['Fri 21 May 14:00–15:00']],
+  ['Pay ⏰ 2027-05-15 09:00', ['Tomorrow 09:00']],
+  ['Pay ⏰ 09:00 🔁 every day 📅 2027-05-21', ['09:00', 'Every day', 'Fri 21 May']],
+  ['Pay ➕ 2027-05-10 🛫 2027-05-11 ⏳ 2027-05-12', ['Mon 10 May', 'Tue 11 May', 'Wed 12 May']],
+  ['Pay [completion:: 2027-05-10] (cancelled:: 2027-05-11)', ['Mon 10 May', 'Tue 11 May']],
+  ['Pay 📅 2027-02-30', []],
+])('the chips of the open task “%s” say %j', (text, labels) => {
+  vi.stubGlobal('navigator', { languages: ['en-GB'] })
+  expect(chipsIn(text, true).map((chip) => labelOfChip(chip, '2027-05-14'))).toEqual(labels)
+})
+
+test('a done task is not overdue, and paper has neither “Today” nor “Overdue”', () => {
+  const text = 'Pay 📅 2027-05-13 ✅ 2027-05-14'
+  const labels = (isOpen: boolean, today: string | null) =>
+    chipsIn(text, isOpen).map((chip) => labelOfChip(chip, today))
+  expect(labels(false, '2027-05-14')).toEqual(['Thu 13 May', 'Today'])
+  expect(labels(true, null)).toEqual(['13 May 2027', '14 May 2027'])
 })
 
 describe('completion', () => {
@@ -54,6 +62,13 @@ describe('completion', () => {
     ['- [ ] Pay due: tomorrow 3pm‸ #home', '- [ ] Pay due: 2027-05-15 15:00‸ #home'],
     ['- [ ] Pay 📅 next friday 9am‸', '- [ ] Pay ⏰ 09:00 📅 2027-05-21‸'],
     ['- [ ] Pay [due:: sunday‸]', '- [ ] Pay [due:: 2027-05-16‸]'],
+    ['- [ ] Pay due: monday at 2:30‸', '- [ ] Pay due: 2027-05-17 14:30‸'],
+    ['- [ ] Pay due: every monday‸', '- [ ] Pay 🔁 every Monday due: 2027-05-17‸'],
+    [
+      '- [ ] Pay [due:: every 1st‸]',
+      '- [ ] Pay [repeat:: every month on the 1st] [due:: 2027-06-01‸]',
+    ],
+    ['- [ ] Pay 🔁 every week 📅 15th‸', '- [ ] Pay 🔁 every week 📅 2027-05-15‸'],
     ['- [ ] Pay due: tom‸', '- [ ] Pay due: 2027-05-15‸'],
     ['- [ ] Pay due: 2027-05-15‸', null],
     ['- [ ] Pay due: ‸2027-05-15', null],

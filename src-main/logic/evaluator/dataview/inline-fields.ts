@@ -1,5 +1,6 @@
 /** Dataview's fields in a note's text: `key:: value` as a whole line, and `[key:: value]` or `(key:: value)` anywhere. */
 import { type Parse, parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
+import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 
 /** The value is as it is written. */
 export type InlineField = readonly [key: string, value: string]
@@ -48,14 +49,19 @@ export function bracketedFieldsIn(line: string): InlineField[] {
   return placedFieldsIn(line).map(({ field }) => field)
 }
 
-/** For showing: `[key:: value]` as `key: value`, and `(key:: value)` as its value, as in Dataview. */
+/** For showing: `[key:: value]` as `key: value`, and `(key:: value)` as its value, as in Dataview. A task's dates and rule stay, for the window to draw. */
 export function withReadableFields(line: string): string {
+  if (!line.includes('::')) return line
+  const { due, scheduled, start, created, done, cancelled, rule } = fieldsIn(line)
+  const drawn = [due, scheduled, start, created, done, cancelled, rule]
   let shown = ''
   let end = 0
   for (const { field, from, to } of placedFieldsIn(line)) {
     const [key, value] = field
     const space = from > 0 && from === end ? ' ' : ''
-    shown += line.slice(end, from) + space + (line[from] === '[' ? `${key}: ${value}` : value)
+    const readable = line[from] === '[' ? `${key}: ${value}` : value
+    const isDrawn = drawn.some((each) => each?.from === from && each.to === to)
+    shown += line.slice(end, from) + space + (isDrawn ? line.slice(from, to) : readable)
     end = to
   }
   return shown + line.slice(end)

@@ -2,7 +2,7 @@
 import type { CompletionResult, CompletionSource } from '@codemirror/autocomplete'
 import { isolateHistory } from '@codemirror/commands'
 import { EditorState, type Extension } from '@codemirror/state'
-import { Calendar } from 'lucide-react'
+import { Calendar, Repeat } from 'lucide-react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 import { rescheduleLine } from '../../../../src-shared/tasks/schedule.ts'
@@ -11,9 +11,9 @@ import { addDays, localTimeOf } from '../../../../src-shared/time/local-time.ts'
 import type { IconCompletion } from '../../../editor/completion.tsx'
 import { acceptingEarly } from '../../../editor/early-accept.ts'
 import { isWithin, literalNodes } from '../../../editor/formatting/context.ts'
-import { formatDue } from '../due-labels.ts'
-import type { DateReader } from './date-words.ts'
+import { formatDue, formatRule } from '../../../markdown/due-labels.ts'
 import { taskOn } from './task-lines.ts'
+import type { DateReader, WordedDate } from './words/date-words.ts'
 
 /** How far before the cursor `due:` may start. UTF-16 units. */
 export const dueDistanceMax = 60
@@ -34,15 +34,18 @@ function typedWords(state: EditorState, at: number): string | null {
   return wouldCount && task.fields.due?.value.from !== span.from ? words : null
 }
 
-function optionFor(day: string, time: string | null, today: string): IconCompletion {
+function optionFor(
+  { day, time, rule }: Omit<WordedDate, 'isTimeOnly'>,
+  today: string,
+): IconCompletion {
   return {
     label: formatDue(day, time, today),
-    detail: day,
-    icon: Calendar,
+    detail: rule === null ? day : formatRule(rule),
+    icon: rule === null ? Calendar : Repeat,
     apply: (view, _option, from, to) => {
       const line = view.state.doc.lineAt(from)
       const dated = replaceSpan(line.text, { from: from - line.from, to: to - line.from }, day)
-      const text = time === null ? dated : rescheduleLine(dated, { time })
+      const text = rescheduleLine(dated, { time: time ?? undefined, rule: rule ?? undefined })
       view.dispatch({
         changes: editBetween(line.text, text, line.from),
         selection: { anchor: line.from + (fieldsIn(text).due?.value.to ?? text.length) },
@@ -57,8 +60,8 @@ function optionFor(day: string, time: string | null, today: string): IconComplet
 function optionsFor(words: string, read: DateReader | null): readonly IconCompletion[] {
   const now = new Date()
   const today = localTimeOf(now).date
-  const found = read?.(words, now)
-  if (found) return [optionFor(found.day, found.time, today)]
+  const found = read?.(words, now) ?? []
+  if (found.length > 0) return found.map((date) => optionFor(date, today))
   const usual = [
     { label: t('Today'), days: 0 },
     { label: t('Tomorrow'), days: 1 },
@@ -67,7 +70,7 @@ function optionsFor(words: string, read: DateReader | null): readonly IconComple
   return usual
     .filter(({ label }) => label.toLowerCase().startsWith(words.toLowerCase()))
     .map(({ label, days }) => ({
-      ...optionFor(addDays(today, days), null, today),
+      ...optionFor({ day: addDays(today, days), time: null, rule: null }, today),
       label,
       isGuess: true,
     }))
@@ -76,7 +79,7 @@ function optionsFor(words: string, read: DateReader | null): readonly IconComple
 let reader: DateReader | null = null
 
 async function loadReader(): Promise<void> {
-  reader = await (await import('./date-words.ts')).loadDateReader()
+  reader = (await import('./words/date-words.ts')).createDateReader()
 }
 
 export const completeDate: CompletionSource = ({ state, pos }) => {

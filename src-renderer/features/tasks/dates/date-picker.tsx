@@ -4,6 +4,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { isRuleUnderstood } from '../../../../src-shared/tasks/recurrence.ts'
 import type { Schedule, ScheduleChange } from '../../../../src-shared/tasks/schedule.ts'
 import { useCall } from '../../../bridge/use-call.ts'
+import { formatDue } from '../../../markdown/due-labels.ts'
 import { Button, classes, IconButton } from '../../../ui/button.tsx'
 import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
 import { MonthGrid } from '../../../ui/month-grid.tsx'
@@ -11,8 +12,8 @@ import { Popup, PopupCancel } from '../../../ui/popup.tsx'
 import { formatDay } from '../../../ui/time.ts'
 import { isTouch } from '../../../ui/touch.ts'
 import { isInCalendar, useMonthFrom } from '../../../ui/use-month.ts'
-import type { DateReader } from './date-words.ts'
 import { RuleField } from './rule-field.tsx'
+import type { DateReader } from './words/date-words.ts'
 import './date-picker.css'
 
 export interface PickerRequest {
@@ -41,12 +42,12 @@ export function DatePicker({
   onClose,
 }: DatePickerProps) {
   const form = useRef<HTMLFormElement>(null)
-  const { month, words, isUnread, day, time, type, setTime } = useDayAndTime(
+  const { month, words, isUnread, day, time, typedRule, others, type, pick } = useSchedule(
     schedule,
     read,
     isDayOnly,
   )
-  const [typedRule, setRule] = useState(schedule.rule ?? '')
+  const focusSave = (): void => form.current?.querySelector<HTMLElement>('[type="submit"]')?.focus()
   const rule = typedRule.trim() || null
   const isRuleRefused = rule !== null && rule !== schedule.rule && !isRuleUnderstood(rule, day)
   const refusedTime = isDayOnly && time !== null ? t('This date can’t have a time.') : null
@@ -90,6 +91,17 @@ export function DatePicker({
             }}
           />
           <p role="status">{unread ?? (day === null ? t('No date') : formatDay(day, 'fullDay'))}</p>
+          {others.map((other) => (
+            <Button
+              key={`${other.day} ${other.time}`}
+              onClick={() => {
+                focusSave()
+                pick(other)
+              }}
+            >
+              {t('Or {date}', { date: formatDue(other.day, other.time, month.today) })}
+            </Button>
+          ))}
           <MonthGrid
             month={month}
             describe={() => []}
@@ -105,22 +117,27 @@ export function DatePicker({
                   <input
                     type="time"
                     value={time ?? ''}
-                    onChange={({ target }) => setTime(target.value || null)}
+                    onChange={({ target }) => pick({ time: target.value || null })}
                   />
                 </label>
                 {time === null ? null : (
                   <IconButton
                     label={t('Remove the time')}
                     onClick={() => {
-                      form.current?.querySelector<HTMLElement>('[type="submit"]')?.focus()
-                      setTime(null)
+                      focusSave()
+                      pick({ time: null })
                     }}
                   >
                     <X size={15} aria-hidden />
                   </IconButton>
                 )}
               </div>
-              <RuleField rule={typedRule} day={day} today={month.today} onChange={setRule} />
+              <RuleField
+                rule={typedRule}
+                day={day}
+                today={month.today}
+                onChange={(rule) => pick({ rule })}
+              />
             </>
           )}
         </div>
@@ -141,22 +158,23 @@ export function DatePicker({
 }
 
 /** Typed words stand in for what was picked, until they are deleted or something else is picked. */
-function useDayAndTime(schedule: Schedule, read: DateReader, isDayOnly = false) {
+function useSchedule(schedule: Schedule, read: DateReader, isDayOnly = false) {
   const [words, setWords] = useState('')
-  const [picked, setPicked] = useState({ day: schedule.day, time: schedule.time })
-  const withWords = (typed: string) => {
-    const found = read(typed, new Date())
-    if (found === null || !isInCalendar(found.day)) return null
-    return {
-      day: (found.isTimeOnly ? picked.day : null) ?? found.day,
-      time: found.time ?? picked.time,
-    }
-  }
-  const worded = withWords(words)
+  const [picked, setPicked] = useState({ ...schedule, rule: schedule.rule ?? '' })
+  const withWords = (typed: string) =>
+    read(typed, new Date())
+      .filter(({ day, rule }) => isInCalendar(day) && !(isDayOnly && rule !== null))
+      .map((found) => ({
+        day: (found.isTimeOnly ? picked.day : null) ?? found.day,
+        time: found.time ?? picked.time,
+        rule: found.rule ?? picked.rule,
+      }))
+  const [worded = null, ...others] = withWords(words)
   const current = worded ?? picked
   const pick = (part: Partial<typeof picked>): void => {
     setPicked({ ...(isDayOnly ? picked : current), ...part })
     setWords('')
+    if (part.day) month.follow(part.day)
   }
   const weeks = useCall('daily/settings', null).data?.weeks
   const month = useMonthFrom(schedule.day, (day) => pick({ day }), weeks?.firstDay)
@@ -168,11 +186,13 @@ function useDayAndTime(schedule: Schedule, read: DateReader, isDayOnly = false) 
     isUnread: worded === null && words.trim() !== '',
     day: current.day ?? (needsDay ? month.today : null),
     time: current.time,
-    setTime: (time: string | null) => pick({ time }),
+    typedRule: current.rule,
+    others,
+    pick,
     type: (typed: string): void => {
       setWords(typed)
-      const shown = typed.trim() === '' ? picked : withWords(typed)
-      if (shown !== null) month.follow(shown.day ?? month.today)
+      const shown = typed.trim() === '' ? picked : withWords(typed)[0]
+      if (shown !== undefined) month.follow(shown.day ?? month.today)
     },
   }
 }

@@ -10,7 +10,7 @@ export type PickerServices = Pick<Services, 'dialogs' | 'notices'>
 export function openPicker({ dialogs, notices }: PickerServices, request: PickerRequest): void {
   const loading = Promise.all([
     import('./date-picker.tsx'),
-    import('./date-words.ts').then(({ loadDateReader }) => loadDateReader()),
+    import('./words/date-words.ts').then(({ createDateReader }) => createDateReader()),
   ])
   keysWaitFor(
     loading.then(

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { isRuleUnderstood, nextDay } from '../../../../src-shared/tasks/recurrence.ts'
+import { usualRules } from '../../../markdown/due-labels.ts'
 import { formatDay } from '../../../ui/time.ts'
-import { usualRules } from '../due-labels.ts'
 
 interface RuleFieldProps {
   /** Empty: it does not repeat. */
@@ -16,7 +16,9 @@ const custom = 'custom'
 
 /** One of the usual rules, or any other in words, with the day that would come next. */
 export function RuleField({ rule, day, today, onChange }: RuleFieldProps) {
-  const [isCustom, setCustom] = useState(rule !== '' && !usualRules.has(rule))
+  const isUnusual = rule !== '' && !usualRules.has(rule)
+  const [wantsCustom, setCustom] = useState(isUnusual)
+  const isCustom = wantsCustom || isUnusual
   const text = rule.trim()
   const isUnknown = text !== '' && !isRuleUnderstood(text, day)
   const next = text === '' || isUnknown || day === null ? null : nextDay(text, day, today)
@@ -47,7 +49,10 @@ export function RuleField({ rule, day, today, onChange }: RuleFieldProps) {
           placeholder="every month on the last"
           autoCapitalize="none"
           value={rule}
-          onChange={({ target }) => onChange(target.value)}
+          onChange={({ target }) => {
+            setCustom(true)
+            onChange(target.value)
+          }}
         />
       ) : null}
       <p role="status">

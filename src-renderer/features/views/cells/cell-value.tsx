@@ -17,12 +17,13 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, Target, ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'
+import { drawChips } from '../../../editor/preview/task-chips.ts'
 import { labelOf } from '../../../markdown/link-label.ts'
 import { classes } from '../../../ui/button.tsx'
 import { createStore, useStore } from '../../../ui/store.ts'
 import { cellHtml } from './cell-html.ts'
 import { CellImage } from './cell-image.tsx'
-import { cellMarkdown } from './cell-markdown.ts'
+import { cellMarkdown, datedText } from './cell-markdown.ts'
 import { useCellPorts } from './cell-ports.ts'
 import { cellText, isEmpty, isList } from './cell-text.ts'
 import './cell-value.css'
@@ -203,7 +204,21 @@ function Html({ html }: { readonly html: string }) {
   return <span ref={box} className="cell-text cell-html" dir="auto" />
 }
 
-function Markdown({ text, from }: { readonly text: string; readonly from: NoteId | null }) {
+/** A task's text, with its dates as chips. */
+export function TaskValue({ cell, from, isOpen }: CellValueProps & { readonly isOpen: boolean }) {
+  const text = datedText(cell)
+  if (text === null) return <CellValue cell={cell} from={from} />
+  return <Markdown text={text} from={from} isOpenTask={isOpen} />
+}
+
+interface MarkdownProps {
+  readonly text: string
+  readonly from: NoteId | null
+  /** Undefined: the text is no task. */
+  readonly isOpenTask?: boolean
+}
+
+function Markdown({ text, from, isOpenTask }: MarkdownProps) {
   const { follow, openAddress, showTag } = useCellPorts()
   const box = useRef<HTMLSpanElement>(null)
   useLayoutEffect(() => {
@@ -215,7 +230,8 @@ function Markdown({ text, from }: { readonly text: string; readonly from: NoteId
     })
     for (const [anchor, onFollow] of links) asLink(anchor, onFollow)
     box.current?.replaceChildren(...nodes)
-  }, [text, from, follow, openAddress, showTag])
+    if (box.current !== null && isOpenTask !== undefined) drawChips(box.current, text, isOpenTask)
+  }, [text, from, isOpenTask, follow, openAddress, showTag])
   return <span ref={box} className="cell-text cell-markdown" dir="auto" />
 }
 

@@ -11,7 +11,7 @@ import { checkNotice } from '../../../notes/task-notices.ts'
 import { undoAction, useNotices } from '../../../ui/announce.ts'
 import { classes } from '../../../ui/button.tsx'
 import { cellText, rowKey } from '../cells/cell-text.ts'
-import { CellValue, noteIn } from '../cells/cell-value.tsx'
+import { CellValue, noteIn, TaskValue } from '../cells/cell-value.tsx'
 import type { View } from '../use-view.ts'
 
 interface Tick {
@@ -98,7 +98,7 @@ export function TaskItem({ row, ticks }: { readonly row: ViewRow; readonly ticks
         </span>
       </span>
       <div className={classes('list-values list-task', /[x-]/i.test(status) && 'is-done')}>
-        <CellValue cell={text} from={noteIn(row)} />
+        <TaskValue cell={text} from={noteIn(row)} isOpen={isOpen(statusOf(status))} />
         <CellValue cell={note} from={noteIn(row)} />
       </div>
     </>

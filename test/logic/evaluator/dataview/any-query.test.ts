@@ -185,12 +185,12 @@ test('a longer key than fieldKeyLengthMax is prose', () => {
   }
 })
 
-test('a task shows its fields without brackets, and keeps code and links as they are', () => {
+test('a task shows its fields without brackets, and keeps code, links and dates as they are', () => {
   const task =
     'Pay `[a:: b]` [[Rent]] [due:: 2027-01-05][**with**:: [[Mira|M.]]] (at:: the (old) bank)'
   const { rows } = check('TASK', environmentOf({ 'One.md': `- [ ] ${task}` }))
   expect(rows[0].cells[0]).toEqual({
     kind: 'markdown',
-    text: 'Pay `[a:: b]` [[Rent]] due: 2027-01-05 with: [[Mira|M.]] the (old) bank',
+    text: 'Pay `[a:: b]` [[Rent]] [due:: 2027-01-05] with: [[Mira|M.]] the (old) bank',
   })
 })

@@ -1,18 +1,19 @@
-import { t } from '../../../src-shared/i18n/translate.ts'
-import { addDays } from '../../../src-shared/time/local-time.ts'
-import { formatDay } from '../../ui/time.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import { addDays } from '../../src-shared/time/local-time.ts'
+import { formatDay, formatTime } from '../ui/time.ts'
 
 /** "Today" or "Tomorrow". */
-export function nameOfDay(day: string, today: string): string | null {
+function nameOfDay(day: string, today: string | null): string | null {
+  if (today === null) return null
   if (day === today) return t('Today')
   return day === addDays(today, 1) ? t('Tomorrow') : null
 }
 
-/** "Tomorrow 09:30", "Fri 21 May", "3 Jan 2028". */
-export function formatDue(day: string, time: string | null, today: string): string {
-  const isThisYear = day.slice(0, 4) === today.slice(0, 4)
+/** "Tomorrow 09:30", "Fri 21 May", "3 Jan 2028". Without `today`, it has its year. */
+export function formatDue(day: string, time: string | null, today: string | null): string {
+  const isThisYear = day.slice(0, 4) === today?.slice(0, 4)
   const name = nameOfDay(day, today) ?? formatDay(day, isThisYear ? 'dayOfWeek' : 'dayOfYear')
-  return time === null ? name : `${name} ${time}`
+  return time === null ? name : `${name} ${formatTime(time)}`
 }
 
 /** The same for YYYY-MM-DDTHH:mm. */
@@ -29,3 +30,7 @@ export const usualRules: ReadonlyMap<string, string> = new Map([
   ['every month', t('Every month')],
   ['every year', t('Every year')],
 ])
+
+export function formatRule(rule: string): string {
+  return usualRules.get(rule) ?? rule.replace(/^every/, 'Every')
+}

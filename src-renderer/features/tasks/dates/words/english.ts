@@ -1,0 +1,30 @@
+/** Brings English phrases into one spelling. */
+import { inOrder, oneToTwelve, type Rewrites, weekdays, word } from './rewrites.ts'
+
+export const english: Rewrites = [
+  [/,/g, ''],
+  [/(?<=\d) ?([ap])\.?m\b\.?/g, '$1m'],
+  [word("o[’']?clock"), 'oclock'],
+  [/(?<=-\d\d)t(?=\d)/g, ''],
+  [word('first'), '1st'],
+  [word('@'), 'at'],
+  ...inOrder('one two three four five six seven eight nine ten eleven twelve', oneToTwelve),
+  ...inOrder('mon\\.? tues?\\.? weds?\\.? thu(?:rs?)?\\.? fri\\.? sat\\.? sun\\.?', weekdays),
+  [word('half an hour'), '30 minutes'],
+  [word('midday'), 'noon'],
+  [word('tonight'), 'today night'],
+  [word('last night'), 'yesterday night'],
+  [word('this (morning|afternoon|evening)'), 'today $1'],
+  [word('(?:in the|at) (morning|afternoon|evening|night|noon|midnight)'), '$1'],
+  [word('on|by|the|of'), ''],
+  [word('(?:this )?coming'), 'this'],
+  [word('day after tomorrow'), 'in 2 days'],
+  [word('day before yesterday'), '2 days ago'],
+  [word('(\\w+day) after next'), '$1 week after next'],
+  [word('each'), 'every'],
+  [word('daily|everyday'), 'every day'],
+  [word('(week|month|year)ly'), 'every $1'],
+  [word('(\\w+day)s'), 'every $1'],
+  [word('every other (day|week|month|year)'), 'every 2 $1s'],
+  [word('every other'), 'every 2 weeks'],
+]
