@@ -11,6 +11,7 @@ import { type FrontMatter, frontMatterOf, textsOf, textUnder } from '../markdown
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
 import { isLiteral, simplePlainText } from '../markdown/simple-text.ts'
 import { splitNoteEnding } from './file-names.ts'
+import { withoutLeadingFields, withoutScripts, withPlainFields } from './preview-text.ts'
 import { titleLengthMax } from './replicated/limits.ts'
 import type { Note } from './replicated/note.ts'
 import { isInsidePair } from './replicated/splice.ts'
@@ -75,7 +76,7 @@ export function titleWith(
   return ''
 }
 
-/** The words after front matter and title, on one line and without the marks of Markdown. If there are none, the properties. */
+/** The words after front matter, title, fields and tags, on one line and without marks. If there are none, the fields or properties. */
 export function preview(text: string, title: string | null, path: string | null = null): string {
   return readHead(text, title, path).preview
 }
@@ -85,27 +86,35 @@ function scannedWords(text: string): string {
   return isDrawing(text) ? withoutDrawingData(text.slice(0, 2 * scanLengthMax)) : text
 }
 
-/** The YAML of a view is no part of the preview. */
+/** The YAML of a view is no part of the preview, and a script only if the note has nothing else. */
 function readHead(source: string, given: string | null, path: string | null): Head {
   const text = scannedWords(source)
   const head = headOfWords(text, given, path)
   const scanned = text.slice(0, scanLengthMax)
+  const previewOf = (rest: string): string =>
+    rest === scanned ? head.preview : headOfWords(rest, head.title, path).preview
   const words = withoutBaseFences(scanned)
-  if (words === scanned) return head
-  return { ...head, preview: headOfWords(words, head.title, path).preview }
+  return { ...head, preview: previewOf(withoutScripts(words)) || previewOf(words) }
 }
 
 function headOfWords(text: string, given: string | null, path: string | null): Head {
   const matter = frontMatterOf(text)
   const start = matter?.end ?? 0
   let title = given ?? namedTitle(matter, path)
+  let body = ''
   let words = ''
   for (const plain of plainBeginnings(text, start, fillsHead)) {
     const first = firstLine(plain)
     if (first.words !== '') title ??= first.words
-    words = onOneLine(first.words === title ? plain.slice(first.end) : plain)
+    const hasTitle = first.words === title
+    body = hasTitle ? plain.slice(first.end) : plain
+    const prose = withoutLeadingFields(body)
+    // Fields may stand above the heading that repeats the title.
+    const rest = hasTitle ? prose : withoutLeadingFields(withoutTitle(prose, title ?? ''))
+    words = onOneLine(withPlainFields(rest))
     if (words.length > previewLengthMax) break
   }
+  if (words === '') words = onOneLine(withPlainFields(body))
   if (words === '' && matter !== null && !isDrawing(text))
     words = onOneLine(propertyPreview(matter, previewLengthMax))
   return { title: title ?? '', preview: cut(words, previewLengthMax) }

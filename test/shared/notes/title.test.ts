@@ -105,8 +105,28 @@ test.each([
   expect(preview(text, 'Given')).toBe(expected)
 })
 
+test.each([
+  ['(Links:: [[Focus]], [[Books (2)]])\nWords', 'Words'],
+  ['# Plan\n[up:: [[Home]]] | (see:: more)\n\nWords', 'Words'],
+  ['type:: Feature\r\n- **Due date**:: today\r\nempty::\r\n# Plan\r\nWords', 'Words'],
+  ['#work #home/garden\n\n# Plan\nWords\n#later', 'Words #later'],
+  [`${'key:: value\n'.repeat(100)}Words`, 'Words'],
+  ['(who:: Ann) gave it [rating:: 9]\nmood:: good', 'Ann gave it rating: 9 mood: good'],
+  ['(Links:: [[Focus]])\nstatus:: read\n#work', 'Focus status: read #work'],
+  ['<%* const a = 1\n-%>\n```mermaid\nflowchart LR\n```\nWords <% a %>', 'Words <% a %>'],
+  ['```mermaid\nflowchart LR\n```', 'flowchart LR'],
+  ['#work is done', '#work is done'],
+  ['#1\nWords', '#1 Words'],
+  ['std::cout << f(std::move(a))\nmap :: a', 'std::cout << f(std::move(a)) map :: a'],
+])(
+  'fields, tags and scripts lead a preview only if there is nothing else: %j',
+  (text, expected) => {
+    expect(preview(text, null, 'Plan.md')).toBe(expected)
+  },
+)
+
 test('deeply nested marks are handled cheaply', () => {
-  for (const mark of ['[', '*', '_', '`', '> ', '![', '|', '](', '- ']) {
+  for (const mark of ['[', '*', '_', '`', '> ', '![', '|', '](', '- ', '(a:: ', '#a ', '<%\n']) {
     expect(preview(mark.repeat(100_000), 'Given').length).toBeLessThanOrEqual(previewLengthMax)
   }
 })
