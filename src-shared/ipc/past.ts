@@ -59,6 +59,12 @@ export interface BurstAction extends Pick<Burst, 'notes' | 'firstNote'> {
   readonly kind: ActionKind
 }
 
+/** A note that went to Trash because it was merged into another. */
+export interface NoteMerge {
+  readonly id: NoteId
+  readonly into: NoteId
+}
+
 /** Changes that follow each other without a pause. */
 export interface Burst {
   /** The position just before it. */
@@ -68,10 +74,11 @@ export interface Burst {
   readonly notes: number
   /** One of them. */
   readonly firstNote: NoteId
-  /** Each note counts once, under the weightiest thing that happened to it. */
+  /** Each note counts once, under the weightiest thing that happened to it. What `merges` explains is left out. */
   readonly actions: readonly BurstAction[]
   /** Of notebooks and tags. */
   readonly renames: readonly NameChange[]
+  readonly merges: readonly NoteMerge[]
 }
 
 export type RestoreScope =
@@ -87,6 +94,8 @@ export interface PastChange extends MissingCause {
   readonly title: string
   /** What has happened since. A note that was `added` or `recovered` from Trash goes there; an unknown one stays as it is. */
   readonly kind: 'edited' | 'trashed' | 'added' | 'recovered' | 'missing' | 'deleted'
+  /** Present if the note was `trashed` by a merge: the title of the note that has its text. */
+  readonly mergedInto?: string
   /** What restoring sets back. */
   readonly aspects: readonly Aspect[]
   /** Present if the note has come into the notebook that is restored, and only leaves it again. */

@@ -85,10 +85,13 @@ export async function planRestore(
   const target = isWithin(then) ? whole : { notebook: whole.notebook }
   const aspects = aspectsBetween(now, { ...now, ...target })
   if (aspects.length === 0 && !today.trashed) return null
+  const into = today.trashed ? past.timelines.mergedInto(id) : undefined
+  const mergedInto = into === undefined ? undefined : view.summary(into)?.title
   const change: PastChange = {
     id,
     title: displayTitleOf(then, text),
     kind: today.trashed ? 'trashed' : 'edited',
+    ...(mergedInto !== undefined && { mergedInto }),
     aspects,
     ...(target !== whole && { onlyMovesTo: whole.notebook }),
     isWaiting: isWaiting && aspects.includes('text'),

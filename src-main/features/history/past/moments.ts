@@ -4,7 +4,7 @@
  */
 
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import type { ActionKind, Burst, Moment } from '../../../../src-shared/ipc/past.ts'
+import type { ActionKind, Burst, Moment, NoteMerge } from '../../../../src-shared/ipc/past.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { countActions, dominantAction } from './actions.ts'
 
@@ -21,6 +21,13 @@ export interface Stamps {
 
 /** The rename of a notebook or a tag, with its log index. In format 1 it has no entry in the log, and is placed by its time. */
 export type PlacedRename = NameChange & ({ readonly index: number } | { readonly at: string })
+
+export interface PlacedMerge extends NoteMerge {
+  /** The log index of the move to Trash. */
+  readonly index: number
+  /** That of the return from Trash, or infinity. */
+  readonly until: number
+}
 
 /**
  * Returns the last index of the longest prefix of the log in which no change is dated after `time`. A date after `now` comes from a
@@ -76,6 +83,7 @@ interface Run {
 export function burstsOf(
   notes: readonly Stamps[],
   renames: readonly PlacedRename[] = [],
+  merges: readonly PlacedMerge[] = [],
 ): readonly Burst[] {
   // Joining the commands of each note first leaves far fewer to sort.
   const noteRuns = notes.flatMap((note) => joinRuns(runsOf(note), isSameSweep))
@@ -96,11 +104,27 @@ export function burstsOf(
       to: new Date(run.to).toISOString(),
       notes: run.notes.size,
       firstNote: run.notes.keys().next().value as NoteId,
-      actions: countActions(run.notes),
+      ...actionsIn(run, merges),
       renames: renames
         .filter((each) => isPartOf(each, run))
         .map(({ what, from, to }) => ({ what, from, to })),
     }))
+}
+
+/** What a merge does to the note that gets the text. */
+const mergeActions = new Set<ActionKind | undefined>(['renamed', 'edited', 'tagged', 'changed'])
+
+/** A merge that was taken back within the run is not listed. */
+function actionsIn(run: Run, all: readonly PlacedMerge[]): Pick<Burst, 'actions' | 'merges'> {
+  const merges = all
+    .filter(({ index, until }) => run.first <= index && index <= run.last && run.last < until)
+    .map(({ id, into }) => ({ id, into }))
+  const others = new Map(run.notes)
+  for (const { id, into } of merges) {
+    others.delete(id)
+    if (mergeActions.has(others.get(into))) others.delete(into)
+  }
+  return { actions: countActions(others), merges }
 }
 
 function isPartOf(rename: PlacedRename, { first, last, from, to }: Run): boolean {

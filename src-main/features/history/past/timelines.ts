@@ -30,7 +30,8 @@ import { walkSliceMs } from '../past-texts.ts'
 import { actionOf } from './actions.ts'
 import { convertedNotes } from './converted-notes.ts'
 import { type Arrivals, broughtUntil, lateNotes } from './late-notes.ts'
-import { burstsOf, momentOf, type PlacedRename, positionAt } from './moments.ts'
+import { mergesOf, type NameTrace, nameTraceOf } from './merges.ts'
+import { burstsOf, momentOf, type PlacedMerge, type PlacedRename, positionAt } from './moments.ts'
 
 /** History beyond this size, in UTF-16 units, is read from its files again for each new moment. */
 export const keptLengthMax = 48 * 1024 * 1024
@@ -57,7 +58,7 @@ export interface Collection {
   readonly byId: ReadonlyMap<NoteId, NoteState>
 }
 
-interface Timeline extends Arrivals {
+interface Timeline extends Arrivals, NameTrace {
   /** The hash over the note's commands when the file was read. The timeline is stale once the note has another. */
   readonly chain: string
   readonly latest: NoteState
@@ -70,6 +71,7 @@ interface Timeline extends Arrivals {
 export class Timelines {
   readonly #ports: TimelinePorts
   readonly #byId = new Map<NoteId, Timeline>()
+  #merges: readonly PlacedMerge[] = []
   #keptLength = 0
   /** The applied index, and the count of fetched histories, that the timelines cover. */
   #covered = { index: -1, adoptions: 0 }
@@ -101,8 +103,17 @@ export class Timelines {
 
   bursts(unlogged: readonly PlacedRename[]): Promise<readonly Burst[]> {
     return this.#afterUpdate(async () =>
-      burstsOf([...this.#byId.values()], [...unlogged, ...this.#ports.machine.state.renames]),
+      burstsOf(
+        [...this.#byId.values()],
+        [...unlogged, ...this.#ports.machine.state.renames],
+        this.#merges,
+      ),
     )
+  }
+
+  /** The note into which this one was merged, if that is why it is in Trash. As of the last query. */
+  mergedInto(id: NoteId): NoteId | undefined {
+    return this.#merges.find((merge) => merge.id === id && !Number.isFinite(merge.until))?.into
   }
 
   async frames(id: NoteId): Promise<readonly HistoryFrame[]> {
@@ -143,6 +154,7 @@ export class Timelines {
       // A batch that has read files has already yielded to the event loop.
       if (ids.length === 0) await slice()
     }
+    this.#merges = mergesOf([...this.#byId.values()])
     this.#covered = covered
   }
 
@@ -183,6 +195,10 @@ export class Timelines {
       clients: stamps.map(({ client }) => client),
       actions: stamps.map((stamp) => stamp.action),
       broughtUntil: broughtUntil(note, steps),
+      ...nameTraceOf(
+        note,
+        steps.map(({ command }) => command),
+      ),
       frames: isKept ? frames : null,
       keptLength,
     }

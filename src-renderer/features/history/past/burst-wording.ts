@@ -27,7 +27,7 @@ const sentences: Readonly<Record<ActionKind, (notes: string) => string>> = {
 
 /** `titleOf` gives nothing for a note that was deleted. */
 export function burstSummary(
-  { actions, renames }: Pick<Burst, 'actions' | 'renames'>,
+  { actions, renames, merges }: Pick<Burst, 'actions' | 'renames' | 'merges'>,
   titleOf: (id: NoteId) => string | undefined,
 ): string {
   const ofNames = renames.map(({ what, from, to }) => {
@@ -38,15 +38,23 @@ export function burstSummary(
   const implied = new Set<ActionKind>(
     renames.map(({ what }) => (what === 'tag' ? 'tagged' : 'moved')),
   )
+  const describe = (count: number, first: NoteId): string => {
+    const title = count === 1 ? titleOf(first) : undefined
+    return title === undefined
+      ? t('{count, plural, one {# note} other {# notes}}', { count })
+      : t('“{title}”', { title })
+  }
+  const ofMerges = merges
+    .filter(({ into }, at) => merges.findIndex((other) => other.into === into) === at)
+    .map(({ id, into }) => {
+      const count = merges.filter((other) => other.into === into).length
+      return t('Merged {notes} into {note}', {
+        notes: describe(count, id),
+        note: describe(1, into),
+      })
+    })
   const ofNotes = actions
     .filter(({ kind }) => !implied.has(kind))
-    .map(({ kind, notes: count, firstNote }) => {
-      const title = count === 1 ? titleOf(firstNote) : undefined
-      return sentences[kind](
-        title === undefined
-          ? t('{count, plural, one {# note} other {# notes}}', { count })
-          : t('“{title}”', { title }),
-      )
-    })
-  return [...ofNames, ...ofNotes].join(' · ')
+    .map(({ kind, notes, firstNote }) => sentences[kind](describe(notes, firstNote)))
+  return [...ofNames, ...ofMerges, ...ofNotes].join(' · ')
 }

@@ -7,7 +7,7 @@ import type {
   MissingCause,
   PastChange,
 } from '../../../../src-shared/ipc/past.ts'
-import { formatList } from '../../../ui/number-format.ts'
+import { escapeBidi, formatList } from '../../../ui/number-format.ts'
 import { exactTime } from '../../../ui/time.ts'
 
 export interface ChosenMoment {
@@ -52,7 +52,9 @@ export function changeLabel(change: PastChange): string {
     case 'edited':
       return t('Changed: {what}', { what: aspectsLabel(aspects) })
     case 'trashed':
-      return t('Moved to Trash since')
+      return change.mergedInto === undefined
+        ? t('Moved to Trash since')
+        : t('Merged into “{title}” since', { title: escapeBidi(change.mergedInto) })
     case 'added':
       return t('Added since')
     case 'recovered':

@@ -18,12 +18,17 @@ test('every change shows its start on the same clock', () => {
 
 test('a change says what happened, and names a single note', () => {
   const action = (kind, notes, firstNote = 'plan') => ({ kind, notes, firstNote })
-  const summary = (actions, renames = []) =>
-    burstSummary({ actions, renames }, (id) => (id === 'plan' ? 'Plan' : undefined))
+  const summary = (actions, renames = [], merges = []) =>
+    burstSummary({ actions, renames, merges }, (id) => (id === 'plan' ? 'Plan' : undefined))
   expect(summary([action('imported', 306)])).toBe('Imported 306 notes')
   expect(summary([action('trashed', 1), action('edited', 1, 'gone')])).toBe(
     'Moved “Plan” to Trash · Edited 1 note',
   )
   const rename = { what: 'notebook', from: 'Work', to: 'Job' }
   expect(summary([action('moved', 19)], [rename])).toBe('Renamed “Work” to “Job”')
+  const merge = { id: 'gone', into: 'plan' }
+  expect(summary([action('edited', 2)], [], [merge])).toBe(
+    'Merged 1 note into “Plan” · Edited 2 notes',
+  )
+  expect(summary([], [], [merge, merge])).toBe('Merged 2 notes into “Plan”')
 })
