@@ -141,13 +141,12 @@ const RowLabel = memo(function RowLabel(props: RowLabelProps) {
   const { icon: Icon, label, number, isOpen } = props
   return (
     <>
-      {isOpen === undefined ? (
-        <Icon size={15} aria-hidden />
-      ) : (
+      {isOpen === undefined ? null : (
         <span className="nav-item-toggle" title={isOpen ? t('Collapse') : t('Expand')} aria-hidden>
-          <ChevronRight size={15} />
+          <ChevronRight size={13} />
         </span>
       )}
+      <Icon size={15} aria-hidden />
       <span className="nav-item-name">{label}</span>
       <span className="nav-item-count">{number === 0 ? '' : formatNumber(number)}</span>
     </>

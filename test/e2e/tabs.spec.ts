@@ -231,6 +231,7 @@ test('notebooks and tags start collapsed, expand by mouse and keys, and a notebo
   await expect(sidebarRow(page, /^coast/)).toBeFocused()
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('ArrowLeft')
+  await expect(sidebarRow(page, /^Work/).locator('.lucide-book')).toBeVisible()
   await sidebarRow(page, /^Work/).locator('.nav-item-toggle').click()
   await page.reload()
   await expect(sidebarRow(page, /^Work/)).toHaveAttribute('aria-expanded', 'true')
