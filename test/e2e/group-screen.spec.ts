@@ -197,6 +197,23 @@ test('the sidebar names the leader, and reports less safety in the same update a
   expect(await firstWithOffline.jsonValue()).toContain('safe (2 of 3)')
 })
 
+test('a device in the sidebar opens its card, which leads to the details', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'hello' })
+  await device.proxy.setStatus(groups.fourDevices)
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Device list' }).click()
+  for (const name of ['Pi in the cupboard', 'Desktop']) {
+    await page.locator('.member', { hasText: name }).click()
+    await expect(page.locator('.member-card:focus')).toContainText(name)
+  }
+  await expect(page.getByText('Commit index')).toBeHidden()
+  await page.locator('.member-card:focus').getByRole('button', { name: 'Sync details…' }).click()
+  await expect(page.getByText('Commit index')).toBeVisible()
+})
+
 test('a removed device behind a firewall types the code of a member, and brings its notes', async ({
   page,
   device,

@@ -5,6 +5,7 @@ import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
 import { useNow } from '../../ui/time.ts'
@@ -16,6 +17,7 @@ import { RemoveDialog } from './remove-dialog.tsx'
 
 export function MemberCard({ member }: { readonly member: MemberStatus }) {
   const bridge = useBridge()
+  const { run } = useCommands()
   const status = useStatus()
   const notes = status?.notes.total ?? 0
   const now = useNow()
@@ -33,7 +35,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
     setProblem(await errorMessageOf(bridge.call('devices/rename', { id: member.id, name })))
   }
   return (
-    <li className="member-card">
+    <li className="member-card" data-device={member.id} tabIndex={-1}>
       <Dot
         isCatchingUp={isBehind}
         isJoining={member.isJoining}
@@ -68,6 +70,9 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
           <p className="member-card-state">{t('Version {version}', { version: member.version })}</p>
         )}
         {member.isSelf ? null : <MemberAddress member={member} />}
+        <button type="button" className="member-card-details" onClick={() => run('status.details')}>
+          {t('Sync details…')}
+        </button>
         {isBehind && member.holds !== null ? (
           <SyncProgress
             label={t('{name} is catching up', { name: member.name })}

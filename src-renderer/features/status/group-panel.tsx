@@ -10,6 +10,7 @@ import { unsentMessage, unsentOf } from '../../notes/unsent-edits.ts'
 import { useUnconfirmed } from '../../session/unconfirmed.ts'
 import { classes } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
+import { focusSoon } from '../../ui/held-keys/focus-soon.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredFlag } from '../../ui/stored.ts'
 import { useNow } from '../../ui/time.ts'
@@ -141,10 +142,13 @@ interface MemberLineProps {
 function MemberLine({ member, total, unsent }: MemberLineProps) {
   const { run } = useCommands()
   const now = useNow()
-  const onOpen = () => run('status.details')
+  const onOpen = (): void => {
+    run('devices.open')
+    focusSoon(() => document.querySelector<HTMLElement>(`[data-device="${member.id}"]`))
+  }
   return (
     <li>
-      <button type="button" className="member" onClick={onOpen} title={t('Show details')}>
+      <button type="button" className="member" onClick={onOpen} title={t('Show this device')}>
         <MemberDot member={member} total={total} />
         <span className="member-name">
           {member.name}
