@@ -167,6 +167,7 @@ function ShowSidebar() {
   return (
     <IconButton
       label={t('Show the sidebar')}
+      className="leads-to-settings"
       keys={keysOf('view.sidebar')}
       onClick={() => layout.reveal('sidebar')}
     >
@@ -183,6 +184,7 @@ function Back({ toNotes }: { readonly toNotes?: boolean }) {
   return (
     <IconButton
       label={hasTrail ? t('Back to the previous page') : label}
+      className="leads-to-settings"
       onClick={hasTrail ? trail.back : back}
     >
       <ChevronLeft size={20} aria-hidden />

@@ -40,7 +40,11 @@ export function Sidebar() {
       {has('mirror.open') ? <MirrorLine /> : null}
       {has('backups.open') ? <BackupLine /> : null}
       <footer className="sidebar-foot">
-        <IconButton label={t('Settings')} {...button('settings.open')}>
+        <IconButton
+          label={t('Settings')}
+          className="leads-to-settings"
+          {...button('settings.open')}
+        >
           <Settings size={17} aria-hidden />
         </IconButton>
         <button type="button" className="foot-commands" onClick={() => run('app.commands')}>

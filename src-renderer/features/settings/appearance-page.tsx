@@ -3,10 +3,12 @@ import { useBridge } from '../../bridge/bridge.ts'
 import { Choices } from '../../ui/setting-controls.tsx'
 import { useStore } from '../../ui/store.ts'
 import { appearance, wasDarkAtStart } from './appearance.ts'
+import { isInstalled } from './named-font.ts'
+import { SnippetField } from './snippet/snippet-field.tsx'
 
 export function AppearancePage() {
   const isLinuxApp = useBridge().shell === 'desktop' && navigator.userAgent.includes('Linux')
-  const { theme, face, size, width, accent } = useStore(appearance)
+  const { theme, face, fontName, size, width, accent } = useStore(appearance)
   return (
     <>
       <Choices
@@ -36,10 +38,16 @@ export function AppearancePage() {
       </div>
       <Choices
         label={t('Font')}
-        options={{ serif: t('Serif'), sans: t('Sans serif'), mono: t('Monospace') }}
+        options={{
+          serif: t('Serif'),
+          sans: t('Sans serif'),
+          mono: t('Monospace'),
+          named: tIn('font', 'Other'),
+        }}
         value={face}
         onChange={(next) => appearance.merge({ face: next })}
       />
+      {face === 'named' ? <FontName name={fontName} /> : null}
       <Choices
         label={t('Text size')}
         options={{ small: t('Small'), usual: t('Default'), large: t('Large'), larger: t('Larger') }}
@@ -60,6 +68,25 @@ export function AppearancePage() {
         />
       </div>
       <p className="appearance-sample">{t('This is how the text of your notes will look.')}</p>
+      <SnippetField />
     </>
+  )
+}
+
+function FontName({ name }: { readonly name: string }) {
+  const isMissing = name.trim() !== '' && !isInstalled(name)
+  return (
+    <div className="font-name">
+      <input
+        className="appearance-field"
+        aria-label={t('Font name')}
+        placeholder={t('Name of an installed font')}
+        spellCheck={false}
+        autoComplete="off"
+        value={name}
+        onChange={({ target }) => appearance.merge({ fontName: target.value })}
+      />
+      <p role="status">{isMissing ? t('No font of this name was found on this device.') : null}</p>
+    </div>
   )
 }

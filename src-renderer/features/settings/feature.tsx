@@ -1,3 +1,4 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { commands } from '../../../src-shared/ipc/commands.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
 import type { UnconfirmedEdits } from '../../session/unconfirmed.ts'
@@ -10,12 +11,13 @@ import type { Feature, SettingsPage } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { appearance } from './appearance.ts'
 import { isBackFromLanguageChange } from './language-change.ts'
+import { snippet } from './snippet/stored-snippet.ts'
 
 const loadDialog = async () => (await import('./settings-dialog.tsx')).SettingsDialog
 const SettingsDialog = defer(loadDialog)
 
 export function settingsFeature(
-  { bridge, unconfirmed, dialogs }: Services,
+  { bridge, unconfirmed, dialogs, notices }: Services,
   others: readonly SettingsPage[],
 ): Feature {
   const shown = createStore('appearance')
@@ -33,14 +35,30 @@ export function settingsFeature(
       ...Object.fromEntries(others.map(({ command }) => [command, openAt(command)])),
     },
     start: () => followSettings(bridge, unconfirmed),
-    // If the note were shown first, the dialog would take the keys from it a moment later.
     prepare: async () => {
+      await followSnippet(notices)
       if (!isBackFromLanguageChange()) return
+      // If the note were shown first, the dialog would take the keys from it a moment later.
       const Loaded = await loadDialog()
       shown.set('language')
       dialogs.open((props) => <Loaded {...props} shown={shown} others={others} />)
     },
   }
+}
+
+/** Resolves when the user's CSS is applied. Its code loads only once there is some. */
+async function followSnippet(notices: Services['notices']): Promise<void> {
+  if (snippet.get().css === '') {
+    const unsubscribe = snippet.subscribe(() => {
+      unsubscribe()
+      void followSnippet(notices)
+    })
+    return
+  }
+  const { applySnippet } = await import('./snippet/apply-snippet.ts')
+  applySnippet(() =>
+    notices.notify(t('Your CSS snippet was turned off, because it hid the way to Settings.')),
+  )
 }
 
 /** Tells the desktop shell the settings that its menus show, and follows a change of language in another window. */

@@ -1,6 +1,6 @@
 import { Tabs } from '@base-ui/react/tabs'
 import { AppWindow, Keyboard, Languages, type LucideIcon, Palette, PenLine } from 'lucide-react'
-import { type ReactNode, useSyncExternalStore } from 'react'
+import { type ReactNode, useLayoutEffect, useSyncExternalStore } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { useCommands } from '../../commands/commands.ts'
@@ -13,6 +13,7 @@ import { DesktopPage } from './desktop-page.tsx'
 import { EditorPage } from './editor-page.tsx'
 import { LanguagePage } from './language-page.tsx'
 import { ShortcutsPage } from './shortcuts-page.tsx'
+import { isSnippetPaused } from './snippet/stored-snippet.ts'
 import './settings.css'
 
 interface SettingsDialogProps extends DialogProps {
@@ -37,6 +38,10 @@ export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) 
   const { has } = useCommands()
   const layout = useLayout()
   const page = useStore(shown)
+  useLayoutEffect(() => {
+    isSnippetPaused.set(true)
+    return () => isSnippetPaused.set(false)
+  }, [])
   const leave = (): void => {
     onClose()
     layout.showNotes('main')
