@@ -2,7 +2,7 @@ import { createContext, useContext, useEffect, useState, useSyncExternalStore } 
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Durability, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { type NameOf, useNameOf } from '../bridge/status.ts'
-import { type NotSaved, useUnconfirmed } from '../session/unconfirmed.ts'
+import { editing, type Reason, useUnconfirmed } from '../session/unconfirmed.ts'
 import { classes } from '../ui/button.tsx'
 import { formatList } from '../ui/number-format.ts'
 import type { Provider } from '../ui/service.ts'
@@ -181,16 +181,20 @@ export function needsMark({ state, members, filesOn }: Durability): boolean {
 }
 
 /** Covers edits typed in this window. `id` is null for a draft. */
-export function useNotSaved(id: string | null): NotSaved | null {
+export function useNotSaved(id: string | null): Reason | null {
   const unconfirmed = useUnconfirmed()
-  return useSelected(unconfirmed.notSaved, (known) => (known?.notes.has(id) ? known : null))
+  return useSelected(unconfirmed.notSaved, (known) => {
+    if (!known?.notes.has(id)) return null
+    return known.edited.has(id) ? editing : known
+  })
 }
 
-export function NotSavedBadge({ notSaved, full }: { notSaved: NotSaved; full: boolean }) {
+export function NotSavedBadge({ notSaved, full }: { notSaved: Reason; full: boolean }) {
+  const isEditing = notSaved === editing
   return (
-    <span className="badge unsaved" title={notSaved.reason}>
+    <span className={classes('badge', !isEditing && 'unsaved')} title={notSaved.reason}>
       <BadgeIcon durability={{ state: 'unsaved', holders: 0, members: 1 }} waits={false} />
-      <span>{full ? notSaved.label : t('Not saved yet')}</span>
+      <span>{full || isEditing ? notSaved.label : t('Not saved yet')}</span>
     </span>
   )
 }

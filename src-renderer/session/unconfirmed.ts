@@ -30,6 +30,8 @@ export interface NotSaved {
   readonly reason: string
   /** Nothing is overdue: the notes only have drafts in their fields. */
   readonly isOnlyDrafts?: boolean
+  /** Those of the notes that are merely being edited in a field, which is no trouble. */
+  readonly edited: ReadonlySet<NoteId | null>
 }
 
 export interface UnconfirmedEdits {
@@ -58,7 +60,7 @@ interface EditedFile {
 interface Ports {
   readonly bridge: Pick<WindowBridge, 'connection'>
   readonly sessions: Pick<Sessions, 'unsent' | 'unconfirmed'>
-  readonly drafts: Pick<Drafts, 'notes' | 'commitAll' | 'flush' | 'unconfirmed'>
+  readonly drafts: Pick<Drafts, 'notes' | 'edited' | 'commitAll' | 'flush' | 'unconfirmed'>
   readonly status: Readable<Status | null>
   /** Files that are being added, each with its note. */
   readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
@@ -67,11 +69,12 @@ interface Ports {
 export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
   const { bridge, sessions, drafts, status, additions } = ports
   const notSaved = createStore<NotSaved | null>(null)
-  const overdue = createStore<NotSaved | null>(null)
+  const overdue = createStore<Omit<NotSaved, 'edited'> | null>(null)
   const combine = (): void => {
     const late = overdue.get()
     const notes = new Set([...(late?.notes ?? []), ...drafts.notes.get()])
-    const next = notes.size === 0 ? null : { ...(late ?? draftReason), notes }
+    const edited = new Set([...drafts.edited.get()].filter((id) => !late?.notes.has(id)))
+    const next = notes.size === 0 ? null : { ...(late ?? draftReason), notes, edited }
     if (next === null || !isSame(next, notSaved.get())) notSaved.set(next)
   }
   overdue.subscribe(combine)
@@ -155,9 +158,15 @@ export function ageOf({ status }: NoteSession): number {
   return since === null ? 0 : performance.now() - since
 }
 
-type Reason = Pick<NotSaved, 'label' | 'reason'>
+export type Reason = Pick<NotSaved, 'label' | 'reason'>
 
-const draftReason: Omit<NotSaved, 'notes'> = {
+/** The quiet state of a note while one of its fields is being typed in. */
+export const editing: Reason = {
+  label: t('Editing'),
+  reason: t('What you type is saved to the note when you leave the field.'),
+}
+
+const draftReason: Omit<NotSaved, 'notes' | 'edited'> = {
   isOnlyDrafts: true,
   label: t('Not saved yet'),
   reason: t('A field has a draft.'),
@@ -202,9 +211,12 @@ function reasonOf(
 
 function isSame(one: NotSaved, other: NotSaved | null): boolean {
   if (other === null) return false
-  const areNotes =
-    one.notes.size === other.notes.size && [...one.notes].every((id) => other.notes.has(id))
+  const areNotes = areEqual(one.notes, other.notes) && areEqual(one.edited, other.edited)
   return areNotes && one.reason === other.reason && one.label === other.label
+}
+
+function areEqual(one: NotSaved['notes'], other: NotSaved['notes']): boolean {
+  return one.size === other.size && [...one].every((id) => other.has(id))
 }
 
 export const [useUnconfirmed, provideUnconfirmed] = createService<UnconfirmedEdits>()

@@ -7,7 +7,7 @@ import { useBridge } from '../../bridge/bridge.ts'
 import { listedMembers, useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { unsentMessage, unsentOf } from '../../notes/unsent-edits.ts'
-import { useUnconfirmed } from '../../session/unconfirmed.ts'
+import { editing, useUnconfirmed } from '../../session/unconfirmed.ts'
 import { classes } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
 import { focusSoon } from '../../ui/held-keys/focus-soon.ts'
@@ -30,9 +30,10 @@ export function GroupPanel() {
   const { state, sentence } = useSummary(status, isLost) ?? checking
   // A draft may wait for days, and must not hide trouble.
   const unsaved = state === 'trouble' && notSaved?.isOnlyDrafts ? null : notSaved
+  const isEditing = unsaved !== null && unsaved.edited.size === unsaved.notes.size
   // Never delayed, in either direction: the badges show the same store at once.
-  const text =
-    unsaved === null ? sentence : t('Not saved yet. {reason}', { reason: unsaved.reason })
+  const warning = unsaved && t('Not saved yet. {reason}', { reason: unsaved.reason })
+  const text = isEditing ? editing.label : (warning ?? sentence)
   const [kept, keep] = useState(noRoom)
   const room = roomFor({ state, sentence: state === 'trouble' ? text : sentence }, kept)
   if (room !== kept) keep(room)
@@ -41,7 +42,11 @@ export function GroupPanel() {
   return (
     <section className={classes('group', isOpen && 'is-open')} aria-label={t('Your devices')}>
       <div
-        className={classes('group-summary', `is-${state}`, unsaved !== null && 'is-unsaved')}
+        className={classes(
+          'group-summary',
+          `is-${state}`,
+          unsaved !== null && !isEditing && 'is-unsaved',
+        )}
         data-room={room.sentence}
       >
         <div className="group-text">

@@ -10,11 +10,16 @@ import { randomHex } from '../sessions.ts'
 import { createDraftStorage, type DraftBridge } from './draft-storage.ts'
 import type { DraftTarget, FieldDrafts } from './field-draft.ts'
 
+/** A draft that takes longer to be saved is shown as not saved, in ms. A rename waits for its links. */
+export const savingMsMax = 5_000
+
 export interface Drafts extends FieldDrafts {
   /** The drafts to offer to the user: saving them has failed here, or their field or window is gone. */
   readonly offered: Readable<readonly Draft[]>
   /** The notes that have a draft in any window. Null stands for a new note. */
   readonly notes: Readable<ReadonlySet<NoteId | null>>
+  /** Those of them whose drafts are all being typed, or are on their way from the field to the note. */
+  readonly edited: Readable<ReadonlySet<NoteId | null>>
   /** Changes the text of an offered draft. */
   revise(draft: Draft): void
   remove(id: string): void
@@ -27,6 +32,8 @@ export interface Drafts extends FieldDrafts {
 interface Entry extends Pick<DraftTarget, 'shownIn'> {
   readonly draft: Draft
   readonly state: 'typing' | 'saving' | 'offered'
+  /** Saving has taken longer than `savingMsMax`. */
+  readonly isLate?: boolean
   /** The key of the field that shows the draft; null: none does. */
   readonly key: string | null
   readonly leave?: (() => void) | undefined
@@ -47,6 +54,7 @@ export function createDrafts({ bridge, backup, whenSaved }: Ports): Drafts {
   const shown = createStore<ReadonlyMap<string, Draft>>(new Map())
   const offered = createStore<readonly Draft[]>([])
   const notes = createStore<ReadonlySet<NoteId | null>>(new Set())
+  const edited = createStore<ReadonlySet<NoteId | null>>(new Set())
 
   const emit = (): void => {
     const own = [...entries.values()]
@@ -57,7 +65,16 @@ export function createDrafts({ bridge, backup, whenSaved }: Ports): Drafts {
     ]
     // Sorted by id, so that editing an offer does not move it.
     offered.set(offers.sort((a, b) => a.id.localeCompare(b.id)))
-    notes.set(new Set([...own.flatMap(notesOf), ...others.flatMap(({ note }) => note ?? [])]))
+    const all = [...own.flatMap(notesOf), ...others.flatMap(({ note }) => note ?? [])]
+    const waiting = new Set([
+      ...own.filter(({ state, isLate }) => state === 'offered' || isLate).flatMap(notesOf),
+      ...others.flatMap(({ note, isHeld, error }) =>
+        isHeld && error === null ? [] : (note ?? []),
+      ),
+    ])
+    // First, because a change of `notes` announces both.
+    edited.set(new Set(all.filter((note) => !waiting.has(note))))
+    notes.set(new Set(all))
     shown.set(new Map(own.flatMap(({ key, draft }) => (key === null ? [] : [[key, draft]]))))
   }
   const entryOf = (key: string): Entry | undefined => entries.get(shown.get().get(key)?.id ?? '')
@@ -87,11 +104,18 @@ export function createDrafts({ bridge, backup, whenSaved }: Ports): Drafts {
       put({ draft: { ...draft, error }, state: 'offered', key: free })
     }
     put({ draft, shownIn, state: 'saving', key: null })
+    const timer = setTimeout(() => {
+      const now = entries.get(draft.id)
+      if (now?.state === 'saving') put({ ...now, isLate: true })
+    }, savingMsMax)
     const started = save(draft)
     const result = started instanceof Promise ? started.catch(errorMessage) : started
     const saving = result instanceof Promise ? result.then(finish) : finish(result)
     saves.add(saving)
-    void saving.finally(() => saves.delete(saving))
+    void saving.finally(() => {
+      saves.delete(saving)
+      clearTimeout(timer)
+    })
     return result
   }
 
@@ -105,6 +129,7 @@ export function createDrafts({ bridge, backup, whenSaved }: Ports): Drafts {
     subscribe: shown.subscribe,
     offered,
     notes,
+    edited,
     commit,
     remove,
     type: (key, { note, field, shownIn }, text, leave) => {

@@ -19,12 +19,12 @@ test('offline, Back saves every field, and an app that was ended offers its draf
   for (const each of cases) {
     await phone.row(`My ${each.field.name}`).click()
     await typeWords(phone.page, each)
-    await expect(phone.badge).toHaveText('Not saved yet')
+    await expect(phone.badge).toHaveText('Editing')
     await phone.page.goBack()
     await phone.showList()
   }
 
-  await expect(phone.row('Not saved yet')).toHaveCount(0)
+  for (const label of ['Editing', 'Not saved yet']) await expect(phone.row(label)).toHaveCount(0)
   await phone.row('Attic').click()
   await phone.page.getByRole('button', { name: 'Tag', exact: true }).click()
   await phone.freezeWorker()

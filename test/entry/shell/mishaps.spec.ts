@@ -157,7 +157,7 @@ test('after a kill, text is in its note, and every other field’s draft is offe
   const pages = (await shell.app.pages()).slice(1)
   for (const each of drafted) {
     const badge = await pages[cases.indexOf(each)].locator('.saved-button').textContent()
-    expect.soft(badge, `the badge over the ${each.field.name}`).toBe('Not saved yet')
+    expect.soft(badge, `the badge over the ${each.field.name}`).toBe('Editing')
   }
   await expect(offerIn(main), 'the drafts of other windows').toHaveCount(0)
   await machine.killAll()

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { withBothChanges } from '../../../src-renderer/editor/properties/use-property-draft.ts'
 import { retryMs, storeAfterMs } from '../../../src-renderer/session/drafts/draft-storage.ts'
+import { savingMsMax } from '../../../src-renderer/session/drafts/drafts.ts'
 import { draftLengthMax } from '../../../src-shared/ipc/drafts.ts'
 import { DraftScene } from './draft-scene.ts'
 
@@ -9,6 +10,25 @@ const tag = { note: 'roof', field: { kind: 'tag' } } as const
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
+
+test('a note counts as edited until saving its draft is late or has failed', async () => {
+  const drafts = new DraftScene().openPage()
+  const isEdited = () => drafts.edited.get().has('roof')
+  const refuseLate = () =>
+    new Promise<string>((resolve) => setTimeout(resolve, 2 * savingMsMax, 'Refused.'))
+  drafts.type('field', tag, 'home')
+  await vi.advanceTimersByTimeAsync(10 * savingMsMax)
+  expect(isEdited()).toBe(true)
+  void drafts.commit('field', refuseLate)
+  await vi.advanceTimersByTimeAsync(savingMsMax - 1)
+  expect(isEdited()).toBe(true)
+  await vi.advanceTimersByTimeAsync(1)
+  expect(isEdited()).toBe(false)
+  await vi.advanceTimersByTimeAsync(savingMsMax)
+  expect([isEdited(), drafts.notes.get().has('roof')]).toEqual([false, true])
+  drafts.type('field', tag, 'house')
+  expect(isEdited()).toBe(true)
+})
 
 test('typing that never pauses is stored as it goes, and again after a full disk', async () => {
   const scene = new DraftScene()

@@ -7,6 +7,7 @@ import { useBridge } from '../../../bridge/bridge.ts'
 import { useReadOnlyReason } from '../../../bridge/status.ts'
 import { nameOf } from '../../../editor/media/file-store.ts'
 import { useNotSaved } from '../../../notes/badge.tsx'
+import { editing } from '../../../session/unconfirmed.ts'
 import { IconButton } from '../../../ui/button.tsx'
 import { useStore } from '../../../ui/store.ts'
 import type { DataText } from '../../../workspace/data-text/data-text.ts'
@@ -83,7 +84,7 @@ export function FileView({ dataNote, isHere, ...view }: FileViewProps) {
         )
       }
       status={
-        unsaved !== null || notSaved !== null
+        unsaved !== null || (notSaved !== null && notSaved !== editing)
           ? t('Not saved yet')
           : isHere
             ? null
