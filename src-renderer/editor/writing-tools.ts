@@ -4,6 +4,7 @@ import { isTouch } from '../ui/touch.ts'
 import { copying } from './clipboard/copy.ts'
 import { type PastePorts, pasting } from './clipboard/paste.ts'
 import { completion } from './completion.tsx'
+import { cursorRoom } from './cursor-room.ts'
 import { folding } from './folding/folding.ts'
 import { selectionToolbar } from './formatting/selection-toolbar.tsx'
 import { slashMenu } from './formatting/slash-menu.ts'
@@ -42,6 +43,7 @@ export function writingTools({
     propertiesPanel,
     noteHead,
     steadyScroll,
+    cursorRoom,
     pairs(leavesBracketsOpen),
     longSelection,
     freshLine,

@@ -2,6 +2,7 @@
 import { EditorView } from '@codemirror/view'
 import { findBlock, findSection } from '../../src-shared/links/anchors.ts'
 import type { SavedPosition } from '../editor/cursor-memory.ts'
+import { holdCursor } from '../editor/cursor-room.ts'
 import { isAtOpening, selectionAt } from '../editor/editor-view.ts'
 import { offerFreshLine } from '../editor/fresh-line.ts'
 import { opening } from '../editor/title/note-head.ts'
@@ -24,6 +25,7 @@ export function revealTarget(view: EditorView, target: Target): boolean {
     selection: { anchor, head },
     effects: [
       EditorView.scrollIntoView(anchor, { y, yMargin: headingMargin }),
+      ...(y === 'start' ? [] : [holdCursor.of(null)]),
       ...(startsLine ? [offerFreshLine.of(null)] : []),
     ],
   })
