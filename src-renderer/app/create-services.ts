@@ -8,7 +8,7 @@ import { createDrafts } from '../session/drafts/drafts.ts'
 import { provideFieldDrafts } from '../session/drafts/field-draft.ts'
 import { preserveUnsentEdits } from '../session/edit-recovery.ts'
 import { createPresence, providePresence } from '../session/presence-store.ts'
-import { createSessions } from '../session/sessions.ts'
+import { createSessions, provideSessions } from '../session/sessions.ts'
 import { editStorageIn } from '../session/stored-edits.ts'
 import { followUnconfirmed, provideUnconfirmed, whenAllDurable } from '../session/unconfirmed.ts'
 import { createNotices, provideNotices } from '../ui/announce.ts'
@@ -79,6 +79,7 @@ export function providersOf(services: Services): readonly Provider[] {
     provideStatus(services.status),
     provideNotices(services.notices),
     provideDialogs(services.dialogs),
+    provideSessions(services.sessions),
     provideFieldDrafts(services.drafts),
     provideUnconfirmed(services.unconfirmed),
     providePresence(services.presence),

@@ -1,13 +1,13 @@
 /**
  * A note that is opened to write at its end gets a new line there, if its last line is complete. So does one that has no line to
- * write in below its title. The line is added with the first input, so that merely opening a note never edits it.
+ * write in below its title, or whose text begins with a block that typing would break. The line is added with the first input, so that merely opening a note never edits it.
  */
 import { type EditorState, type Extension, Prec, StateEffect, StateField } from '@codemirror/state'
 import { EditorView, keymap, ViewPlugin } from '@codemirror/view'
 import { lineEndOf } from './changes.ts'
 import { keepMarksHidden } from './preview/revealing.ts'
 import { takesText } from './text-input.ts'
-import { titleEnd } from './title/title-display.ts'
+import { textStart, titleDisplayOf, titleEnd } from './title/title-display.ts'
 
 /** Offers the new line. The offer ends at the next change of the selection. */
 export const offerFreshLine = StateEffect.define<null>()
@@ -46,6 +46,28 @@ function offerAtEnd(state: EditorState): number | null {
   return isAtEnd && isCompleteLine(doc.line(doc.lines).text) ? doc.length : null
 }
 
+const blockStart = /^ {0,3}(?:```|~~~|\$\$|!\[|<|(?:[-*_] *){3,}\r?$)/
+
+/** Whether a line begins here that would lose its meaning or its place with words in front of it. */
+export function startsBlock({ doc }: EditorState, at: number): boolean {
+  const { from, text } = doc.lineAt(at)
+  return from === at && blockStart.test(text)
+}
+
+/** Adds a line for the cursor above the block that the text begins with. False if none is offered there. */
+function addLineAbove(view: EditorView): boolean {
+  const { state } = view
+  const { head } = state.selection.main
+  if (!state.field(isOffered, false) || !startsBlock(state, head)) return false
+  if (head !== textStart(state) || !takesText(view)) return false
+  view.dispatch({
+    changes: { from: head, insert: lineEndOf(state.doc.line(1)) },
+    selection: { anchor: head },
+    userEvent: 'input.type',
+  })
+  return true
+}
+
 function addLine(view: EditorView, from: number | null): void {
   if (from === null || !takesText(view)) return
   const insert = lineEndOf(view.state.doc.line(1))
@@ -57,12 +79,12 @@ function addLine(view: EditorView, from: number | null): void {
 }
 
 function startLine(view: EditorView): void {
-  addLine(view, offerBelowTitle(view.state) ?? offerAtEnd(view.state))
+  if (!addLineAbove(view)) addLine(view, offerBelowTitle(view.state) ?? offerAtEnd(view.state))
 }
 
-/** Call before a command writes at the cursor, which would otherwise change the title. */
+/** Call before a command writes at the cursor, which would otherwise change the title, or the block below it. */
 export function startLineBelowTitle(view: EditorView): void {
-  addLine(view, offerBelowTitle(view.state))
+  if (!addLineAbove(view)) addLine(view, offerBelowTitle(view.state))
 }
 
 function withdraw(view: EditorView): void {
@@ -80,31 +102,41 @@ const drawnCursor = EditorView.contentAttributes.of(({ state }) =>
 )
 
 /** The cursor is at the title's end already, so a key or a click that leads there would not end the offer by itself. */
-const enteringTitle = ViewPlugin.define(() => ({ wasOffered: false, isTap: false }), {
-  eventHandlers: {
-    keydown({ key, altKey, ctrlKey, metaKey, shiftKey }, view) {
-      if (offerBelowTitle(view.state) === null) return false
-      const isPlain = !(altKey || ctrlKey || metaKey || shiftKey) && isDrawnBelow(view.state)
-      const isBack = key === 'Backspace' || key === 'Delete' || (isPlain && key === 'ArrowLeft')
-      if (isBack || key === 'End') withdraw(view)
-      return isBack || (isPlain && (key === 'ArrowDown' || key === 'ArrowRight'))
+const enteringTitle = ViewPlugin.define(
+  () => ({ wasOffered: false, wasHidden: false, isTap: false }),
+  {
+    eventHandlers: {
+      keydown({ key, altKey, ctrlKey, metaKey, shiftKey }, view) {
+        if (offerBelowTitle(view.state) === null) return false
+        const isPlain = !(altKey || ctrlKey || metaKey || shiftKey) && isDrawnBelow(view.state)
+        const isBack = key === 'Backspace' || key === 'Delete' || (isPlain && key === 'ArrowLeft')
+        if (isBack || key === 'End') withdraw(view)
+        return isBack || (isPlain && (key === 'ArrowDown' || key === 'ArrowRight'))
+      },
+    },
+    eventObservers: {
+      pointerdown({ pointerType }, { state }) {
+        this.wasOffered = offerBelowTitle(state) !== null
+        this.wasHidden = titleDisplayOf(state).kind === 'instead'
+        this.isTap = pointerType === 'touch'
+      },
+      click({ clientY }, view) {
+        const { empty, head } = view.state.selection.main
+        const end = titleEnd(view.state)
+        if (!empty || end === null) return
+        // The row of a hidden last line looks empty, and a click there is for writing.
+        if (this.wasHidden && view.state.doc.lineAt(end).to === view.state.doc.length) {
+          return view.dispatch({ selection: { anchor: end }, effects: lineBelowTitle })
+        }
+        if (!this.wasOffered || head !== end) return
+        const isOnTitle = clientY <= (view.coordsAtPos(head - 1)?.bottom ?? clientY)
+        // A touch screen opens a note without the focus, and a tap below the title is how writing begins.
+        if (this.isTap && !isOnTitle) view.dispatch({ effects: lineBelowTitle })
+        else if (isOnTitle || head === view.state.doc.length) withdraw(view)
+      },
     },
   },
-  eventObservers: {
-    pointerdown({ pointerType }, { state }) {
-      this.wasOffered = offerBelowTitle(state) !== null
-      this.isTap = pointerType === 'touch'
-    },
-    click({ clientY }, view) {
-      const { empty, head } = view.state.selection.main
-      if (!this.wasOffered || !empty || head !== titleEnd(view.state)) return
-      const isOnTitle = clientY <= (view.coordsAtPos(head - 1)?.bottom ?? clientY)
-      // A touch screen opens a note without the focus, and a tap below the title is how writing begins.
-      if (this.isTap && !isOnTitle) view.dispatch({ effects: lineBelowTitle })
-      else if (isOnTitle || head === view.state.doc.length) withdraw(view)
-    },
-  },
-})
+)
 
 /** The keys whose commands write at the cursor. They go on to those commands. */
 const writingKeys = ['Mod-b', 'Mod-i', 'Mod-Shift-k', 'Mod-Enter', 'Tab'].map((key) => ({

@@ -18,6 +18,7 @@ export function announceRename(
   done: string,
   { updated, undo }: Renamed,
   about: readonly NoteId[] = [],
+  onUndone?: () => Promise<void>,
 ): void {
   const text = withUpdatedLinks(done, updated)
   if (undo === null) return notices.notify(text, null, about)
@@ -28,9 +29,11 @@ export function announceRename(
     )
   const given = titleNow()
   // A title that was changed again, here or on another device, stays.
-  const run = async (): Promise<string | null> =>
-    (await given) === (await titleNow())
-      ? errorMessageOf(bridge.call('links/undo', { undo }))
-      : changedSince(1, 1)
+  const run = async (): Promise<string | null> => {
+    if ((await given) !== (await titleNow())) return changedSince(1, 1)
+    const error = await errorMessageOf(bridge.call('links/undo', { undo }))
+    if (error === null) await onUndone?.()
+    return error
+  }
   notices.notify(text, undoAction(run), about)
 }

@@ -6,6 +6,7 @@ import type { EditorState, Extension, Transaction } from '@codemirror/state'
 import { toHex } from '../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { after, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
+import { createService } from '../ui/service.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { NoteSession } from './session.ts'
 import { isDeleted, type SessionPorts, type UnsentEdits } from './session-ports.ts'
@@ -200,3 +201,5 @@ function hasUnsent(session: NoteSession): boolean {
 export function randomHex(bytes: number): string {
   return toHex(crypto.getRandomValues(new Uint8Array(bytes)))
 }
+
+export const [useSessions, provideSessions] = createService<Sessions>()

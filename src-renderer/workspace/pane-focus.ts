@@ -1,6 +1,8 @@
 /** Moves the focus into the active pane. Keys wait until its page is there to take them. */
 
 import type { EditorView } from '@codemirror/view'
+import { panelOf } from '../editor/properties/properties-state.ts'
+import { focusTitle } from '../editor/title/note-head.ts'
 import { isVimLoading } from '../editor/vim/vim-keys.ts'
 import { focusTriesMax } from '../ui/held-keys/focus-soon.ts'
 import { advance, keysWaitUntil, type WaitState } from '../ui/held-keys/held-keys.ts'
@@ -22,7 +24,7 @@ export function focusNote(editors: PaneEditors, pane: number): void {
     isFirst = false
     if (document.querySelector('dialog[open]') !== null) return mayClose ? 'waiting' : 'over'
     if (session === null || editors.session.get() !== session) return 'failed'
-    const { phase, isEarly } = session.status.get()
+    const { phase, isEarly, unsent } = session.status.get()
     if (phase === 'missing') return 'failed'
     const view = editors.viewOf(pane)
     if (session.summary.get()?.dataKind !== undefined) {
@@ -44,6 +46,9 @@ export function focusNote(editors: PaneEditors, pane: number): void {
       tries += 1
       return tries < focusTriesMax ? 'waiting' : 'failed'
     }
+    // A new note begins with its title, which above properties is in the field.
+    const isUntouched = session.id === null && unsent === 0
+    if (isUntouched && panelOf(view.state) !== null) return focusTitle(view) ? 'over' : 'waiting'
     view.focus()
     return 'over'
   }

@@ -85,7 +85,7 @@ test('a card in a calendar view is moved by pointer, key and menu, and a new not
   await expect.poll(() => device.text(idea)).toBe('---\nstart: 2028-02-29\n---\n')
 
   await dayOf(page, '2028-02-10').dblclick()
-  await page.keyboard.type('Dentist')
+  await page.keyboard.type('Dentist\n')
   await expect
     .poll(async () => {
       const id = new URL(page.url()).hash.replace('#note=', '')

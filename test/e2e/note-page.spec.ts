@@ -43,9 +43,47 @@ test('a single title aligned with the text replaces an equal heading, and arrow 
   await expect(page.locator('.title-box')).toHaveCSS('opacity', '0')
   await editor.press('ArrowDown', 'ArrowUp')
   await page.keyboard.type(' two\n')
-  await expect(editor.line('Sample')).toBeVisible()
   await expect.poll(async () => (await editor.device.note(editor.id))?.title).toBe('Sample two')
-  expect(await editor.saved()).toBe(body)
+  await expect.poll(editor.saved).toBe('# Sample two\nFirst words\n')
+  await expect(editor.content).not.toContainText('Sample')
+  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+  await expect(title(page)).toHaveValue('Sample')
+  await expect.poll(editor.saved).toBe(body)
+})
+
+test('the title has one place and one size in every kind of note', async ({
+  editor,
+  page,
+  device,
+}) => {
+  const look = () =>
+    title(page).evaluate((field) => {
+      const { x, y } = field.getBoundingClientRect()
+      const { opacity } = getComputedStyle(field.parentElement!)
+      return { x, y, opacity, font: getComputedStyle(field).font }
+    })
+  await editor.open('Words')
+  const usual = await look()
+  const matter = '---\nkind: fruit\n---\n'
+  for (const [name, note] of [
+    ['Figs', { title: 'Figs', body: '# All about figs\nsweet' }],
+    ['Limes', { title: 'Limes', body: '# Limes' }],
+    ['Dates too', { body: `${matter}# Dates *too*\nsweet` }],
+    ['Plums', { body: `${matter}Plums` }],
+  ] as const) {
+    const id = await device.add(note)
+    await page.getByRole('option', { name: new RegExp(`^${name}`) }).click()
+    await expect(title(page)).toHaveValue(name)
+    await expect.poll(look).toEqual(usual)
+    expect(await device.text(id)).toBe(note.body)
+  }
+  await expect(editor.content).not.toContainText('Plums')
+  await page.locator('.emptied-line').click()
+  await page.keyboard.type('ripe')
+  await expect.poll(() => device.text(-1)).toBe(`${matter}Plums\nripe`)
+  await editor.press('Home', 'ArrowLeft')
+  await expect(editor.line('Plums')).toBeVisible()
+  expect(await look()).toEqual(usual)
 })
 
 test('the first line of a new note is its title, also above properties', async ({
@@ -249,7 +287,7 @@ test('Backspace in a link offers the notes again', async ({ editor, page, device
 })
 
 test(
-  'a note has one large title, and a heading is renamed with its links in one step',
+  'a note’s title is larger than its headings, and a heading is renamed with its links in one step',
   ownWindow,
   async ({ page, device }) => {
     const body = '# Our garden\n\n## Tools\nA spade, see [[#Tools]]'
@@ -259,7 +297,7 @@ test(
       page.locator(selector).evaluate((each) => Number.parseFloat(getComputedStyle(each).fontSize))
     await page.goto(device.open)
     await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('garden')
-    expect(await sizeOf('.title-field')).toBeLessThan(await sizeOf('.md-h2'))
+    expect(await sizeOf('.title-field')).toBeGreaterThan(await sizeOf('.md-h1'))
 
     await page.locator('.md-h2').click()
     await runCommand(page, 'Rename this heading')

@@ -97,7 +97,7 @@ test('the text’s keys stay out of the panel, which folds', async ({ page, note
   await press(page, 'ArrowUp', 'Enter')
   await expect(page.locator('.property')).toHaveCount(0)
   await press(page, 'ArrowDown', '!')
-  await note.becomes('---\nrating: 7\n---\n!One')
+  await note.becomes('---\nrating: 7\n---\nOne\n!')
   await page.reload()
   await expect(page.getByRole('button', { name: 'Properties' })).toHaveAttribute(
     'aria-expanded',

@@ -1,5 +1,5 @@
 /** Where typed text goes: over a long selection, in a note that opens, after Rename, and in today's note. */
-import { expect } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { press, test } from './support/open-note.ts'
 
@@ -125,6 +125,55 @@ test('Enter ends Rename below the underline of a heading', async ({ page, note }
   await press(page, 'F2', 'Enter', '2', 'Space')
   await note.becomes('Pasta\n=====\n2 lemons')
 })
+
+test('words never go in front of a code fence that follows the title', async ({ page, note }) => {
+  const code = '```js\nrun()\n```\n'
+  for (const head of ['Pasta\n', `${properties}# Pasta\n`]) {
+    await note.open(head + code)
+    await press(page, 'F2')
+    await page.keyboard.type('Rice\nBoil')
+    await note.becomes(`${head.replace('Pasta', 'Rice')}Boil\n${code}`)
+  }
+  await note.open(`${properties}# Soup\n${code}`)
+  await page.keyboard.type('Stir')
+  await note.becomes(`${properties}# Soup\nStir\n${code}`)
+})
+
+/** From the cursor to the editor's bottom edge, in pixels. */
+function roomBelowCursor(page: Page): Promise<number> {
+  return page.locator('.cm-scroller').evaluate((scroller) => {
+    const cursor = scroller.querySelector('.cm-cursor')?.getBoundingClientRect()
+    return scroller.getBoundingClientRect().bottom - (cursor?.bottom ?? Number.POSITIVE_INFINITY)
+  })
+}
+
+test('the line being typed keeps room below it', async ({ page, note }) => {
+  await note.open(long)
+  await press(page, 'ControlOrMeta+End')
+  await page.keyboard.type('\n\n\n\nMore')
+  await note.becomes(`${long}\n\n\n\nMore`)
+  await expect.poll(() => roomBelowCursor(page)).toBeGreaterThan(60)
+})
+
+test(
+  'today’s note opens with its cursor in view below queries',
+  ownWindow,
+  async ({ page, device }) => {
+    const query = '```dataview\nLIST\n```\n\n'
+    await device.addAll(Array.from({ length: 15 }, (_, n) => ({ body: `Errand ${n}` })))
+    await device.add({ title: 'Daily', notebook: 'Templates', body: `${query}${query}## Notes\n` })
+    await page.goto(device.open)
+    await expect(page.locator('.cm-content')).toBeVisible()
+    await press(page, 'ControlOrMeta+Shift+d')
+    await expect(page.getByLabel('Title', { exact: true })).toHaveValue(/^\d{4}-/)
+    const scroller = page.locator('.cm-scroller')
+    await expect.poll(() => scroller.evaluate((each) => each.scrollTop)).toBeGreaterThan(300)
+    await expect.poll(() => roomBelowCursor(page)).toBeGreaterThan(60)
+    await expect(page.locator('.cm-cursor')).toBeInViewport()
+    await scroller.evaluate((each) => each.scrollTo(0, 0))
+    await expect(page.getByLabel('Title', { exact: true })).toBeInViewport()
+  },
+)
 
 test('Enter breaks the first line again after a click has ended Rename', async ({ page, note }) => {
   await note.open('Pasta\nlemons')

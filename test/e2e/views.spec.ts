@@ -56,10 +56,9 @@ test('a view is made from the / menu without any YAML, and makes a note that it 
   expect(device.proxy.requests('notes/create')).toEqual([])
   await button(view, 'New').click()
   await expect(view).toHaveCount(0)
-  await expect(page.locator('.title-line')).toHaveAttribute('data-placeholder', 'Title')
-  await page.keyboard.type('Emma')
-  await expect.poll(() => device.text(-1)).toBe('---\nstatus: read\n---\nEmma')
-  await expect(page.locator('.title-line[data-placeholder]')).toHaveCount(0)
+  await expect(page.getByLabel('Title', { exact: true })).toBeFocused()
+  await page.keyboard.type('Emma\nWitty')
+  await expect.poll(() => device.text(-1)).toBe('---\nstatus: read\n---\nEmma\nWitty')
 })
 
 test('a new view of cards asks for their image', async ({ editor, page }) => {

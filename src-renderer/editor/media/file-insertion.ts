@@ -35,7 +35,7 @@ export function fileInsertion(
     return { from: at, insert: link }
   const line = state.doc.lineAt(behindInline(state, at))
   const place = titleDisplayOf(state)
-  const isNoteTitle = place.kind === 'line' && place.line.from === line.from && line.length > 0
+  const isNoteTitle = place.kind !== 'field' && place.line.from === line.from && line.length > 0
   if (tableAt(state, at) !== null || (!isPicture && !isFurther && !isNoteTitle)) {
     return { from: at, insert: padLink(state, at, link) }
   }

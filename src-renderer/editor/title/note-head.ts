@@ -3,7 +3,8 @@ import { type EditorState, type Extension, Prec, type TransactionSpec } from '@c
 import { type Command, EditorView, keymap, ViewPlugin } from '@codemirror/view'
 import { noteOf } from '../../session/note-of.ts'
 import { createStore, type Store } from '../../ui/store.ts'
-import { lineBelowTitle } from '../fresh-line.ts'
+import { lineBelowTitle, offerFreshLine, startLineBelowTitle, startsBlock } from '../fresh-line.ts'
+import { keepMarksHidden } from '../preview/revealing.ts'
 import { element } from '../preview/widgets.ts'
 import { panelOf, propertiesField } from '../properties/properties-state.ts'
 import {
@@ -40,9 +41,7 @@ const plugin = ViewPlugin.define((view) => {
   const title = createStore<string | null>(null)
   const shownProperties = createStore('')
   const follow = (state: EditorState): void => {
-    const display = titleDisplayOf(state)
-    title.set(shownTitle(display))
-    dom.classList.toggle('is-above-heading', display.kind === 'field' && !!display.isAboveHeading)
+    title.set(shownTitle(titleDisplayOf(state)))
     shownProperties.set(state.field(propertiesField).isFolded ? '' : (panelOf(state)?.source ?? ''))
   }
   follow(view.state)
@@ -80,14 +79,20 @@ export function headOf(view: EditorView): NoteHead | null {
 /** Puts the cursor where a note opens. Until the title is known that is offset 0, from which `showOwnTitle` moves it. */
 export function opening(state: EditorState): TransactionSpec {
   if (ownTitleOf(state) === undefined) return { selection: { anchor: 0 } }
+  return entering(state, noteOf(state) === null ? typingStart : openingPosition)
+}
+
+/** Puts the cursor at the place, and offers a line there if typing would change the title or break a block. */
+function entering(state: EditorState, place: (state: EditorState) => number): TransactionSpec {
   // A cursor in the title's line would reveal it.
-  const away = state.update({ selection: { anchor: state.doc.length } }).state
-  const isNew = noteOf(state) === null
-  const anchor = isNew ? typingStart(away) : openingPosition(away)
-  return {
-    selection: { anchor },
-    effects: anchor === titleEnd(away) ? lineBelowTitle : [],
-  }
+  const { state: away } = state.update({
+    selection: { anchor: state.doc.length },
+    effects: keepMarksHidden.of(null),
+  })
+  const anchor = place(away)
+  const selection = { anchor }
+  if (anchor === titleEnd(away)) return { selection, effects: lineBelowTitle }
+  return { selection, effects: startsBlock(away, anchor) ? offerFreshLine.of(null) : [] }
 }
 
 /** Sets the note's own title. Only then is it known where the text begins, so a cursor that is still at the start moves there. */
@@ -115,8 +120,16 @@ export function focusTitle(view: EditorView): boolean {
 }
 
 export function focusTextStart(view: EditorView): void {
-  view.dispatch({ selection: { anchor: typingStart(view.state) }, scrollIntoView: true })
+  view.dispatch(entering(view.state, openingPosition), { scrollIntoView: true })
   view.focus()
+}
+
+/** Enter in the title. A text that begins with a block gets a line above it, so that the cursor shows where words will go. */
+export function writeBelowTitle(view: EditorView): void {
+  focusTextStart(view)
+  const { state } = view
+  const { head } = state.selection.main
+  if (startsBlock(state, head)) startLineBelowTitle(view)
 }
 
 function isOnFirstLine({ state }: EditorView): boolean {

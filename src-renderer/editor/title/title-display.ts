@@ -5,7 +5,7 @@
 import { foldedRanges } from '@codemirror/language'
 import { type EditorState, type Line, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
-import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { derivedTitle, onOneLine, startBehindTitle } from '../../../src-shared/notes/title.ts'
 import type { Properties } from '../../../src-shared/properties/property-model.ts'
@@ -22,17 +22,15 @@ const testedLengthMax = 1_000
 
 export type TitleDisplay =
   /** The field shows the title, or offers to add one if the text does not begin with one. */
-  | {
-      readonly kind: 'field'
-      readonly title: string
-      /** The text begins with another title, a heading of level 1. That one is the large one. */
-      readonly isAboveHeading?: boolean
-    }
+  | { readonly kind: 'field'; readonly title: string }
   /** The line is drawn as the title, and the field is not. */
   | { readonly kind: 'line'; readonly line: Span }
-  /** The field stands in for the line. `words` is set if the note takes its title from them. */
+  /**
+   * The field stands in for the line (`instead`), or the line stays as ordinary text below the properties (`above`). `words` is set if
+   * the note takes its title from them.
+   */
   | {
-      readonly kind: 'instead'
+      readonly kind: 'instead' | 'above'
       readonly title: string
       readonly line: Span
       readonly words: Span | null
@@ -59,6 +57,8 @@ const otherBlock =
 const tableRule = /^(?=.*\|)[ |:]*-[ |:-]*\r?$/
 const underline = /^ {0,3}(?:=+|-+)\s*$/
 const linkOrValue = /`=|\$.+\$|\[\[|\]\(|:\/\//
+const tagOrComment = /(?:^|\s)#\d*[^\s\d]|%%|<!--/
+const emphasized = /^(\*{1,3}|_{1,3})(.+)\1$/
 const headingMark = /^ {0,3}#{1,6}[ \t]+/
 const propertyTitles = new WeakMap<Properties, string>()
 
@@ -110,25 +110,23 @@ export function titleDisplayOf(state: EditorState): TitleDisplay {
   const text = first.text.slice(mark.length).trimEnd()
   if (otherBlock.test(first.text) || tableRule.test(below)) return field
   if (named === null && mark === '' && text.length > titleLineLengthMax) return field
-  if (named !== null && !repeats(text, named)) {
-    const isHeading = mark === '' ? text !== '' && /^ {0,3}=+\s*$/.test(below) : mark.trim() === '#'
-    return { ...field, isAboveHeading: isHeading }
-  }
+  if (named !== null && !repeats(text, named)) return field
 
   const line = { from: first.from, to: first.to }
-  const last = lastLineOfTitle(state, first)
-  const whole = { from: first.from, to: last.to }
-  // The cursor needs a line to stand on, and a folded heading holds the way to its text.
-  const isNeeded =
-    last.number === doc.lines || isRevealed(state, whole.from, whole.to) || isFolded(state, whole)
-  if (isNeeded) return { kind: 'line', line }
-  if (named !== null) return { kind: 'instead', title: named, line: whole, words: null }
   // Only the field can stand above the properties.
-  if (panelOf(state) === null || text === '' || derivedTitle(first.text) !== text) {
-    return { kind: 'line', line }
+  if (named === null && properties === null) return { kind: 'line', line }
+  const whole = { from: first.from, to: lastLineOfTitle(state, first).to }
+  // A folded heading holds the way to its text.
+  const isNeeded = isRevealed(state, whole.from, whole.to) || isFolded(state, whole)
+  if (named !== null) {
+    if (isNeeded && properties === null) return { kind: 'line', line }
+    return { kind: isNeeded ? 'above' : 'instead', title: named, line: whole, words: null }
   }
+  const title = derivedTitle(first.text)
   const from = first.from + mark.length
-  return { kind: 'instead', title: text, line: whole, words: { from, to: from + text.length } }
+  const words = title === text ? { from, to: from + text.length } : null
+  const isShown = isNeeded || words === null || text === '' || panelOf(state) === null
+  return { kind: isShown ? 'above' : 'instead', title, line: whole, words }
 }
 
 /** The words of the first line, if that line is drawn as the title and the note has no other. */
@@ -143,9 +141,29 @@ export function titleLineWords(state: EditorState): Span | null {
   return length > mark.length ? { from: from + mark.length, to: from + length } : null
 }
 
+/** The words of the first line, if they repeat the title. */
+export function repeatedWords(state: EditorState, title: string): Span | null {
+  const display = titleDisplayOf(state.update({ effects: setOwnTitle.of(title) }).state)
+  if (display.kind === 'field') return null
+  const { from, text } = state.doc.lineAt(display.line.from)
+  const start = headingMark.exec(text)?.[0].length ?? 0
+  const all = text.slice(start).trimEnd()
+  const isMarked = onOneLine(all).toLowerCase() !== onOneLine(title).toLowerCase()
+  const marks = isMarked ? (emphasized.exec(all)?.[1]?.length ?? 0) : 0
+  return { from: from + start + marks, to: from + start + all.length - marks }
+}
+
+/** Lets a first line that repeats `former` repeat `title`. Null if there is none, or if Markdown would make more of the new words. */
+export function repeatingEdit(state: EditorState, former: string, title: string): Edit | null {
+  const words = former === '' ? null : repeatedWords(state, former)
+  if (words === null || title === '' || derivedTitle(title) !== title) return null
+  const isPlain = !otherBlock.test(title) && !linkOrValue.test(title) && !tagOrComment.test(title)
+  return isPlain ? { ...words, insert: title } : null
+}
+
 /** Whether the line has the title's words, in any case, and at most bold or italic marks around them. */
 function repeats(text: string, title: string): boolean {
-  const bare = /^(\*{1,3}|_{1,3})(.+)\1$/.exec(text)?.[2] ?? text
+  const bare = emphasized.exec(text)?.[2] ?? text
   const wanted = onOneLine(title).toLowerCase()
   return [text, bare].some((each) => onOneLine(each).toLowerCase() === wanted)
 }
@@ -168,7 +186,8 @@ export function withoutTitleLine(body: string, title: string): string {
 /** Where the text that is on the screen begins: behind the properties, and behind a line that the field stands in for. */
 export function textStart(state: EditorState): number {
   const display = titleDisplayOf(state)
-  return display.kind === 'instead' ? display.line.to + 1 : (panelOf(state)?.source.length ?? 0)
+  if (display.kind !== 'instead') return panelOf(state)?.source.length ?? 0
+  return Math.min(display.line.to + 1, state.doc.length)
 }
 
 /** Where the cursor enters the text: behind the marks of its first line, which typing would otherwise break. */
@@ -177,10 +196,11 @@ export function typingStart(state: EditorState): number {
   return Math.max(start, lineMarks(state, state.doc.lineAt(start)).textFrom)
 }
 
-/** The end of the line that is drawn as the title, or of its underline. Null if there is no such line, or it has no words yet. */
+/** The end of the title's line, or of its underline. Null if that has no words yet, or if the cursor cannot stand there. */
 export function titleEnd(state: EditorState): number | null {
   const display = titleDisplayOf(state)
-  if (display.kind !== 'line') return null
+  if (display.kind === 'field') return null
+  if (display.kind === 'instead' && display.line.to < state.doc.length) return null
   const first = state.doc.lineAt(display.line.from)
   if (first.text.replace(headingMark, '').trim() === '') return null
   const { text, to } = lastLineOfTitle(state, first)
@@ -210,17 +230,17 @@ export function openingPosition(state: EditorState): number {
 
 const asTitle = Decoration.line({ class: 'title-line' })
 const hidden = Decoration.replace({ block: true })
+const emptied = Decoration.replace({})
+const asEmpty = Decoration.line({ class: 'emptied-line' })
 
 function decorate(state: EditorState): DecorationSet {
   const display = titleDisplayOf(state)
-  if (display.kind === 'field') return Decoration.none
+  if (display.kind === 'field' || display.kind === 'above') return Decoration.none
   const { from, to } = display.line
-  // Only a text without properties is empty, and gets the editor's own placeholder.
-  if (from === to && from > 0) {
-    const attributes = { class: 'title-line', 'data-placeholder': t('Title') }
-    return Decoration.set(Decoration.line({ attributes }).range(from))
-  }
-  return Decoration.set(display.kind === 'line' ? asTitle.range(from) : hidden.range(from, to))
+  if (display.kind === 'line') return Decoration.set(asTitle.range(from))
+  if (to < state.doc.length) return Decoration.set(hidden.range(from, to))
+  // The cursor needs a line to stand on.
+  return Decoration.set([asEmpty.range(from), emptied.range(from, to)])
 }
 
 const decorations = StateField.define<DecorationSet>({

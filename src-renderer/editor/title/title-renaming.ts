@@ -7,6 +7,8 @@ import {
   ViewPlugin,
   type ViewUpdate,
 } from '@codemirror/view'
+import { lineEndOf } from '../changes.ts'
+import { startsBlock } from '../fresh-line.ts'
 import { lineMarks } from '../line-marks.ts'
 import { lastLineOfTitle, titleLineWords } from './title-display.ts'
 
@@ -47,11 +49,14 @@ const finishRenaming: Command = (view) => {
   const { state } = view
   if (!view.plugin(plugin)?.isActive || state.readOnly) return false
   const { to } = lastLineOfTitle(state, cursorLine(state))
-  view.dispatch(
-    to === state.doc.length
-      ? { changes: { from: to, insert: '\n' }, selection: { anchor: to + 1 }, userEvent: 'input' }
-      : { selection: { anchor: lineMarks(state, state.doc.lineAt(to + 1)).textFrom } },
-  )
+  if (to === state.doc.length) {
+    const changes = { from: to, insert: '\n' }
+    view.dispatch({ changes, selection: { anchor: to + 1 }, userEvent: 'input' })
+  } else if (startsBlock(state, to + 1)) {
+    const changes = { from: to + 1, insert: lineEndOf(state.doc.line(1)) }
+    view.dispatch({ changes, selection: { anchor: to + 1 }, userEvent: 'input' })
+  } else
+    view.dispatch({ selection: { anchor: lineMarks(state, state.doc.lineAt(to + 1)).textFrom } })
   return true
 }
 

@@ -4,7 +4,12 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle, onOneLine } from '../../../src-shared/notes/title.ts'
-import { focusTextStart, type NoteHead, showOwnTitle } from '../../editor/title/note-head.ts'
+import {
+  focusTextStart,
+  type NoteHead,
+  showOwnTitle,
+  writeBelowTitle,
+} from '../../editor/title/note-head.ts'
 import { titleDisplayOf, titleLineWords } from '../../editor/title/title-display.ts'
 import { selectTitleLine } from '../../editor/title/title-renaming.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
@@ -91,7 +96,7 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
   /** The words in the text that the field stands in for. */
   const lineWords = (): Span | null => {
     const display = titleDisplayOf(session.state)
-    if (display.kind === 'instead') return display.words
+    if ('words' in display) return display.words
     return isRenaming ? titleLineWords(session.state) : null
   }
   const lineText = (): string | null => {
@@ -128,17 +133,15 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
     setRenaming(false)
     isClicked.current = false
   }
-  const leave = (): void => {
-    // Saving may move the start of the text.
-    field.current?.blur()
-    focusTextStart(view)
-  }
   const keys = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const hasModifier = event.shiftKey || event.altKey || event.ctrlKey || event.metaKey
     const isDown = event.key === 'ArrowDown' && !hasModifier && isInLastRow(event.currentTarget)
     if (event.key === 'Enter' || isDown) {
       event.preventDefault()
-      leave()
+      // Saving may move the start of the text.
+      event.currentTarget.blur()
+      if (isDown) focusTextStart(view)
+      else writeBelowTitle(view)
     } else if (event.key === 'Escape') {
       draft.discard()
       view.focus()

@@ -7,6 +7,8 @@ import { propertiesField } from '../../../src-renderer/editor/properties/propert
 import {
   blankLinesMax,
   openingPosition,
+  repeatedWords,
+  repeatingEdit,
   setOwnTitle,
   titleDisplay,
   titleDisplayOf,
@@ -39,7 +41,9 @@ test.each([
   ['![[plums.png]]', null, 'field'],
   ['a | b\n--|--', null, 'field'],
   [`${matter}# Plums\nripe`, null, 'instead'],
-  [`${matter}# [[Plums]]\nripe`, null, 'line'],
+  [`${matter}# [[Plums]]\nripe`, null, 'above'],
+  [`${matter}Plums`, null, 'instead'],
+  [matter, null, 'above'],
   ['---\ntitle: Pears\n---\nPlums\n', null, 'field'],
   ['---\ntitle: Plums\n---\n# Plums\n', null, 'instead'],
   ['', 'Plums', 'field'],
@@ -47,7 +51,7 @@ test.each([
   ['# plums\r\nripe', 'Plums', 'instead'],
   ['**Plums**\n', 'Plums', 'instead'],
   ['Plums\n===\nripe', 'Plums', 'instead'],
-  ['# Plums', 'Plums', 'line'],
+  ['# Plums', 'Plums', 'instead'],
 ])('%j with the own title %j: %s', (doc, own, kind) => {
   expect(titleDisplayOf(stateOf(doc, own)).kind).toBe(kind)
 })
@@ -59,7 +63,60 @@ test('the heading shows in source mode, and while it is folded', () => {
   }
 })
 
-test('a hidden line has only the words of the title, and a line follows it', () => {
+test.for([null, 'Plums'])('the title %j stays above the properties while its line shows', (own) => {
+  const state = stateOf(`${matter}# Plums\nripe`, own)
+  const fold = foldEffect.of({ from: matter.length + 7, to: state.doc.length })
+  for (const effects of [setMode.of('source'), fold]) {
+    expect(titleDisplayOf(state.update({ effects }).state)).toMatchObject({
+      kind: 'above',
+      title: 'Plums',
+    })
+  }
+})
+
+test('a rename changes only the words of a line that repeats the title, and can be taken back', () => {
+  const line = fc.constantFrom(
+    '',
+    'Plums',
+    '# plums ',
+    '## **Plums**',
+    '# Plums\r',
+    '# Pears',
+    '===',
+  )
+  const title = fc.constantFrom(
+    'Pears',
+    'plums',
+    'Issue #12',
+    '',
+    '- a',
+    '1. Plan',
+    '```',
+    'a #b',
+    '[[a]]',
+    '*a*',
+    '%% a',
+  )
+  const lines = fc.array(line, { maxLength: 4 })
+  fc.assert(
+    fc.property(fc.constantFrom('', matter), lines, title, (head, lines, title) => {
+      const before = stateOf(head + lines.join('\n'), 'Plums')
+      const changes = repeatingEdit(before, 'Plums', title)
+      const isHidden = titleDisplayOf(before).kind === 'instead'
+      expect(changes !== null).toBe(isHidden && /^(?:Pears|plums|Issue)/.test(title))
+      if (changes === null) return
+      const insert = before.sliceDoc(changes.from, changes.to)
+      expect(insert.toLowerCase()).toBe('plums')
+      const after = before.update({ changes, effects: setOwnTitle.of(title) }).state
+      expect(titleDisplayOf(after).kind).toBe('instead')
+      const undone = after.update({ changes: { ...repeatedWords(after, title)!, insert } })
+      expect(undone.newDoc.toString()).toBe(before.doc.toString())
+    }),
+    { numRuns: 500 },
+  )
+})
+
+test('a hidden line has only the words of the title', () => {
   const line = fc.constantFrom(
     '',
     'Plums',
@@ -82,7 +139,7 @@ test('a hidden line has only the words of the title, and a line follows it', () 
         const display = titleDisplayOf(stateOf(doc, own))
         if (display.kind !== 'instead') return
         expect(letters(doc.slice(display.line.from, display.line.to))).toBe(letters(display.title))
-        expect(doc[display.line.to]).toBe('\n')
+        expect(doc[display.line.to] ?? '\n').toBe('\n')
       },
     ),
     { numRuns: 300 },
