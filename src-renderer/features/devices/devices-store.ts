@@ -41,8 +41,9 @@ export function createPairing(bridge: WindowBridge): Pairing {
       return opened.ok ? null : opened.error
     },
     closePairing: () => void bridge.call('pairing/close', null).then(store.set, unlessLost),
+    // The response still holds the question, and may arrive after the event that ends it.
     respondToPairing: (welcome) =>
-      void bridge.call('pairing/answer', { welcome }).then(store.set, unlessLost),
+      void bridge.call('pairing/answer', { welcome }).catch(unlessLost),
   }
 }
 
