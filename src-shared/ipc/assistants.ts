@@ -15,6 +15,9 @@ export interface McpLaunch {
   readonly dataDir: string
   /** Node's name of the device's system. */
   readonly platform: string
+  readonly collectionName: string | null
+  /** The server's name in a client, if this is a collection other than the default. */
+  readonly collectionKey: string | null
 }
 
 /** One run of an assistant's client. */

@@ -79,6 +79,7 @@ export interface DevicePorts
   readonly peerHost: string | null
   readonly importing?: ImportOptions | undefined
   mcpLaunch(): McpLaunch
+  collectionName(): string | null
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }

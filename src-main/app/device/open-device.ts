@@ -100,6 +100,10 @@ export interface DeviceOptions {
   readonly startPhoneListener?: StartListener | undefined
   /** What an assistant's client puts before `mcp` to run this install. */
   readonly mcpProgram?: () => readonly string[] | null
+  /** Null: the collection has no name. It may change while the device runs. */
+  readonly collectionName?: () => string | null
+  /** Tells the collection from the others in an assistant's settings. Null: the default one, or a folder that is not listed. */
+  readonly collectionKey?: () => string | null
   /** Replaces the stored table, for guests that connect without the listener. */
   readonly guestTable?: GuestTable | undefined
   /** Replacements for the real host ports. The directory is still locked. */
@@ -244,7 +248,10 @@ export async function openLocked(parts: {
       program: options.mcpProgram?.() ?? null,
       dataDir,
       platform: process.platform,
+      collectionName: options.collectionName?.() ?? null,
+      collectionKey: options.collectionKey?.() ?? null,
     }),
+    collectionName: () => options.collectionName?.() ?? null,
     peerHost: options.listen.host,
     release,
   })

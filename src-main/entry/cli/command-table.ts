@@ -2,6 +2,7 @@ import type { Command } from './command.ts'
 import { activity } from './commands/activity.ts'
 import { backup } from './commands/backup.ts'
 import { clip } from './commands/clip.ts'
+import { collections } from './commands/collections.ts'
 import { device, status } from './commands/device.ts'
 import { doctor } from './commands/doctor.ts'
 import { edit } from './commands/edit.ts'
@@ -40,6 +41,7 @@ export const commands: readonly Command[] = [
   status,
   activity,
   pictures,
+  collections,
   device,
   doctor,
   service,

@@ -35,6 +35,8 @@ export interface Context extends Host {
   readonly dataDir: string
   /** Whether `--data-dir` was given. */
   readonly isDataDirGiven: boolean
+  /** What followed `--collection`. Null for the default collection. */
+  readonly collection: string | null
   readonly out: Output
 }
 

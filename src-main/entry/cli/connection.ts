@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
-import { hasNotes } from '../collections/list.ts'
+import { hasNotes, missingFolder } from '../collections/list.ts'
 import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
 import { CommandError, type Context, exitCodes } from './command.ts'
 import { shellWord } from './printable.ts'
@@ -29,7 +29,8 @@ export class NoNotesYet extends CommandError {
   }
 }
 
-export function dataDirOption({ dataDir, isDataDirGiven }: Context): string {
+export function dataDirOption({ dataDir, isDataDirGiven, collection }: Context): string {
+  if (collection !== null) return ` --collection ${shellWord(collection)}`
   return isDataDirGiven ? ` --data-dir ${shellWord(dataDir)}` : ''
 }
 
@@ -87,6 +88,9 @@ export async function withDevice<T>(
     if (running !== null) {
       return work({ api: running.waitingUnlessAlone(), isOffline: false, wait: commitMsMax })
     }
+    // A drive may be unplugged while an assistant stays connected.
+    if (context.collection !== null && !hasNotes(dataDir))
+      throw new CommandError(missingFolder(dataDir), exitCodes.notRunning)
     if (!mayCreate && !hasNotes(dataDir)) throw missingNotes(context)
     const opened = await (await context.loadEngine()).openOffline(dataDir, restoring)
     if (opened.ok) {

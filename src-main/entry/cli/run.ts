@@ -1,9 +1,17 @@
 import { resolve } from 'node:path'
 import { CommanderError, Option, Command as Parser } from 'commander'
 import { appVersion } from '../../app/version.ts'
+import { collectionAt, findCollection, readCollections } from '../collections/list.ts'
 import { ApiError } from '../serve/api-client.ts'
 import { platformDataDir } from '../serve/options.ts'
-import { type Command, CommandError, exitCodes, type Host, usageError } from './command.ts'
+import {
+  type Command,
+  CommandError,
+  type Context,
+  exitCodes,
+  type Host,
+  usageError,
+} from './command.ts'
 import { commands, defaultCommand } from './command-table.ts'
 import { Output, type Streams } from './output.ts'
 import { printableText } from './printable.ts'
@@ -11,6 +19,8 @@ import { printableText } from './printable.ts'
 /** Markdown such as `- [ ] milk` or `---` cannot be an option. This prefix, which no argument can contain, hides it from the parser. */
 const literalMark = '\0'
 const dashedText = /^(-+\s|-{3})/
+
+const placeOptions = ['dataDir', 'collection']
 
 interface Invocation {
   readonly command: Command
@@ -56,6 +66,7 @@ function createProgram({ stdout, stderr }: Streams): Parser {
     .description('Notes on all your devices, with no cloud and no account.')
     .usage('[command] [options]')
     .option('--data-dir <dir>', 'the folder with this device’s notes (default: the desktop app’s)')
+    .option('--collection <name>', 'the collection to use (default: the first one)')
     .option('--json', 'print the result as JSON')
     .version(appVersion, '--version', 'print the version')
     .helpOption('-h, --help', 'show help')
@@ -109,19 +120,32 @@ async function invoke(
   for (const [name, value] of Object.entries(options)) {
     // In `--data-dir $UNSET --json`, the parser takes the next option as the value.
     const isOption = (each: unknown) => /^--[a-z]/.test(`${each}`) && args.includes(`${each}`)
-    if ([value].flat().some(isOption) || (name === 'dataDir' && value === '')) {
+    if ([value].flat().some(isOption) || (placeOptions.includes(name) && value === '')) {
       throw usageError(`--${name.replace(/[A-Z]/g, '-$&').toLowerCase()} needs a value.`)
     }
     if (typeof value === 'string') options[name] = removeLiteralMarks(value)
   }
-  const isDataDirGiven = options.dataDir !== undefined
-  const dataDir = isDataDirGiven
-    ? resolve(host.cwd, options.dataDir)
-    : platformDataDir(host.platform, host.env)
   const out = new Output(streams, options.json === true)
-  const context = { ...host, dataDir, isDataDirGiven, out }
+  const context = { ...host, ...choosePlace(options, host), out }
   const result = await command.run?.(context, parser.args.map(removeLiteralMarks), options as never)
   return typeof result === 'number' ? result : exitCodes.done
+}
+
+function choosePlace(
+  { dataDir, collection }: { readonly dataDir?: string; readonly collection?: string },
+  { cwd, platform, env }: Host,
+): Pick<Context, 'dataDir' | 'isDataDirGiven' | 'collection'> {
+  if (dataDir !== undefined) {
+    if (collection !== undefined) throw usageError('Use either --collection or --data-dir.')
+    return { dataDir: resolve(cwd, dataDir), isDataDirGiven: true, collection: null }
+  }
+  const usual = { dataDir: platformDataDir(platform, env), isDataDirGiven: false, collection: null }
+  if (collection === undefined) return usual
+  const list = readCollections(usual.dataDir)
+  const found = findCollection(list, collection)
+  if (!found.ok) throw new CommandError(found.error, exitCodes.notRunning)
+  const isDefault = collectionAt(list, found.value) === list.all[0]
+  return isDefault ? usual : { ...usual, dataDir: found.value, collection }
 }
 
 function nameOf({ usage }: Command): string | undefined {

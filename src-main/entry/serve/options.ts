@@ -4,6 +4,7 @@ import { homedir, hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { DeviceOptions, RestoreOptions } from '../../app/device/open-device.ts'
+import { collectionOptions } from '../collections/device-options.ts'
 
 /** Options of `quire serve` and the desktop app. Port 0 means any free port. */
 export interface ServeOptions {
@@ -101,6 +102,7 @@ export function deviceOptionsOf(options: ServeOptions, assets: string): DeviceOp
     mirror,
     importing,
     startPhoneListener,
+    ...collectionOptions(platformDataDir(process.platform, process.env), dataDir),
     // With whole paths: a client that a desktop starts lacks the PATH of the user's terminal.
     mcpProgram: () => [process.execPath, join(assets, '../quire.cjs')],
   }

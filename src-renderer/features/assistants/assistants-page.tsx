@@ -85,7 +85,12 @@ function Lines({ launch, access }: { readonly launch: McpLaunch; readonly access
           {t('Copy')}
         </Button>
       </div>
-      <p>{clients[client].hint()}</p>
+      <p>
+        {clients[client].hint()}{' '}
+        {launch.collectionName
+          ? t('It reaches only the collection “{name}”.', { name: launch.collectionName })
+          : null}
+      </p>
       <pre translate="no" dir="ltr">
         {lines}
       </pre>

@@ -14,17 +14,23 @@ interface Server {
   readonly args: readonly string[]
 }
 
+interface Entry {
+  /** The server's name among the client's. Each collection has its own, so that one does not replace another. */
+  readonly key: string
+  readonly platform: string
+}
+
 interface Client {
   /** A product's name is not translated. */
   readonly name: string | (() => string)
   /** Where the lines go. */
   hint(): string
-  lines(server: Server, platform: string): string
+  lines(server: Server, entry: Entry): string
 }
 
 const json = (settings: object): string => JSON.stringify(settings, null, 2)
 
-function commandLine({ command, args }: Server, platform: string): string {
+function commandLine({ command, args }: Server, { platform }: Entry): string {
   return [command, ...args].map((word) => quoteForShell(word, platform)).join(' ')
 }
 
@@ -32,40 +38,40 @@ export const clients = {
   'claude-desktop': {
     name: 'Claude Desktop',
     hint: () => t('In Claude’s settings, choose Developer → Edit Config, and add this.'),
-    lines: (quire) => json({ mcpServers: { quire } }),
+    lines: (server, { key }) => json({ mcpServers: { [key]: server } }),
   },
   'claude-code': {
     name: 'Claude Code',
     hint: () => t('Run this in a terminal.'),
-    lines(quire, platform) {
+    lines(server, entry) {
       // PowerShell keeps a bare -- for itself.
-      const separator = platform === 'win32' ? '"--"' : '--'
-      return `claude mcp add --scope user quire ${separator} ${commandLine(quire, platform)}`
+      const separator = entry.platform === 'win32' ? '"--"' : '--'
+      return `claude mcp add --scope user ${entry.key} ${separator} ${commandLine(server, entry)}`
     },
   },
   codex: {
     name: 'Codex',
     hint: () => t('Add this to {file}.', { file: '~/.codex/config.toml' }),
     // TOML's strings have the escapes of JSON.
-    lines: ({ command, args }) =>
-      ['[mcp_servers.quire]', `command = ${JSON.stringify(command)}`, `args = ${json(args)}`].join(
+    lines: ({ command, args }, { key }) =>
+      [`[mcp_servers.${key}]`, `command = ${JSON.stringify(command)}`, `args = ${json(args)}`].join(
         '\n',
       ),
   },
   cursor: {
     name: 'Cursor',
     hint: () => t('Add this to {file}.', { file: '~/.cursor/mcp.json' }),
-    lines: (quire) => json({ mcpServers: { quire: { type: 'stdio', ...quire } } }),
+    lines: (server, { key }) => json({ mcpServers: { [key]: { type: 'stdio', ...server } } }),
   },
   'vs-code': {
     name: 'VS Code',
     hint: () => t('In VS Code, run “MCP: Open User Configuration”, and add this.'),
-    lines: (quire) => json({ servers: { quire: { type: 'stdio', ...quire } } }),
+    lines: (server, { key }) => json({ servers: { [key]: { type: 'stdio', ...server } } }),
   },
   json: {
     name: () => t('Other (JSON)'),
     hint: () => t('Add this to your assistant’s MCP settings.'),
-    lines: (quire) => json({ mcpServers: { quire } }),
+    lines: (server, { key }) => json({ mcpServers: { [key]: server } }),
   },
   command: {
     name: () => t('Other (command line)'),
@@ -82,10 +88,11 @@ export function clientLines(launch: McpLaunch, access: Access, client: ClientId)
     ...before,
     'mcp',
     // Always named: clients leave out the variables by which Quire finds its default folder.
-    `--data-dir=${launch.dataDir}`,
+    `${launch.collectionKey ? '--collection' : '--data-dir'}=${launch.dataDir}`,
     ...(access.mayWrite ? ['--write'] : []),
     // With "=", a name may begin with a dash.
     ...access.notebooks.map((name) => `--notebook=${name}`),
   ]
-  return clients[client].lines({ command, args }, launch.platform)
+  const entry = { key: launch.collectionKey ?? 'quire', platform: launch.platform }
+  return clients[client].lines({ command, args }, entry)
 }

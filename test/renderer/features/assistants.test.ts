@@ -47,6 +47,16 @@ test.for([
   )
 })
 
+test('another collection gets an entry of its own, which never makes its folder', () => {
+  const collectionKey = 'quire-work-1-3fa2c4'
+  const launch = { program: null, dataDir: '/work-1', platform: 'linux', collectionKey }
+  const servers = { [collectionKey]: { command: 'quire', args: ['mcp', '--collection=/work-1'] } }
+  expect(JSON.parse(clientLines(launch, reading, 'json'))).toEqual({ mcpServers: servers })
+  expect(parseToml(clientLines(launch, reading, 'codex'))).toEqual({ mcp_servers: servers })
+  for (const client of ['claude-desktop', 'claude-code', 'cursor', 'vs-code'] as const)
+    expect(clientLines(launch, reading, client), client).toContain(collectionKey)
+})
+
 test('a headless device names its Node and its own script', () => {
   const { mcpProgram } = deviceOptionsOf({} as ServeOptions, '/lib/quire/dist/renderer')
   expect(mcpProgram()).toEqual([process.execPath, join('/lib/quire/dist/quire.cjs')])

@@ -1,6 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { collectionKey } from '../../collections/device-options.ts'
 import type { ServeOptions } from '../../serve/options.ts'
 import { type Command, CommandError, usageError } from '../command.ts'
 import { dataDirOption } from '../connection.ts'
@@ -14,8 +15,8 @@ const serviceOptions = Object.entries(deviceOptions).filter(
 const install: Command<DeviceFlags & { print?: boolean; force?: boolean }> = {
   usage: 'install',
   summary: 'write a systemd user unit that keeps Quire running',
-  details: 'Prints the commands that start it.',
-  examples: ['service install --name NAS --api-port 4810'],
+  details: 'Prints the commands that start it. Each collection gets a unit of its own.',
+  examples: ['service install --name NAS --api-port 4810', 'service install --collection Work'],
   options: {
     ...Object.fromEntries(serviceOptions),
     '--print': 'print the unit instead of writing it',
@@ -24,7 +25,9 @@ const install: Command<DeviceFlags & { print?: boolean; force?: boolean }> = {
   async run(context, _args, flags) {
     const { env, out, dist } = context
     const command = [process.execPath, join(dist, 'quire.cjs'), 'serve']
-    const unit = unitText([...command, ...serveArgs(parseFlags(context, flags))])
+    const isCollection = context.collection !== null
+    const name = isCollection ? collectionKey(context.dataDir) : 'quire'
+    const unit = unitText([...command, ...serveArgs(parseFlags(context, flags), isCollection)])
     if (flags.print) return out.result({ unit }, [unit.trimEnd()])
     if (context.platform !== 'linux') {
       throw new CommandError(
@@ -32,7 +35,7 @@ const install: Command<DeviceFlags & { print?: boolean; force?: boolean }> = {
       )
     }
     const config = env.XDG_CONFIG_HOME || join(env.HOME || homedir(), '.config')
-    const path = join(config, 'systemd/user/quire.service')
+    const path = join(config, `systemd/user/${name}.service`)
     const existing = await readFile(path, 'utf8').catch(() => null)
     if (existing !== null && existing !== unit && !flags.force) {
       throw new CommandError(
@@ -47,14 +50,14 @@ const install: Command<DeviceFlags & { print?: boolean; force?: boolean }> = {
       '',
       'Start Quire now and at every boot:',
       '  systemctl --user daemon-reload',
-      '  systemctl --user enable --now quire',
-      ...(existing === null ? [] : ['  systemctl --user restart quire']),
+      `  systemctl --user enable --now ${name}`,
+      ...(existing === null ? [] : [`  systemctl --user restart ${name}`]),
       '  loginctl enable-linger',
       '',
       'Then add this device to your group:',
       `  quire device code --wait${dataDir}`,
       '',
-      'Read its log with: journalctl --user -u quire',
+      `Read its log with: journalctl --user -u ${name}`,
     ])
   },
 }
@@ -66,9 +69,10 @@ export const service: Command = {
   subcommands: [install],
 }
 
-function serveArgs(options: ServeOptions): readonly string[] {
+/** A collection is named by its folder, which outlasts a rename. If its drive is missing, the service fails and tries again. */
+function serveArgs(options: ServeOptions, isCollection: boolean): readonly string[] {
   const values = {
-    'data-dir': options.dataDir,
+    [isCollection ? 'collection' : 'data-dir']: options.dataDir,
     name: options.name,
     'api-port': options.apiPort,
     'peer-port': options.peerPort,

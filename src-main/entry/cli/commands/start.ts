@@ -148,6 +148,7 @@ async function openDesktop(
     if (name === 'data-dir' && !context.isDataDirGiven) return []
     return typeof value === 'string' ? [`--${name}=${value}`] : value ? [`--${name}`] : []
   })
+  if (context.collection !== null) given.push(`--collection=${context.dataDir}`)
   const { cwd } = context
   const env = { ...context.env, INIT_CWD: cwd }
   const child = spawn(executable, [...given, ...desktopArgs], {
