@@ -50,6 +50,13 @@ export const codeFields = () => ({
   opening: string.optional(),
 })
 
+export const collectionsFields = () => ({
+  /** Which collection joins which, in plain words. Absent until the code is proven, and if neither has a name. */
+  collections: string.optional(),
+  collectionsI18n: translation,
+})
+export type CollectionsText = Pick<PairingState, 'collections' | 'collectionsI18n'>
+
 /** The snapshot comes first and is counted in bytes. The log entries after it are counted in changes. */
 export type JoiningProgress = Public<typeof progress>
 const progress = object(() => ({ unit: z.enum(['bytes', 'changes']), done: int, total: int }))
@@ -73,6 +80,9 @@ export const pairingState = namedObject('Pairing', () => ({
   /** What happened last, in plain words. */
   detail: stringOrNull,
   detailI18n: translation,
+  ...collectionsFields(),
+  /** In state `asking`: the two collections have different names. */
+  collectionsDiffer: z.literal(true).optional(),
   /** Null if no transfer is running or nothing has arrived yet. */
   progress: progress.nullable(),
 }))

@@ -47,8 +47,8 @@ export const phonesState = namedObject('Phones', () => ({
   problemI18n: translation,
   /** `expiresAt` is ISO 8601 UTC. */
   invitation: object(() => ({ code: string, expiresAt: string })).nullable(),
-  /** A phone has sent the right code, and waits for the user's answer. */
-  asking: object(() => ({ name: string })).nullable(),
+  /** A phone has sent the right code, and waits for the user's answer. `collection`: the one it would get, if that has a name. */
+  asking: object(() => ({ name: string, collection: string.optional() })).nullable(),
   /** How the last invitation ended. Null: there was none, it is still open, or the user canceled it. */
   outcome: z.enum(['paired', 'declined', 'expired', 'burnt', 'failed']).nullable(),
   /** The outcome in plain words, or a warning about wrong codes. */

@@ -48,7 +48,35 @@ test('adding a device by code reports a wrong code and asks about its existing n
     bring: true,
     recover: false,
     queue: true,
+    checkCollections: false,
   })
+})
+
+test('collections with different names are joined only after a confirmation', async ({
+  page,
+  device,
+}) => {
+  const collections = 'The collection “Work” on Pi joins “Private” on Desktop.'
+  await device.add({ body: 'hello' })
+  device.proxy.responses['devices/nearby'] = () => [nearbyPi]
+  device.proxy.responses['devices/add'] = ({ checkCollections, bring }) => {
+    const kind = checkCollections ? 'to-confirm' : 'newcomer-has-notes'
+    const error = { kind, message: collections, collections }
+    return bring ? ok({ id: '44', collections }) : { ok: false, error }
+  }
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await page.getByRole('button', { name: 'Add…' }).click()
+  await page.keyboard.type('123456')
+  await page.keyboard.press('Enter')
+  const question = page.getByRole('dialog', { name: 'These are different collections' })
+  await expect(question).toContainText(collections)
+  await expect(question).toContainText('quire collections new')
+  await expect(question.getByRole('button', { name: 'Cancel' })).toBeFocused()
+  await question.getByRole('button', { name: 'Merge anyway' }).click()
+  await expect(page.getByRole('dialog', { name: /already has notes/ })).toContainText(collections)
+  await page.getByRole('button', { name: 'Add and merge notes' }).click()
+  await expect(page.getByRole('dialog', { name: /catching up/ })).toContainText(collections)
 })
 
 test('each device’s card shows its version, and none while it is unknown', async ({
@@ -234,6 +262,7 @@ test('a removed device behind a firewall types the code of a member, and brings 
     bring: true,
     recover: false,
     queue: true,
+    checkCollections: true,
   }
   await expect.poll(() => device.proxy.requests('devices/add')).toContainEqual(request)
 })

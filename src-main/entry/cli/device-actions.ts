@@ -1,16 +1,18 @@
 /** What the verbs of `quire device` do. */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { ApiClient, ApiError } from '../serve/api-client.ts'
+import type { ApiClient, ApiError, ApiResult } from '../serve/api-client.ts'
 import { CommandError, type Context, usageError } from './command.ts'
 import { type ImportOptions, openSource, printReport, upload } from './commands/import.ts'
 import {
   codeLines,
   confirmationText,
   joiningLines,
+  mismatchAdvice,
   recoveredLines,
   statusLines,
 } from './device-lines.ts'
 import { printableField, quoteTitle } from './printable.ts'
+import { agrees, canAsk } from './prompt.ts'
 
 export interface Options extends ImportOptions {
   readonly wait?: boolean
@@ -54,9 +56,12 @@ export async function showCode({ api, context: { out }, options }: Request): Pro
   }
   if (!options.wait) return
   const print = (text: string): void => (out.isJson ? out.notice(text) : out.result(null, [text]))
+  let named: string | undefined
   for (let printed = ''; ; await wait(pollMs)) {
     const pairing = await api.call('GET /v1/pairing')
-    const { state, detail } = pairing
+    const { state, detail, collections } = pairing
+    if (collections !== undefined && collections !== named) out.notice(collections)
+    named = collections
     if (state === 'joined' || state === 'queued')
       return print(detail ?? 'This device has joined the group.')
     if (state !== 'waiting' && state !== 'joining') {
@@ -74,10 +79,18 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
     throw usageError('Give --code, and either --address or --ref.')
   }
   const request = { code, address, ref, recover, queue, ...(bring && { notes: 'bring' as const }) }
-  const added = await api.call('POST /v1/devices', {}, request).catch((error: ApiError) => {
-    if (error.kind !== 'newcomer-has-notes') throw error
-    throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)
-  })
+  const add = (checkCollections: boolean): Promise<ApiResult<'POST /v1/devices'>> =>
+    api
+      .call('POST /v1/devices', {}, { ...request, checkCollections })
+      .catch(async (error: ApiError) => {
+        if (error.kind === 'newcomer-has-notes')
+          throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)
+        if (error.kind !== 'to-confirm') throw error
+        await confirmMismatch(context, error.message)
+        return add(false)
+      })
+  const added = await add(isGuided(context))
+  if (added.collections !== undefined) context.out.notice(added.collections)
   // The device is added, also if its name cannot be had.
   const status = await api.call('GET /v1/status').catch(() => null)
   if (added.queued) {
@@ -87,6 +100,17 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
   const name = status?.members.find(({ id }) => id === added.deviceId)?.name
   const device = name === undefined ? 'the device' : `the device ${quoteTitle(name)}`
   context.out.result(added, [`Added ${device} as ${added.deviceId}.`])
+}
+
+/** A script is never asked. */
+function isGuided(context: Context): boolean {
+  return canAsk(context) && !context.out.isJson
+}
+
+async function confirmMismatch(context: Context, warning: string): Promise<void> {
+  context.out.notice(`${warning}\n${mismatchAdvice}`)
+  if (!(await agrees(context, 'Join these different collections anyway?')))
+    throw new CommandError('Nothing was changed.')
 }
 
 export async function invite({ api, context, options: { queue } }: Request): Promise<void> {
@@ -102,9 +126,12 @@ export async function cancelQueued({ api, args: [named = ''] }: Request): Promis
 
 /** Accepts or declines the device that waits to join. */
 export function decide(welcome: boolean) {
-  return async ({ api }: Request): Promise<unknown> => {
-    const { state } = await api.call('GET /v1/pairing')
+  return async ({ api, context }: Request): Promise<unknown> => {
+    const { state, collections = '', collectionsDiffer } = await api.call('GET /v1/pairing')
     if (state !== 'asking') throw new CommandError('No device is waiting to join.')
+    if (welcome && collectionsDiffer && isGuided(context))
+      await confirmMismatch(context, collections)
+    else if (welcome && collections !== '') context.out.notice(collections)
     return api.call('POST /v1/pairing/answer', {}, { welcome })
   }
 }

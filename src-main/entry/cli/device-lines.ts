@@ -70,13 +70,24 @@ function connectionText({ online, isApart, isJoining }: MemberStatus): string {
   return online ? 'online' : 'offline'
 }
 
+export const mismatchAdvice =
+  'To keep them apart, run quire collections new NAME on the device that should get the notes, and pair with --collection NAME there.'
+
 /** The progress of a join; empty if there is none. */
 export function joiningLines({
   state,
   detail,
   progress,
+  collections,
+  collectionsDiffer,
 }: ApiResult<'GET /v1/pairing'>): readonly string[] {
-  if (state === 'asking') return [`${detail} Run quire device welcome, or quire device turn-away.`]
+  if (state === 'asking') {
+    return [
+      `${detail} Run quire device welcome, or quire device turn-away.`,
+      ...(collections === undefined ? [] : [collections]),
+      ...(collectionsDiffer ? [mismatchAdvice] : []),
+    ]
+  }
   if (state !== 'joining') return []
   const text = detail ?? 'Adding this device…'
   if (progress === null) return [text]

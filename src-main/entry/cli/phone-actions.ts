@@ -6,10 +6,10 @@ import type {
   PhoneListenerState,
   PhonesState,
 } from '../../../src-shared/ipc/phones.ts'
-import { CommandError, type Context, usageError } from './command.ts'
+import { CommandError, usageError } from './command.ts'
 import { type Options, pollMs, type Request } from './device-actions.ts'
 import { formatTime, printableField, quoteTitle } from './printable.ts'
-import { ask, canAsk } from './prompt.ts'
+import { agrees, canAsk } from './prompt.ts'
 
 /** A terminal is led through all steps. A script gets one step for each call. */
 export async function addPhone(request: Request): Promise<void> {
@@ -53,18 +53,15 @@ async function letIn({ api, context }: Request): Promise<void> {
     state = await api.call('GET /v1/phones')
   }
   if (state.asking !== null) {
-    const question = `Let ${quoteTitle(state.asking.name)} in? It will get a copy of all your notes.`
+    const { name, collection } = state.asking
+    const where = collection === undefined ? '' : ` in the collection ${quoteTitle(collection)}`
+    const question = `Let ${quoteTitle(name)} in? It will get a copy of all your notes${where}.`
     const accept = await agrees(context, question)
     state = await api.call('POST /v1/phones/answer', {}, { accept })
   }
   const detail = printableField(state.detail ?? 'The code is no longer valid.')
   if (state.outcome !== 'paired') throw new CommandError(detail)
   context.out.result(state, [detail])
-}
-
-async function agrees(context: Context, question: string): Promise<boolean> {
-  const [answer = ''] = await ask(context, [`${question} [y/N]`])
-  return /^y(es)?$/i.test(answer.trim())
 }
 
 function listenerOptions({ proxy, port, host }: Options): PhoneListenerOptions {

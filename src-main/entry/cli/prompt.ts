@@ -39,3 +39,8 @@ export async function ask(
     reader.close()
   }
 }
+
+export async function agrees(context: Context, question: string): Promise<boolean> {
+  const [answer = ''] = await ask(context, [`${question} [y/N]`])
+  return /^y(es)?$/i.test(answer.trim())
+}

@@ -4,6 +4,7 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf, englishOf, sentences } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
+import type { CollectionsText } from '../../../src-shared/ipc/devices.ts'
 import { majority } from '../../core/cluster/status-sentence.ts'
 import { ancestorsOf, type Parent } from '../../core/data-dir/parent-file.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
@@ -21,7 +22,7 @@ import { checkJoinerFormat } from './joiner-format.ts'
 import type { PairingMember } from './pairing-member.ts'
 import type { AdditionQueue } from './queue/addition-queue.ts'
 
-interface Added {
+interface Added extends CollectionsText {
   readonly deviceId: DeviceId
   /** The addition waits for a majority. */
   readonly queued?: true

@@ -5,6 +5,7 @@ import type { Random } from '../../../src-shared/base/random.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
+import type { Side } from '../../network/identity/pairing.ts'
 import type { PeerListener } from '../../network/transport/listener.ts'
 import type { PairingMember } from './pairing-member.ts'
 
@@ -14,6 +15,8 @@ export interface CodePorts {
   readonly log: Log
   readonly listener: PeerListener
   name(): string
+  /** This device's name and its collection's, for a device that has proven the code. */
+  side(): Side
   /** The "HOST:PORT" addresses at which other devices can reach this one, best first. */
   addresses(): readonly string[]
   /** The current membership. */

@@ -3,7 +3,7 @@
  * joiner types it. Knowing the code is not enough; the user must approve on the member before any group data is sent.
  */
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, sentences, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
@@ -18,6 +18,7 @@ import {
 import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import { chooseAdmission } from './admission.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
+import { collectionsText, mismatchWarning } from './collection-names.ts'
 import { historyWarning, type InvitingPorts, isDisconnectedMember } from './inviting.ts'
 import { burntMessage } from './join-messages.ts'
 import { checkJoinerFormat } from './joiner-format.ts'
@@ -115,10 +116,10 @@ export class Hosting {
 
   /** Describes only this device, not the group, because the user has not approved the joiner yet. */
   #describeSelf(): JoinerInfo {
-    const { name, addresses, member } = this.#ports
+    const { side, addresses, member } = this.#ports
     const { selfId, identity } = member()
     const { pin } = identity.credential
-    return { id: selfId, name: name(), addresses: addresses(), pin, hasNotes: false, isHost: true }
+    return { id: selfId, ...side(), addresses: addresses(), pin, hasNotes: false, isHost: true }
   }
 
   async #onJoinRequest(request: PendingJoin, mayQueue: boolean): Promise<void> {
@@ -150,7 +151,9 @@ export class Hosting {
       request.reject(`${name()} declined to add this device.`)
       return this.#setState('closed')
     }
-    this.#setState('joining', message('pairing.adding', 'Adding {name}…', params))
+    const sides = { joiner, host: this.#ports.side() }
+    const adding = message('pairing.adding', 'Adding {name}…', params)
+    this.#setState('joining', adding, collectionsText(sides))
     let isAdmissionStarted = false
     const admitted = await runAddition(async () => {
       const admit = await chooseAdmission(invitingPorts(), joiner, mayQueue)
@@ -158,9 +161,10 @@ export class Hosting {
       return admit.ok ? admit.value(invitingPorts(), request, bring) : admit
     })
     // The status says what a queued addition waits for.
-    if (admitted.ok && admitted.value.queued) return this.#setState('queued')
-    if (admitted.ok)
-      return this.#setState('joined', message('pairing.added', '{name} was added.', params))
+    if (admitted.ok && admitted.value.queued)
+      return this.#setState('queued', null, collectionsText(sides))
+    const added = message('pairing.added', '{name} was added.', params)
+    if (admitted.ok) return this.#setState('joined', added, collectionsText(sides, true))
     if (!isAdmissionStarted) request.reject(admitted.error.message)
     this.#setState('failed', causeOf(admitted.error))
   }
@@ -178,7 +182,13 @@ export class Hosting {
         message('pairing.confirm', 'Add {name} to your devices?', { name: joiner.name }),
         historyWarning(joiner),
       )
-      this.#setState('asking', question)
+      const host = this.#ports.side()
+      const mismatch = mismatchWarning(joiner, host)
+      const collections =
+        mismatch === null
+          ? collectionsText({ joiner, host })
+          : { ...textField('collections', mismatch), collectionsDiffer: true as const }
+      this.#setState('asking', question, collections)
     })
   }
 
@@ -187,10 +197,12 @@ export class Hosting {
     // Keep accepting connections for a burnt code, so that a device that tries it learns why it fails.
     if (state.kind !== 'waiting' && state.kind !== 'burnt') this.#ports.listener.admitPairing(null)
     if (state.kind === 'waiting') {
-      const { code, expiresAt, outdated } = state
+      const { code, expiresAt, outdated, postponedBy: joiner } = state
       const detail = outdated === undefined ? null : updateFirst(outdated)
       const [address = null, ...otherAddresses] = this.#ports.addresses()
-      this.#setState('waiting', detail, { code, expiresAt, address, otherAddresses })
+      const collections = joiner && collectionsText({ joiner, host: this.#ports.side() })
+      const more = { code, expiresAt, address, otherAddresses, ...collections }
+      this.#setState('waiting', detail, more)
     } else if (state.kind === 'burnt') {
       this.#stopRejectingSpentCode ??= this.#ports.clock.after(windowMs, () =>
         this.#stopAccepting(),

@@ -5,18 +5,24 @@ import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { type Credential, newCredential } from '../../network/identity/credential.ts'
 import { pairWith } from '../../network/identity/pair-with.ts'
-import type { JoinerInfo, PairedJoiner, PresentGroup } from '../../network/identity/pairing.ts'
+import type {
+  JoinerInfo,
+  PairedJoiner,
+  PresentGroup,
+  Side,
+} from '../../network/identity/pairing.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
 import { dialFirstAvailable, pairingDialer } from '../../network/transport/pairing-link.ts'
 import { type AddResult, type AdmissionPorts, chooseAdmission } from './admission.ts'
 import type { CodePorts } from './code-ports.ts'
+import { collectionsText, describeJoin, mismatchWarning } from './collection-names.ts'
 import { checkJoinerFormat } from './joiner-format.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
 
 export interface InvitingPorts extends AdmissionPorts, Pick<CodePorts, 'clock'> {
   readonly channel: ChannelOf
-  readonly name: string
+  readonly side: Side
   /** Called if the dialed device is hosting (reverse pairing), which makes this device the joiner. */
   joinByCode(entry: JoinByCode): Promise<AddResult>
   /** Recovers the group, and then repeats the request. */
@@ -33,6 +39,7 @@ export interface JoinByCode {
   readonly bring: boolean
   /** This device may be made to wait for a majority. */
   readonly queue: boolean
+  readonly checkCollections: boolean
 }
 
 export interface InviteRequest {
@@ -45,19 +52,21 @@ export interface InviteRequest {
   readonly recover: boolean
   /** Without a majority, let the addition wait instead of refusing it. */
   readonly queue: boolean
+  /** If the two collections have different names, leave the code unspent and ask the user. */
+  readonly checkCollections: boolean
   /** The joiner's name, if discovery currently sees it. */
   readonly discoveredName: string | null
 }
 
 /**
- * Adds a joiner; runs on any member. Checks the code, then the consent to bring the joiner's notes, then that the group can
- * commit. Only then is the code consumed and the leader asked for the change.
+ * Adds a joiner; runs on any member. Checks the code, the collections' names, the consent to bring the joiner's notes, and that the
+ * group can commit. Only then is the code consumed and the leader asked for the change.
  */
 export async function invite(ports: InvitingPorts, request: InviteRequest): Promise<AddResult> {
-  const { random, clock, member } = ports
+  const { random, clock, member, side } = ports
   // This device may turn out to be the joiner, and a new membership needs a new key.
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
-  const { addresses, code, bring, queue } = request
+  const { addresses, code, bring, queue, checkCollections } = request
   const [address = ''] = addresses
   const dialOne = pairingDialer(ports.channel(credential), clock)
   const dial = dialFirstAvailable(dialOne, addresses, clock)
@@ -69,15 +78,17 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   }
   const { joiner } = paired.value
   const { present } = joiner
-  if (joiner.isHost)
-    return ports.joinByCode({ paired: paired.value, credential, addresses, bring, queue })
+  if (joiner.isHost) {
+    const choices = { bring, queue, checkCollections }
+    return ports.joinByCode({ paired: paired.value, credential, addresses, ...choices })
+  }
   const blocker = member.self.groupBlocker()
   if (blocker !== null) {
     paired.value.abandon()
     return fail(blocker)
   }
   if (present !== undefined && isDisconnectedMember(member, present)) {
-    paired.value.linked({ id: member.selfId, name: ports.name, bring: false })
+    paired.value.linked({ id: member.selfId, name: side.name, bring: false })
     if (await member.memberAddresses.link(present.id, addresses))
       return ok({ deviceId: present.id })
     return failWith(
@@ -89,21 +100,29 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
       ),
     )
   }
+  const mismatch = checkCollections ? mismatchWarning(joiner, side) : null
+  if (mismatch !== null) {
+    paired.value.postpone(side)
+    return failWith('to-confirm', mismatch)
+  }
   if (request.recover && needsRecovery(member, joiner, bring)) {
     paired.value.abandon()
     return ports.recoverAndInvite(request)
   }
-  const error = invitationBlocker(member, paired.value, bring)
+  const error = invitationBlocker(ports, paired.value, bring)
   const admit = error === null ? await chooseAdmission(ports, joiner, queue) : fail(error)
   if (!admit.ok) {
-    paired.value.abandon()
+    if (error?.kind === 'newcomer-has-notes') paired.value.postpone(side)
+    else paired.value.abandon()
     const cause = member.outdatedMembers.isDeadlocked ? deadlocked : admit.error
     return fail(error ?? withValidCode(cause))
   }
-  const confirmed = await paired.value.confirm({ id: member.selfId, name: ports.name, bring })
+  const confirmed = await paired.value.confirm({ id: member.selfId, ...side, bring })
   if (!confirmed.ok) return fail(toApiError(confirmed.error))
   const { abandon } = paired.value
-  return admit.value(ports, { ...paired.value, reject: abandon }, bring)
+  const added = await admit.value(ports, { ...paired.value, reject: abandon }, bring)
+  if (!added.ok) return added
+  return ok({ ...added.value, ...collectionsText({ joiner, host: side }, !added.value.queued) })
 }
 
 /** Whether only the vote of a retired id is missing to add the joiner. */
@@ -156,7 +175,7 @@ export function historyWarning({ name, hasNotes, reads }: JoinerInfo): Message |
 
 /** Why the joiner cannot be added now; null if it can. These checks do not consume the code. */
 function invitationBlocker(
-  member: PairingMember,
+  { member, side: host }: InvitingPorts,
   { joiner }: PairedJoiner,
   bring: boolean,
 ): ApiError | null {
@@ -169,7 +188,10 @@ function invitationBlocker(
       { name: joiner.name },
     )
     const warning = historyWarning(joiner)
-    const error = userError('newcomer-has-notes', sentences(text, warning))
+    const error = {
+      ...userError('newcomer-has-notes', sentences(text, describeJoin({ joiner, host }), warning)),
+      ...collectionsText({ joiner, host }),
+    }
     return warning === null ? error : { ...error, ...textField('warning', warning) }
   }
   return null

@@ -6,7 +6,13 @@
 
 import { type DeviceId, newDeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { causeOf, englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
+import {
+  causeOf,
+  englishOf,
+  sentences,
+  type Text,
+  userError,
+} from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { JoiningProgress, PairingState } from '../../../src-shared/ipc/devices.ts'
 import { announcedFormat } from '../../core/cluster/format-notice.ts'
@@ -21,12 +27,14 @@ import {
   type JoinerInfo,
   joiningMs,
   type PairingWindowState,
+  type Side,
   triesMax,
   windowMs,
 } from '../../network/identity/pairing.ts'
 import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import type { AddResult } from './admission.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
+import { collectionsText, describeJoin, mismatchWarning, type Sides } from './collection-names.ts'
 import { type JoinByCode, mayJoin } from './inviting.ts'
 import * as messages from './join-messages.ts'
 import { toApiError } from './pairing-errors.ts'
@@ -54,6 +62,18 @@ export interface JoinerPorts extends CodePorts {
   activeJoin(): ActiveJoin | null
 }
 
+/** What the user must agree to before this device asks to join; null if nothing. */
+function questionBeforeJoining(
+  { paired: { joiner: host }, bring, checkCollections }: JoinByCode,
+  joiner: JoinerInfo,
+): ApiError | null {
+  const mismatch = checkCollections ? mismatchWarning(joiner, host) : null
+  if (mismatch !== null) return userError('to-confirm', mismatch)
+  if (bring || !joiner.hasNotes) return null
+  const text = sentences(messages.hasLocalNotes, describeJoin({ joiner, host }))
+  return { ...userError('newcomer-has-notes', text), ...collectionsText({ joiner, host }) }
+}
+
 /** Shows a pairing code. Any device that knows the code may add this device to its group. */
 export class Joiner {
   readonly #ports: JoinerPorts
@@ -61,6 +81,8 @@ export class Joiner {
   #window: PairingWindow | null = null
   #credential: Credential | null = null
   #state = pairingState('closed')
+  /** Null until a device has proven the code and named itself. */
+  #sides: Sides | null = null
   #stopTimer: () => void = () => undefined
 
   constructor(ports: JoinerPorts) {
@@ -126,13 +148,19 @@ export class Joiner {
     const error = this.#ports.hasSecondAddition() ? messages.alsoAdding : this.#pairingBlocker()
     const info = this.#describeSelf(newDeviceId(this.#ports.random), credential.pin, queue)
     const isRelinking = info.present?.others.includes(hostId) ?? false
-    if (error !== null || (info.hasNotes && !bring && !isRelinking)) {
+    if (error !== null) {
       paired.abandon()
-      if (error !== null) return failWith('not-now', error)
-      return failWith('newcomer-has-notes', messages.hasLocalNotes)
+      return failWith('not-now', error)
+    }
+    const question = isRelinking ? null : questionBeforeJoining(entry, info)
+    if (question !== null) {
+      paired.postpone(this.#ports.side())
+      return fail(question)
     }
     // While this device shows a code, the port listens with that code's key instead of the new membership's.
     this.close()
+    const sides = { joiner: info, host: paired.joiner }
+    this.#sides = sides
     const waiting = message('joining.waiting', 'Waiting for you to confirm on {host}.', { host })
     this.#setState(pairingState('joining', waiting))
     const response = await paired.requestJoin({ joiner: info, bring })
@@ -141,6 +169,7 @@ export class Joiner {
       return fail(toApiError(response.error))
     }
     if (response.value.kind === 'linked') {
+      this.#sides = null
       await this.#ports.member().memberAddresses.link(hostId, addresses)
       this.#setState(pairingState('joined', messages.reconnectedMessage(host)))
       return ok({ deviceId: this.#ports.member().selfId })
@@ -150,11 +179,11 @@ export class Joiner {
     paired.joined(joined.ok ? null : englishOf(joined.error))
     if (joined.ok && invitation.queueToken !== undefined) {
       this.#showQueued(host)
-      return ok({ deviceId: invitation.id, queued: true })
+      return ok({ deviceId: invitation.id, queued: true, ...collectionsText(sides) })
     }
     if (joined.ok) {
       this.#setState(pairingState('joined', messages.joinedMessage(host)))
-      return ok({ deviceId: invitation.id })
+      return ok({ deviceId: invitation.id, ...collectionsText(sides, true) })
     }
     this.#setState(pairingState('failed', joined.error))
     void this.#showJoinResult()
@@ -272,14 +301,14 @@ export class Joiner {
 
   /** A device that is still in a group does not wait for another: its own may get a majority again meanwhile. */
   #describeSelf(id: DeviceId, pin: string, mayQueue: boolean): JoinerInfo {
-    const { name, listener, hasNotes } = this.#ports
+    const { side, listener, hasNotes } = this.#ports
     const guests = this.#ports.member().outdatedGuests()
     const notes = {
       hasNotes: hasNotes(),
       reads: announcedFormat(guests),
       ...(guests[0] && { outdatedPhone: guests[0].name }),
     }
-    const info = { id, name: name(), addresses: listener.addresses, pin, ...notes }
+    const info = { id, ...side(), addresses: listener.addresses, pin, ...notes }
     const { selfId, identity, roster, self } = this.#ports.member()
     const { isRemoved, isFenced } = self
     const others = roster.memberIds().filter((each) => each !== selfId)
@@ -294,13 +323,22 @@ export class Joiner {
     const isOver = !isOpen || state.kind === 'burnt'
     if (isOver) this.#ports.setGuessedAt(this.#window?.isGuessedAt ?? false)
     this.#ports.log.info(`app: pairing ${state.kind}`)
+    const host = this.#hostOf(state)
+    this.#sides = host && { joiner: this.#ports.side(), host }
     this.#setState(this.#toPairingState(state))
     this.#ports.onChange()
   }
 
+  #hostOf(state: PairingWindowState): Side | null {
+    if (state.kind === 'waiting') return state.postponedBy ?? null
+    if (state.kind === 'linked') return null
+    return 'host' in state ? state.host : null
+  }
+
   #setState(state: PairingState): void {
-    this.#state = state
-    this.#ports.emit(state)
+    const sides = state.state === 'closed' || state.state === 'failed' ? null : this.#sides
+    this.#state = { ...state, ...collectionsText(sides, state.state === 'joined') }
+    this.#ports.emit(this.#state)
   }
 
   #toPairingState(state: PairingWindowState): PairingState {

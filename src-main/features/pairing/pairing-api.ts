@@ -8,6 +8,8 @@ import type { DiscoveryState } from '../../core/cluster/discovery/discovery-stat
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import { type ApiError, failWith, type Result } from '../../core/requests/errors.ts'
 import type { Credential } from '../../network/identity/credential.ts'
+import { cleanName } from '../../network/identity/name.ts'
+import type { Side } from '../../network/identity/pairing.ts'
 import type { Announcement } from '../../network/mdns/discovery.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
 import type { AddResult } from './admission.ts'
@@ -32,6 +34,8 @@ export interface AddDevice {
   readonly recover?: boolean | undefined
   /** Without a majority, let the addition wait instead of refusing it. */
   readonly queue?: boolean | undefined
+  /** See `InviteRequest`. */
+  readonly checkCollections?: boolean | undefined
 }
 
 type Member = PairingMember &
@@ -48,8 +52,10 @@ interface Memberships extends Pick<InvitingPorts, 'parent'> {
 }
 
 export interface PairingPorts
-  extends Omit<CodePorts, 'addresses' | 'member' | 'onChange'>,
+  extends Omit<CodePorts, 'addresses' | 'member' | 'onChange' | 'side'>,
     Pick<AdditionQueuePorts, 'disk' | 'onQueueChange'> {
+  /** Null: the collection has no name. */
+  collectionName(): string | null
   /** The user has not configured a peer port, so any free one may be used. */
   readonly isPortAutomatic: boolean
   /** `port` itself if it is free, else another. */
@@ -87,6 +93,7 @@ export class PairingApi {
     const shared: CodePorts = {
       ...ports,
       member,
+      side: () => this.#side(),
       addresses: () => discovery.localAddresses(),
       onChange: () => {
         this.refresh()
@@ -265,6 +272,7 @@ export class PairingApi {
     bring,
     recover = false,
     queue = false,
+    checkCollections = false,
   }: AddDevice): Promise<AddResult> {
     const { discovery } = this.#ports
     if (discovery.isDiscovering) await discovery.search()
@@ -285,6 +293,7 @@ export class PairingApi {
         bring,
         recover,
         queue,
+        checkCollections,
         discoveredName,
       })
     })
@@ -316,13 +325,19 @@ export class PairingApi {
     return null
   }
 
+  /** Cleaned as the other side cleans it, so that equal names stay equal. */
+  #side(): Side {
+    const collection = cleanName(this.#ports.collectionName() ?? '')
+    return { name: this.#ports.name(), ...(collection !== '' && { collection }) }
+  }
+
   #invitingPorts(member: Member): InvitingPorts {
-    const { listener, memberships, name } = this.#ports
+    const { listener, memberships } = this.#ports
     return {
       ...this.#ports,
       member,
       queue: this.queue,
-      name: name(),
+      side: this.#side(),
       addresses: listener.addresses,
       parent: memberships.parent,
       joinByCode: (entry) => {

@@ -88,6 +88,10 @@ async function prove(
       session.send({ kind: 'abandon' })
       session.close()
     },
+    postpone: (from) => {
+      session.send({ kind: 'abandon', from })
+      session.close()
+    },
     linked: (host) => {
       session.send({ kind: 'linked', host })
       session.close()

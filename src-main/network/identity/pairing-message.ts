@@ -7,8 +7,9 @@ import {
   joinerSchema,
   messageBytesMax,
   pairingErrorKinds,
+  sideSchema,
 } from './pairing.ts'
-import { queueTokenSchema, textSchema } from './schemas.ts'
+import { lenient, queueTokenSchema, textSchema } from './schemas.ts'
 
 /** Applies to shares as well. */
 const proofBytesMax = 256
@@ -40,7 +41,8 @@ const messageSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('confirmed') }),
   z.object({ kind: z.literal('queue-check'), token: queueTokenSchema, isCanceled: z.boolean() }),
   z.object({ kind: z.literal('queue-state'), isCanceled: z.boolean() }),
-  z.object({ kind: z.enum(['abandon', 'joined']) }),
+  z.object({ kind: z.literal('abandon'), from: lenient(sideSchema) }),
+  z.object({ kind: z.literal('joined') }),
   z.object({
     kind: z.literal('refused'),
     refused: z.enum(pairingErrorKinds),

@@ -25,6 +25,7 @@ import {
   type PairingWindowState,
   type PendingJoin,
   provenMs,
+  type Side,
   stepMs,
   triesMax,
   windowMs,
@@ -70,6 +71,7 @@ export class PairingWindow {
   readonly #current = new Set<PairingSession>()
   #isPastTime = false
   #outdated: string | null = null
+  #postponedBy: Side | undefined
 
   /** The code is valid from now on. */
   constructor(options: OpenPairing) {
@@ -159,6 +161,10 @@ export class PairingWindow {
       if (response.value.kind !== 'confirm') return
       this.#outdated = response.value.host.name
       this.#reject(session, 'not-allowed', updateFirst(this.#outdated).text)
+      return this.#notify()
+    }
+    if (response.value.kind === 'abandon') {
+      this.#postponedBy = response.value.from
       return this.#notify()
     }
     const { admit } = this.#options
@@ -272,7 +278,9 @@ export class PairingWindow {
   #waiting(): PairingWindowState {
     const triesLeft = this.#triesLeft()
     const outdated = this.#outdated === null ? {} : { outdated: this.#outdated }
-    return { kind: 'waiting', code: this.#code, expiresAt: this.#expiresAt, triesLeft, ...outdated }
+    const postponed = this.#postponedBy && { postponedBy: this.#postponedBy }
+    const expiresAt = this.#expiresAt
+    return { kind: 'waiting', code: this.#code, expiresAt, triesLeft, ...outdated, ...postponed }
   }
 
   #notify(): void {

@@ -17,6 +17,9 @@
  * If too few members are online, the invitation may come before the commit, with a `queueToken`. `joined` then says that the joiner
  * has stored it, and queue-check.ts keeps the two in touch.
  *
+ * `welcome` and all later messages may name a collection; nothing before them does. To ask its user first, the member sends
+ * `abandon {from}`, so that the other side can show the names too.
+ *
  * A device that is already in the member's group and only lost contact gets `linked {host}` instead of `confirm`.
  *
  * Where a firewall keeps the member out, the member shows the code and the joiner types it. Up to `welcome` all is the same;
@@ -124,6 +127,13 @@ interface CodeResponder {
 
 const nameSchema = deviceNameSchema.transform(cleanName)
 
+/** Absent: the collection has no name, or the device runs a release up to 0.6.0. */
+const collectionSchema = lenient(nameSchema.refine((name) => name !== ''))
+
+/** A device and its collection, as the other side shows them. */
+export const sideSchema = z.object({ name: nameSchema, collection: collectionSchema })
+export type Side = Readonly<z.infer<typeof sideSchema>>
+
 const presentGroupSchema = z.object({
   clusterId: clusterIdSchema,
   /** The device's id in that group. */
@@ -137,7 +147,7 @@ export type PresentGroup = Readonly<z.infer<typeof presentGroupSchema>>
 export const joinerSchema = z
   .object({
     id: deviceIdSchema,
-    name: nameSchema,
+    ...sideSchema.shape,
     /** "HOST:PORT" of its peer listener, best first. */
     addresses: addressesSchema.readonly(),
     /** Pin of the key that the device pairs with and keeps as a member. */
@@ -159,7 +169,7 @@ export const joinerSchema = z
 export type JoinerInfo = Readonly<z.infer<typeof joinerSchema>>
 
 /** The member that admits the joiner, shown on the joiner's screen. `bring`: the joiner's own notes come along. */
-export const hostSchema = z.object({ id: deviceIdSchema, name: nameSchema, bring: z.boolean() })
+export const hostSchema = z.object({ id: deviceIdSchema, ...sideSchema.shape, bring: z.boolean() })
 export type Host = Readonly<z.infer<typeof hostSchema>>
 
 const ancestorSchema = z.object({ clusterId: clusterIdSchema, index: countSchema })
@@ -212,6 +222,8 @@ export interface PairedJoiner {
   /** Fails if the joiner rejects it. Silence is a failure only if the addition is queued. */
   complete(invitation: Invitation): Promise<Outcome<null, PairingError>>
   abandon(): void
+  /** Abandons to ask the user, and tells the other side who is asking. */
+  postpone(from: Side): void
   /** Tells the device that it is already in our group. The code is spent, and the device keeps its old identity. */
   linked(host: Host): void
   /** Asks a device with `isHost` to admit us. After an invitation, call `joined`. */
@@ -249,6 +261,8 @@ export type PairingWindowState =
       readonly triesLeft: number | null
       /** The name of a device that knew the code, and was rejected because it needs an update. */
       readonly outdated?: string
+      /** A device that knew the code, and is asking its user. */
+      readonly postponedBy?: Side
     }
   | { readonly kind: 'joining'; readonly host: Host }
   | { readonly kind: 'joined'; readonly host: Host }

@@ -4,6 +4,7 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { type CallError, errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { CollectionsText } from '../../../src-shared/ipc/devices.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
@@ -12,6 +13,7 @@ import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { CodeField, isWhole } from './code-field.tsx'
 import { isDeadlocked } from './devices-store.ts'
+import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
 import { SyncProgress } from './parts.tsx'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
@@ -27,9 +29,19 @@ type Step =
   | { readonly kind: 'code'; readonly problem: string | null }
   | { readonly kind: 'connecting' }
   /** The new device has notes: ask the user whether to bring them along. The code stays valid. */
-  | { readonly kind: 'has-notes'; readonly warning: string | null }
-  | { readonly kind: 'added'; readonly id: DeviceId }
-  | { readonly kind: 'queued'; readonly id: DeviceId }
+  | { readonly kind: 'has-notes'; readonly error: CallError }
+  /** The two collections have different names. The code stays valid. */
+  | { readonly kind: 'mismatch'; readonly warning: string }
+  | { readonly kind: 'added'; readonly added: Added }
+  | { readonly kind: 'queued'; readonly added: Added }
+
+interface Added extends CollectionsText {
+  readonly id: DeviceId
+}
+
+interface AddedProps extends DialogProps {
+  readonly added: Added
+}
 
 /** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
 export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps) {
@@ -37,36 +49,61 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   const recover = isDeadlocked(useStatus())
   const [code, setCode] = useState('')
   const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
-  const add = async (bring: boolean): Promise<void> => {
+  // A device that comes back always brings what only it has.
+  const isJoining = purpose === 'join'
+  const add = async (choices: { bring: boolean; checkCollections: boolean }): Promise<void> => {
     setStep({ kind: 'connecting' })
-    const added = await call('devices/add', { address, code, bring, recover, queue: true }).catch(
-      (error: unknown) => fail<CallError>({ kind: 'failed', message: errorMessage(error) }),
-    )
+    const added = await call('devices/add', {
+      address,
+      code,
+      recover,
+      queue: true,
+      ...choices,
+    }).catch((error: unknown) => fail<CallError>({ kind: 'failed', message: errorMessage(error) }))
     if (added.ok)
-      return setStep({ kind: added.value.queued ? 'queued' : 'added', id: added.value.id })
+      return setStep({ kind: added.value.queued ? 'queued' : 'added', added: added.value })
     if (added.error.kind === 'newcomer-has-notes')
-      return setStep({ kind: 'has-notes', warning: fieldText(added.error, 'warning') ?? null })
+      return setStep({ kind: 'has-notes', error: added.error })
+    if (added.error.kind === 'to-confirm')
+      return setStep({ kind: 'mismatch', warning: errorText(added.error) })
     setCode('')
     setStep({ kind: 'code', problem: errorText(added.error) })
   }
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
-    // A device that comes back always brings what only it has.
-    if (isWhole(code)) void add(purpose === 'join')
+    if (isWhole(code)) void add({ bring: isJoining, checkCollections: true })
   }
-  if (step.kind === 'added') return <CatchingUp id={step.id} onClose={onClose} />
-  if (step.kind === 'queued') return <Queued id={step.id} onClose={onClose} />
+  if (step.kind === 'added') return <CatchingUp added={step.added} onClose={onClose} />
+  if (step.kind === 'queued') return <Queued added={step.added} onClose={onClose} />
+  if (step.kind === 'mismatch') {
+    return (
+      <Dialog key="mismatch" title={t('These are different collections')} onClose={onClose}>
+        <div className="dialog-body">
+          <p className="pairing-collections">{step.warning}</p>
+          <MismatchAdvice />
+        </div>
+        <DialogActions>
+          <MismatchButtons
+            onCancel={onClose}
+            onConfirm={() => void add({ bring: isJoining, checkCollections: false })}
+          />
+        </DialogActions>
+      </Dialog>
+    )
+  }
   if (step.kind === 'has-notes') {
+    const warning = fieldText(step.error, 'warning') ?? null
     return (
       <Confirm
         title={t('The new device already has notes')}
         confirmLabel={t('Add and merge notes')}
         staysOpen
-        onConfirm={() => void add(true)}
+        onConfirm={() => void add({ bring: true, checkCollections: false })}
         onClose={onClose}
       >
+        <CollectionsLine of={step.error} />
         <p>
-          {step.warning === null
+          {warning === null
             ? t(
                 'The notes on the new device will be added to all your devices, with their version history. If you cancel, nothing changes.',
               )
@@ -74,7 +111,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
                 'The notes on the new device will be added to all your devices. If you cancel, nothing changes.',
               )}
         </p>
-        {step.warning === null ? null : <p className="problem">{step.warning}</p>}
+        {warning === null ? null : <p className="problem">{warning}</p>}
       </Confirm>
     )
   }
@@ -114,11 +151,12 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
 }
 
 /** The code was right, and the addition waits for a majority. */
-function Queued({ id, onClose }: { readonly id: DeviceId; readonly onClose: () => void }) {
-  const addition = useStatus()?.queuedAdditions?.find((candidate) => candidate.id === id)
+function Queued({ added, onClose }: AddedProps) {
+  const addition = useStatus()?.queuedAdditions?.find(({ id }) => id === added.id)
   return (
     <Dialog title={t('Code accepted')} onClose={onClose}>
       <div className="dialog-body" role="status">
+        <CollectionsLine of={added} />
         {addition === undefined ? null : <p>{fieldText(addition, 'detail')}</p>}
         <p>
           {t(
@@ -136,9 +174,9 @@ function Queued({ id, onClose }: { readonly id: DeviceId; readonly onClose: () =
 }
 
 /** Shows the new member catching up. The user may close the dialog meanwhile. */
-function CatchingUp({ id, onClose }: { readonly id: DeviceId; readonly onClose: () => void }) {
+function CatchingUp({ added, onClose }: AddedProps) {
   const status = useStatus()
-  const member = status?.members.find((candidate) => candidate.id === id)
+  const member = status?.members.find(({ id }) => id === added.id)
   const total = status?.notes.total ?? 0
   const holds = member?.holds ?? 0
   const isDone = member !== undefined && !isCatchingUp(member, total)
@@ -149,6 +187,7 @@ function CatchingUp({ id, onClose }: { readonly id: DeviceId; readonly onClose: 
       onClose={onClose}
     >
       <div className="dialog-body" role="status" aria-live="polite">
+        <CollectionsLine of={added} />
         {isDone ? (
           <p className="success">
             <CircleCheck size={18} aria-hidden />{' '}

@@ -4,6 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { usePairing } from './devices-store.ts'
+import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
 import { PairingCode, PairingEnded } from './pairing-code.tsx'
 import { Problem } from './parts.tsx'
 
@@ -25,16 +26,29 @@ export function HostCode({ blocked, isOffered }: HostCodeProps) {
       </PairingCode>
     )
   }
+  const decline = (): void => store.respondToPairing(false)
+  const accept = (): void => store.respondToPairing(true)
   if (pairing?.isHost && pairing.state === 'asking') {
     return (
       <div className="pairing-code" role="status">
         <p className="pairing-code-status">{fieldText(pairing, 'detail')}</p>
-        <p>{t('It will get a copy of all your notes.')}</p>
+        <CollectionsLine of={pairing} />
+        {pairing.collectionsDiffer ? (
+          <MismatchAdvice />
+        ) : (
+          <p>{t('It will get a copy of all your notes.')}</p>
+        )}
         <p className="pairing-code-actions">
-          <Button onClick={() => store.respondToPairing(false)}>{t('Cancel')}</Button>
-          <Button variant="main" onClick={() => store.respondToPairing(true)}>
-            {t('Add device')}
-          </Button>
+          {pairing.collectionsDiffer ? (
+            <MismatchButtons onCancel={decline} onConfirm={accept} />
+          ) : (
+            <>
+              <Button onClick={decline}>{t('Cancel')}</Button>
+              <Button variant="main" onClick={accept}>
+                {t('Add device')}
+              </Button>
+            </>
+          )}
         </p>
       </div>
     )

@@ -9,6 +9,7 @@ import { useStore } from '../../ui/store.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import { JoinByCode } from './add-device.tsx'
 import { usePairing } from './devices-store.ts'
+import { CollectionsLine } from './other-collection.tsx'
 import { PairingCode, PairingEnded } from './pairing-code.tsx'
 import { Problem, SyncProgress } from './parts.tsx'
 
@@ -61,6 +62,7 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
           <CircleCheck size={18} aria-hidden />{' '}
           {fieldText(pairing, 'detail') ?? t('This device has joined.')}
         </p>
+        <CollectionsLine of={pairing} />
         <Button onClick={store.closePairing}>{t('OK')}</Button>
       </section>
     )
@@ -69,7 +71,7 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
   // A member must leave its group before it can join another.
   if (reason === null && !isOpen) return null
   // `QueuedAdditions` says what this device waits for.
-  if (pairing?.state === 'queued') return null
+  if (pairing?.state === 'queued') return <CollectionsLine of={pairing} />
   const { title, label } = invitations[reason ?? 'alone']
   return (
     <section className="devices-section">
@@ -107,6 +109,7 @@ function JoinProgress({ pairing }: { readonly pairing: PairingState }) {
       <p className="pairing-code-status" role="status">
         {fieldText(pairing, 'detail') ?? t('Code accepted. Syncing your notes…')}
       </p>
+      <CollectionsLine of={pairing} />
       <SyncProgress
         label={t('Syncing your notes')}
         done={progress?.done}

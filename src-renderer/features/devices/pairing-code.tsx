@@ -9,6 +9,7 @@ import { richText } from '../../ui/rich-text.tsx'
 import { useSeconds } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import { usePairing } from './devices-store.ts'
+import { CollectionsLine } from './other-collection.tsx'
 
 interface PairingCodeProps {
   readonly pairing: PairingState
@@ -28,6 +29,7 @@ export function PairingCode({ pairing, children }: PairingCodeProps) {
     <div className="pairing-code" ref={box}>
       <CodeDigits code={pairing.code ?? ''} />
       <p role="status">{children}</p>
+      <CollectionsLine of={pairing} />
       {pairing.detail === null ? null : (
         <p className="pairing-code-detail" role="status">
           {fieldText(pairing, 'detail')}
@@ -94,7 +96,7 @@ export function PairingEnded({ pairing }: { readonly pairing: PairingState }) {
     fieldText(pairing, 'detail') ?? (isHost && state !== 'expired' ? undefined : endings[state])
   return message === undefined ? null : (
     <p className="pairing-last" role="status">
-      {message}
+      {message} {fieldText(pairing, 'collections')}
     </p>
   )
 }

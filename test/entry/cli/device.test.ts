@@ -26,9 +26,9 @@ interface Served {
   stop(): Promise<void>
 }
 
-async function served(name: string): Promise<Served> {
+async function served(name: string, collection: string | null = null): Promise<Served> {
   const dir = await house.newDir()
-  const device = await house.start(name, dir)
+  const device = await house.start(name, dir, { collectionName: () => collection })
   const server = await startServer({
     device,
     port: 0,
@@ -95,6 +95,27 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
   expect(result.text).toContain('--confirm "Study"')
   expect((await run(b.dir, 'erase', '--confirm', 'Study')).code).toBe(exitCodes.done)
   expect(await b.device.notes.all()).toEqual([])
+})
+
+test('a terminal is asked about collections with different names, and a script is not', async () => {
+  const a = await served('A', 'Private')
+  const typeCode = async (joiner: Served, typed?: string[]) => {
+    const { address, code } = JSON.parse((await run(joiner.dir, 'code', '--json')).stdout)
+    const args = ['device', 'add', '--data-dir', a.dir, '--address', address, '--code', code]
+    return quire(args, { typed })
+  }
+  const b = await served('B', 'Work')
+  const declined = await typeCode(b, ['\n'])
+  expect(declined.code).toBe(exitCodes.failed)
+  expect(declined.stderr).toMatch(/“Work” on B joins “Private” on A.*quire collections new/s)
+  expect((await a.device.status()).members).toHaveLength(1)
+  expect((await typeCode(b, ['y\n'])).code).toBe(exitCodes.done)
+  await house.settled([a.device, b.device])
+  expect(await typeCode(await served('C', 'Work'))).toMatchObject({
+    code: exitCodes.done,
+    lines: [expect.stringMatching(/^Added the device “C”/)],
+    stderr: 'The collection “Work” on C has joined “Private” on A.\n',
+  })
 })
 
 test('a waiting device prints its code, the device adding it, and when it has joined', async () => {

@@ -14,12 +14,13 @@ const textOn = async ({ disk }: Rig) =>
 
 test('a phone gets a token only after the user confirms, and the host stores only its hash', async () => {
   const rig = await new Rig().start()
+  rig.collection = 'Work'
   const code = await rig.invite()
   const asked = rig.ask(` ${code.slice(0, 3)} ${code.slice(3)}`, ' Ada’s\u202e phone ')
   await settled()
   expect(await rig.phones.state()).toMatchObject({
     invitation: null,
-    asking: { name: 'Ada’s phone' },
+    asking: { name: 'Ada’s phone', collection: 'Work' },
     phones: [],
   })
   expect(errorOf(await rig.ask(code)).kind).toBe('no-code')

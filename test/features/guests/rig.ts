@@ -38,6 +38,7 @@ export class Rig {
   readonly dialed: { url: string; at: number }[] = []
   /** True: the network drops this message, or the closing ('close'). */
   drops: (message: unknown) => boolean = () => false
+  collection: string | null = null
   #hangUps: (() => void)[] = []
 
   async start(): Promise<this> {
@@ -56,6 +57,7 @@ export class Rig {
       peerHost: null,
       member: async () => member,
       name: () => 'Laptop',
+      collectionName: () => this.collection,
       changed: nothing,
       record: nothing,
     })

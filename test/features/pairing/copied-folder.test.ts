@@ -54,7 +54,7 @@ async function migrated(...names: string[]) {
   const body = list.replace('milk', 'oat milk')
   applied(await daily.notes.putText(id, { body, baseRev: null }, wait))
   for (const device of [daily, ...group]) await house.stop(device)
-  old = await house.start('Laptop', oldDir)
+  old = await house.start('Laptop', oldDir, { collectionName: () => 'Work' })
   await replace(old, id, 'tea', 'green tea')
   group = await startGroup()
   await until('the old laptop is refused', async () => (await copyOf(old)) === 'older')
@@ -108,7 +108,7 @@ test('in a group of two, the old laptop is added before the new computer has sta
   const { code, address } = value(await old.pairing.open())
   const request = { ref: null, address, code: code ?? '', bring: true, recover: true }
   const wrongCode = code === '000000' ? '000001' : '000000'
-  for (const refused of [{ code: wrongCode }, { bring: false }]) {
+  for (const refused of [{ code: wrongCode }, { bring: false }, { checkCollections: true }]) {
     expect((await desk.pairing.add({ ...request, ...refused })).ok).toBe(false)
     expect((await desk.status()).cluster.id).toBe(group)
   }

@@ -2,7 +2,12 @@
 
 import { z } from 'zod'
 import { ok } from '../../../../src-shared/base/outcome.ts'
-import { codeFields, nearby, pairingState } from '../../../../src-shared/ipc/devices.ts'
+import {
+  codeFields,
+  collectionsFields,
+  nearby,
+  pairingState,
+} from '../../../../src-shared/ipc/devices.ts'
 import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { addressSchema, codeLengthMax } from '../../../../src-shared/ipc/schemas.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
@@ -16,6 +21,7 @@ const addition = z.strictObject({
   bring: boolean,
   recover: boolean.optional(),
   queue: boolean.optional(),
+  checkCollections: boolean.optional(),
 })
 const hosting = z.strictObject({ queue: boolean }).nullable()
 
@@ -71,13 +77,18 @@ export const pairingOperations = [
         notes: z.literal('bring').optional(),
         recover: boolean.optional(),
         queue: boolean.optional(),
+        checkCollections: boolean.optional(),
       })
       .refine(({ ref, address }) => !ref !== !address, 'expected either ref or address'),
-    output: object(() => ({ deviceId: string, queued: z.literal(true).optional() })),
+    output: object(() => ({
+      deviceId: string,
+      queued: z.literal(true).optional(),
+      ...collectionsFields(),
+    })),
     isCreated: true,
     isPending: ({ queued }) => queued === true,
-    run: ({ ref = null, address = null, code, notes, recover, queue }, { pairing }) =>
-      pairing.add({ ref, address, code, bring: notes === 'bring', recover, queue }),
+    run: ({ ref = null, address = null, notes, ...request }, { pairing }) =>
+      pairing.add({ ...request, ref, address, bring: notes === 'bring' }),
   }),
   write('pairing/cancel-queued', oneDevice, async ({ id }, device) => {
     await device.member()

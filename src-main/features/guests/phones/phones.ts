@@ -39,6 +39,7 @@ export interface PhonesPorts extends ListenerPorts {
   readonly peerHost: string | null
   member(): Promise<HostingMember>
   name(): string
+  collectionName(): string | null
   changed(): void
   record(event: { readonly kind: 'added' | 'removed'; readonly device: DeviceId }): void
 }
@@ -157,10 +158,12 @@ export class Phones {
 
   #state(): PhonesState {
     const connected = new Set([...this.#sessions].map(({ phoneId }) => phoneId))
+    const { asking } = this.#invitation.state
     return {
       listener: this.#listener?.state ?? null,
       ...textField('problem', fileProblem(this.#ports.stored) ?? this.#error?.message ?? null),
       ...this.#invitation.state,
+      asking: asking && { ...asking, collection: this.#ports.collectionName() ?? undefined },
       phones: this.#listAdmitted().map(({ id, name, lastContact }) => {
         return { id, name, lastContact, isConnected: connected.has(id) }
       }),

@@ -46,6 +46,9 @@ export function CodeStep({ state, onClose }: DialogProps & { readonly state: Pho
               'It will get a copy of all your notes, and can change them. Let it in only if you have just entered the code yourself.',
             )}
           </p>
+          {asking.collection === undefined ? null : (
+            <p>{t('It reaches only the collection “{name}”.', { name: asking.collection })}</p>
+          )}
           <Problem text={failure} />
         </StepBody>
         <DialogActions key="question-actions">

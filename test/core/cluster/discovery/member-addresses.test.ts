@@ -33,7 +33,10 @@ async function moved(names: readonly string[]): Promise<readonly Device[]> {
   for (const device of devices) await house.stop(device)
   return Promise.all(
     names.map((name, at) =>
-      house.start(name, dirs[at], { listen: { host: `127.0.0.${at + 2}`, port: 0 } }),
+      house.start(name, dirs[at], {
+        listen: { host: `127.0.0.${at + 2}`, port: 0 },
+        collectionName: () => name,
+      }),
     ),
   )
 }
@@ -72,7 +75,8 @@ test('entering the code of a lost member reconnects it with its name and vote', 
   const [a, b] = (await moved(['A', 'B'])) as [Device, Device]
   const before = b.id
   const { code, address } = value(await b.pairing.open())
-  const request = { ref: null, address, code: code ?? '', bring: false }
+  // Their collections have different names, but nothing is merged.
+  const request = { ref: null, address, code: code ?? '', bring: false, checkCollections: true }
   expect(value(await a.pairing.add(request))).toEqual({ deviceId: before })
   await house.settled([a, b])
   expect(b.id).toBe(before)
