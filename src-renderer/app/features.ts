@@ -1,4 +1,4 @@
-import type { Text } from '@codemirror/state'
+import type { Extension, Text } from '@codemirror/state'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandTable } from '../commands/commands.ts'
 import { usesVimKeys } from '../editor/view-settings.ts'
@@ -29,7 +29,7 @@ import { suggestAccent } from '../features/settings/appearance.ts'
 import { settingsFeature } from '../features/settings/feature.tsx'
 import { tasksFeature } from '../features/tasks/feature.tsx'
 import { baseViewer, viewsFeature } from '../features/views/feature.tsx'
-import { keyboardBarFeature } from '../features/writing/feature.tsx'
+import { endsReplacedWord, keyboardBarFeature } from '../features/writing/feature.tsx'
 import { isTouch } from '../ui/touch.ts'
 import type { Feature } from '../workspace/feature.tsx'
 import type { FileViewer } from '../workspace/file-viewer.ts'
@@ -54,13 +54,30 @@ function announceReplacedCells(
   )
 }
 
+function editorsOf(...features: readonly Feature[]): Extension {
+  return features.map(({ editor = [] }) => editor)
+}
+
 /** Their order is that of their editor extensions, and of their parts in a slot. */
 export function createFeatures(services: Services): readonly Feature[] {
   const links = linksFeature(services)
   const views = viewsFeature(services)
   const drawings = drawingsFeature(services)
+  const tasks = tasksFeature(services, (date, where, period) =>
+    openDay(services, date, where, period),
+  )
+  const { notify } = services.notices
+  const onCellsReplaced = (count: number, before: Text, after: Text): void =>
+    announceReplacedCells(services, count, before, after)
   const cardPorts: CardPorts = {
-    embedders: () => [attachments, views, drawings].map(({ editor = [] }) => editor),
+    embedders: () => [links.resolving, editorsOf(attachments, views, drawings)],
+    editor: (attach) => [
+      attachments.inText(attach),
+      writingTools({ usesVimKeys, attach, onCellsReplaced, notify }, 'card'),
+      links.inText,
+      editorsOf(views, drawings, tasks),
+      isTouch() ? endsReplacedWord : [],
+    ],
     renderPorts: links.renderPorts,
     addFile: (from, file) => attachments.store.add(from, file),
   }
@@ -80,13 +97,15 @@ export function createFeatures(services: Services): readonly Feature[] {
     listFeature(services),
     attachments,
     {
-      editor: writingTools({
-        usesVimKeys,
-        attach: (files, at) => void attach(files, at),
-        onCellsReplaced: (count, before, after) =>
-          announceReplacedCells(services, count, before, after),
-        notify: (text) => services.notices.notify(text),
-      }),
+      editor: writingTools(
+        {
+          usesVimKeys,
+          attach: (files, at) => void attach(files, at),
+          onCellsReplaced,
+          notify,
+        },
+        'note',
+      ),
     },
     historyFeature,
     ...unlessPhone(() => [{ editor: originsButton(services) }]),
@@ -96,7 +115,7 @@ export function createFeatures(services: Services): readonly Feature[] {
     canvasFeature(cardPorts),
     outlineFeature,
     graphFeature,
-    tasksFeature(services, (date, where, period) => openDay(services, date, where, period)),
+    tasks,
     dailyFeature(services),
     collectionsFeature(services, suggestAccent),
     ...unlessPhone(() => [

@@ -7,6 +7,7 @@ import {
   dropCursor,
   EditorView,
   highlightSpecialChars,
+  type KeyBinding,
   keymap,
   placeholder,
   ViewPlugin,
@@ -44,8 +45,23 @@ Object.assign(EditorView, { EDIT_CONTEXT: false })
 /** A note is read-only while it is in the trash, and on a removed device. */
 const writable = new Compartment()
 
-/** What every editor has; features add theirs after it. `nonce` is for its style sheet, under the content security policy. */
+/** What the editor of every note has; features add theirs after it. */
 export function editorExtensions(nonce: string): Extension {
+  return [
+    textExtensions(nonce),
+    findPanel,
+    foundMarks,
+    othersLayer(),
+    EditorView.contentAttributes.of({
+      'aria-label': t('Note'),
+      'aria-description': t('Press Escape and then Tab to leave the editor.'),
+    }),
+    keymap.of(searchKeymap.filter(isUnclaimed)),
+  ]
+}
+
+/** What a note shares with a card of a canvas. `nonce` is for the style sheet, under the content security policy. */
+export function textExtensions(nonce: string): Extension {
   return [
     EditorState.lineSeparator.of('\n'),
     EditorState.allowMultipleSelections.of(true),
@@ -66,16 +82,11 @@ export function editorExtensions(nonce: string): Extension {
     lineDirections,
     renumberLists(),
     indentAsWritten(),
-    findPanel,
     editorPhrases,
-    foundMarks,
-    othersLayer(),
     highlightSelectionMatches({ minSelectionLength: 3, wholeWords: true }),
     // A string would become `aria-placeholder`, which a screen reader also reads in a note that has text.
     placeholder(() => element('span', '', t('Start writing.'))),
     EditorView.contentAttributes.of({
-      'aria-label': t('Note'),
-      'aria-description': t('Press Escape and then Tab to leave the editor.'),
       tabindex: '0',
       spellcheck: 'true',
       autocorrect: 'on',
@@ -94,6 +105,10 @@ const specialCharacters =
 /** CodeMirror's default bindings for these keys are dropped in favor of the app's commands, and of AltGr, which types `\`. */
 const claimed = new Set(['Mod-i', 'Shift-Mod-k', 'Mod-d', 'Mod-Shift-l', 'Mod-Alt-g', 'Mod-Alt-\\'])
 
+function isUnclaimed({ key }: KeyBinding): boolean {
+  return !claimed.has(key ?? '')
+}
+
 /** CodeMirror gives these edits no user event, by which the table guard knows the user's edits. */
 function commenting(command: StateCommand): StateCommand {
   return ({ state, dispatch }) =>
@@ -111,12 +126,10 @@ const editorKeys = [
   { key: 'Alt-ArrowUp', run: asOneUndoStep(moveUp) },
   { key: 'Alt-ArrowDown', run: asOneUndoStep(moveDown) },
   { key: 'Mod-Enter', run: withRecurrence(asOneUndoStep(toggleTask)) },
-  ...[...defaultKeymap, ...searchKeymap]
-    .filter(({ key }) => !claimed.has(key ?? ''))
-    .map((binding) => {
-      const comment = [toggleComment, toggleBlockComment].find((each) => each === binding.run)
-      return comment === undefined ? binding : { ...binding, run: commenting(comment) }
-    }),
+  ...defaultKeymap.filter(isUnclaimed).map((binding) => {
+    const comment = [toggleComment, toggleBlockComment].find((each) => each === binding.run)
+    return comment === undefined ? binding : { ...binding, run: commenting(comment) }
+  }),
 ]
 
 export function setWritable(view: EditorView, isWritable: boolean): void {

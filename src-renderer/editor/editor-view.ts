@@ -9,7 +9,7 @@ import { inMainText, onScreen, otherCursors, setOthers } from './other-cursors.t
 import { propertiesField } from './properties/properties-state.ts'
 
 /** CodeMirror reads the last change of an IME composition from the DOM shortly after the composition ends. */
-const afterCompositionMs = 80
+export const afterCompositionMs = 80
 
 /** Mounts an editor for the session at its last scroll position. Returns a function that unmounts it. */
 export function showEditor(

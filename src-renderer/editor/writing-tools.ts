@@ -24,13 +24,16 @@ export interface WritingPorts extends PastePorts {
   notify(text: string): void
 }
 
-/** Everything around the live preview. It must follow the extension for files, which takes a pasted picture first. */
-export function writingTools({
-  usesVimKeys,
-  attach,
-  onCellsReplaced,
-  notify,
-}: WritingPorts): Extension {
+/**
+ * Everything around the live preview. It must follow the extension for files, which takes a pasted picture first. A card of a canvas
+ * has no title, no properties and no folds, and no room for a toolbar.
+ */
+export function writingTools(
+  { usesVimKeys, attach, onCellsReplaced, notify }: WritingPorts,
+  place: 'note' | 'card',
+): Extension {
+  const inNote = (...extensions: readonly Extension[]): Extension =>
+    place === 'note' ? extensions : []
   const chooseFiles = (): void => {
     const input = Object.assign(document.createElement('input'), { type: 'file', multiple: true })
     input.addEventListener('change', () => attach([...(input.files ?? [])]))
@@ -40,19 +43,18 @@ export function writingTools({
     vimKeys(usesVimKeys),
     completion,
     tables,
-    propertiesPanel,
-    noteHead,
+    inNote(propertiesPanel, noteHead),
     steadyScroll,
-    cursorRoom,
+    inNote(cursorRoom),
     pairs(leavesBracketsOpen),
     longSelection,
-    freshLine,
+    inNote(freshLine),
     pasting({ attach, onCellsReplaced }),
     copying,
-    folding,
+    inNote(folding),
     slashMenu({ chooseFiles, notify }),
     // A touch screen has the system's menu there, and the bar above the keyboard.
-    isTouch() ? [] : selectionToolbar,
+    isTouch() ? [] : inNote(selectionToolbar),
     viewUpdates,
   ]
 }

@@ -2,6 +2,7 @@
 import { type EditorState, Facet } from '@codemirror/state'
 import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { fileOfOrigin } from '../../src-shared/ipc/link-origin.ts'
 
 /** The value is a function, because a new note (a draft) gets its id while its editor is open. */
 export const sessionNote = Facet.define<() => NoteId | null>()
@@ -9,6 +10,11 @@ export const sessionNote = Facet.define<() => NoteId | null>()
 /** The note that an editor shows; null for a draft. Two panes share one set of extensions, so they must ask the state. */
 export function noteOf(state: EditorState): NoteId | null {
   return state.facet(sessionNote)[0]?.() ?? null
+}
+
+/** The editor of a canvas's card has no note. Its `noteOf` is the canvas as a `LinkOrigin`. */
+export function isInCard(state: EditorState): boolean {
+  return fileOfOrigin(noteOf(state)) !== null
 }
 
 /** The value is a function, because a session learns the kind only when the note opens. */

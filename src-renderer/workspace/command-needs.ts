@@ -1,3 +1,4 @@
+import { EditorView } from '@codemirror/view'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandEntry, type CommandId, needsOf } from '../../src-shared/ipc/commands.ts'
 import { isLocked } from '../editor/preview/mode.ts'
@@ -47,9 +48,16 @@ export function wrongKindReason(
   command: CommandId,
   workspace: Pick<Services['workspace'], 'editors'>,
 ): string | null {
-  return isInDataNote(workspace) && isMarkdownOnly(command)
+  const isForCard = /^format\.(?!.*-view$)/.test(command) && focusedCard() !== null
+  return isInDataNote(workspace) && isMarkdownOnly(command) && !isForCard
     ? t('This isn’t available in a canvas or a base.')
     : null
+}
+
+/** The editor of a canvas's card, while it has the focus. */
+export function focusedCard(): EditorView | null {
+  const card = document.activeElement?.closest<HTMLElement>('.canvas-editor')
+  return card ? EditorView.findFromDOM(card) : null
 }
 
 export function isInDataNote({ editors }: Pick<Services['workspace'], 'editors'>): boolean {

@@ -25,7 +25,7 @@ function canvasWith(count: number): string {
 
 async function measure(page: Page, first: Locator, device: TestDevice): Promise<object> {
   await first.press('Enter')
-  await first.locator('textarea').fill('Agenda')
+  await first.getByLabel('Card text').fill('Agenda')
   const devtools = await page.context().newCDPSession(page)
   await devtools.send('Performance.enable', { timeDomain: 'threadTicks' })
   const usedMs = async (): Promise<number> => {

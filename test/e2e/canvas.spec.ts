@@ -174,7 +174,8 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
   await editor.press('n')
   const field = page.getByRole('textbox', { name: 'Card text' })
   await field.pressSequentially('a\nb\nc\nd\ne')
-  await expect.poll(() => field.evaluate((area) => area.scrollHeight - area.clientHeight)).toBe(0)
+  const scroller = page.locator('.canvas-editor .cm-scroller')
+  await expect.poll(() => scroller.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0)
   await editor.press('Escape', 'ControlOrMeta+c', 'ControlOrMeta+v')
   const cards = page.locator('.react-flow__node')
   await expect(cards).toHaveCount(2)
@@ -218,13 +219,13 @@ test('a canvas goes before loose matches of its name, and a card grows, and is c
 
   await editor.press('n')
   await field.pressSequentially('See [[pantry')
-  const suggestions = page.getByRole('listbox', { name: 'Suggestions' }).getByRole('option')
-  await expect(suggestions).toHaveText([`Inside the pantry shelves${notebook}`])
-  await expect(suggestions).toBeInViewport({ ratio: 0.99 })
-  await suggestions.click()
-  await expect(field).toHaveValue('See [[Inside the pantry shelves]]')
+  const suggestions = page.locator('.cm-tooltip-autocomplete').getByRole('option')
+  await expect(suggestions).toHaveText([`Inside the pantry shelves${notebook}`, /^pantryNew note/])
+  await expect(suggestions.first()).toBeInViewport({ ratio: 0.99 })
+  await suggestions.first().click()
+  await expect(field).toHaveText('See [[Inside the pantry shelves]]')
   await field.pressSequentially(' [[')
-  await expect(suggestions).toHaveCount(3)
+  await expect(suggestions).toHaveCount(2)
   await editor.press('Escape')
   await expect(suggestions).toHaveCount(0)
   await expect(field).toBeFocused()
@@ -328,9 +329,10 @@ test('typing and composing in a card go on while it is changed elsewhere', async
   await editor.content.getByText('Ideas.canvas').click()
   await cardWith(page, 'Tent').dblclick()
   const field = page.getByLabel('Card text')
-  await field.evaluate((area) => area.setSelectionRange(5, 5))
+  await expect(field).toBeFocused()
+  await editor.press('ArrowLeft', 'ArrowLeft', 'ArrowLeft', 'ArrowLeft')
   await insertBefore('Tent', 'Big ')
-  await expect(field).toHaveValue('Big Tent pegs')
+  await expect(field).toHaveText('Big Tent pegs')
   await page.keyboard.type('and ')
   const input = await page.context().newCDPSession(page)
   await input.send('Input.imeSetComposition', { text: 'mu', selectionStart: 2, selectionEnd: 2 })
@@ -341,7 +343,55 @@ test('typing and composing in a card go on while it is changed elsewhere', async
   await input.send('Input.insertText', { text: '木' })
   await page.keyboard.type(' ')
   await expect.poll(() => cardTexts(device)).toEqual(['2 Big Tent and 木 pegs', 'Road Map'])
-  await expect(field).toHaveValue('2 Big Tent and 木 pegs')
+  await expect(field).toHaveText('2 Big Tent and 木 pegs')
+})
+
+test('a card is edited like a note, and Undo there keeps what another device has typed', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await device.add({ title: 'Rome', body: 'Forum', age: 60 })
+  await editor.open('Plans\n\nSee [[Ideas.canvas]]', ideas)
+  const id = await noteAt(device.api, 'Ideas.canvas')
+  const saved = async () => (await cardTexts(device))[0]
+  await runCommand(page, 'reading view')
+  await editor.content.getByText('Ideas.canvas').click()
+  await cardWith(page, 'Tent').focus()
+  await editor.press('Enter', 'Enter')
+  await page.keyboard.type('- ')
+  await editor.press('ControlOrMeta+b')
+  await page.keyboard.type('Go')
+  await editor.press('ControlOrMeta+b')
+  await page.keyboard.type('\nto [[Rom\n\nby ')
+  await editor.press('ControlOrMeta+Shift+x')
+  await page.keyboard.type('car')
+  const text = 'Tent pegs\n- **Go**\n- to [[Rome]]\n- by ~~car~~'
+  await expect.poll(saved).toBe(text)
+  await expect(editor.line('Go')).not.toContainText('*')
+  await expectAccessible(page)
+
+  await editor.press('ControlOrMeta+a', 'Delete')
+  await expect.poll(saved).toBe('')
+  const at = (await device.text(id)).indexOf('"text":""') + '"text":"'.length
+  await device.changeElsewhere(id, at, at, 'Rope')
+  await expect(editor.content).toHaveText('Rope')
+  await editor.press('ControlOrMeta+z')
+  await expect
+    .poll(async () =>
+      String(await saved())
+        .split('Rope')
+        .sort(),
+    )
+    .toEqual(['', text])
+
+  await editor.press('ControlOrMeta+f')
+  const notice = page.locator('.notice')
+  await expect(notice).toContainText('isn’t available in a canvas')
+  const { y, height } = await notice.boundingBox()
+  expect(y + height).toBeLessThan((await page.locator('.canvas-tools').boundingBox()).y)
+  await page.locator('.react-flow__pane').click({ position: { x: 5, y: 5 } })
+  await expect(editor.content).toHaveCount(0)
 })
 
 test('a card is drawn only near the window, and large enough to have letters', async ({

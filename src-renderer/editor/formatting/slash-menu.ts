@@ -26,6 +26,7 @@ import {
 } from 'lucide-react'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
+import { isInCard } from '../../session/note-of.ts'
 import type { IconCompletion } from '../completion.tsx'
 import { acceptingEarly } from '../early-accept.ts'
 import { lineMarks } from '../line-marks.ts'
@@ -52,6 +53,8 @@ interface Entry {
   readonly also?: string
   /** It fits into a table cell. */
   readonly isInline?: boolean
+  /** A card of a canvas does not offer it. */
+  readonly needsNote?: boolean
 }
 
 /** The entries that features add, after the editor's own. */
@@ -144,6 +147,7 @@ function entries({ chooseFiles, notify }: SlashPorts): readonly Entry[] {
       icon: TableProperties,
       run: addProperty(notify),
       also: 'properties frontmatter yaml',
+      needsNote: true,
     },
   ]
 }
@@ -195,6 +199,7 @@ export function slashMenu(ports: SlashPorts): Extension {
     }))
     const options = all
       .filter(({ entry }) => isMeant(entry, typed) && (entry.isInline === true || !isInCell))
+      .filter(({ entry }) => entry.needsNote !== true || !isInCard(state))
       .map(({ completion }) => (isGuess ? { ...completion, isGuess } : completion))
     return options.length === 0 ? null : { from: found.from, options, filter: false }
   }

@@ -14,7 +14,8 @@ import { type FoundLink, foundLink } from '../../markdown/file-links.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import { when } from '../../ui/store.ts'
-import { linkOf } from '../preview/link-targets.ts'
+import { linkPorts } from '../preview/link-ports.ts'
+import { asNoteLink, linkOf } from '../preview/link-targets.ts'
 import { isRedrawRequested, requestRedraw } from '../preview/revealing.ts'
 import { type FileEmbedder, fragmentOf } from './file-embedder.ts'
 import { nameOf } from './file-store.ts'
@@ -108,14 +109,17 @@ function lookUp(
   return note === null ? null : (state.facet(filePorts)?.store.info ?? (() => null))(note, link)
 }
 
-/** Null: there is no such file. Undefined: the lookup is pending. */
+/** Null: there is no such file. Undefined: the lookup is pending. A name with `.md` means an attachment only if no note has it. */
 export function fileOf(
   state: EditorState,
   link: MarkdownLink,
   note = noteOf(state),
 ): FileInfo | null | undefined {
   const isPlainName = link.kind === 'wiki' && !link.isEmbed && !link.path.includes('.')
-  if (isPlainName || link.isExternal || /^$|\.md$/i.test(link.path)) return null
+  if (isPlainName || link.isExternal || link.path === '') return null
+  const isToNote =
+    /\.md$/i.test(link.path) && !state.facet(linkPorts).isMissing(asNoteLink(link), state, note)
+  if (isToNote) return null
   return lookUp(state, fileLinkOf(link), note)
 }
 
@@ -153,7 +157,7 @@ function openFile(file: FileInfo, ports: EmbeddedFilesPorts | undefined): void {
 }
 
 /** Calls `run` once, as soon as a pending lookup has its answer. */
-function whenKnown(state: EditorState, isKnown: () => boolean, run: () => void): void {
+export function whenKnown(state: EditorState, isKnown: () => boolean, run: () => void): void {
   const store = state.facet(filePorts)?.store
   if (store === undefined) run()
   else when(store, isKnown, run)

@@ -17,6 +17,12 @@ import { markIcon } from './inline-icons.ts'
 import { pictureEdge } from './picture-edge.ts'
 import { limitHeight, rememberSize, sizeOf } from './picture-sizes.ts'
 
+interface FileItem {
+  readonly id: string
+  readonly label: string
+  run(): void
+}
+
 export interface FilePorts {
   readonly store: FilesView
   enlarge(file: FileInfo, alt: string): void
@@ -25,7 +31,8 @@ export interface FilePorts {
   open(file: FileInfo): void
   /** Undefined: the window cannot show this kind of file. */
   viewerOf(file: FileInfo): FileEmbedder | undefined
-  textItems(file: FileInfo): readonly { id: string; label: string; run(): void }[]
+  textItems(file: FileInfo): readonly FileItem[]
+  renameItems(file: FileInfo): readonly FileItem[]
   /** Opens a file that has a viewer. The event's keys and button say where. */
   show(file: FileInfo, fragment: string, event: MouseEvent | KeyboardEvent): void
 }
@@ -100,7 +107,7 @@ export class FileWidget extends WidgetType {
     }
     const file = this.#file
     if (!file?.isHere || file.isTrashed) return
-    const { enlarge, open, save, store, textItems } = this.#ports
+    const { enlarge, open, save, store, textItems, renameItems } = this.#ports
     const alt = box.querySelector('img')?.alt
     offerItems(event, [
       ...textItems(file),
@@ -111,6 +118,7 @@ export class FileWidget extends WidgetType {
         ? [{ id: 'open', label: t('Open outside Quire'), run: () => open(file) }]
         : []),
       { id: 'save', label: t('Save…'), run: () => save(file) },
+      ...renameItems(file),
     ])
   }
 
@@ -161,10 +169,8 @@ export class FileWidget extends WidgetType {
     const source = iconButton('pencil', 'picture-source', t('Edit link'))
     source.tabIndex = -1
     source.addEventListener('click', () => enterSource(view, frame, 2))
-    frame.append(
-      source,
-      pictureEdge(view, picture, () => mediaSourceAt(view, view.posAtDOM(frame))),
-    )
+    const link = () => mediaSourceAt(view, view.posAtDOM(frame))
+    frame.append(source, pictureEdge(view, picture, link))
     return frame
   }
 

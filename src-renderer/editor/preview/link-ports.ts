@@ -1,5 +1,6 @@
 import { type EditorState, Facet } from '@codemirror/state'
 import type { EditorView, WidgetType } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 
 export interface NoteLink {
   readonly form: 'wiki' | 'markdown'
@@ -14,8 +15,8 @@ export interface NoteLink {
 export interface LinkPorts {
   /** The event's keys and button say where the note opens. */
   openNote(link: NoteLink, view: EditorView, event: MouseEvent | KeyboardEvent): void
-  /** False while unknown. Call `requestRedraw` when an answer changes. */
-  isMissing(link: NoteLink, state: EditorState): boolean
+  /** False while unknown. Call `requestRedraw` when an answer changes. `from`: whose link it is, if not this editor's. */
+  isMissing(link: NoteLink, state: EditorState, from?: NoteId | null): boolean
   /** An inline widget with the note's content. Null: the embed is drawn as a link. `label` may size a drawing. */
   embed(link: NoteLink, state: EditorState, label: string): WidgetType | null
   copyBlockLink(id: string, view: EditorView): void

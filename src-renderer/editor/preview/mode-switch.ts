@@ -1,7 +1,7 @@
 /** Switches an editor between its modes. The choice is this device's, and the next note opens with it. */
 import type { Extension } from '@codemirror/state'
 import { EditorView, ViewPlugin } from '@codemirror/view'
-import { noteOf } from '../../session/note-of.ts'
+import { isInCard, noteOf } from '../../session/note-of.ts'
 import { tryToStore } from '../../ui/storage.ts'
 import { type EditorMode, modeOf, setMode } from './mode.ts'
 
@@ -63,7 +63,7 @@ const rememberedMode = ViewPlugin.define((view) => {
     // There is nothing to read in a new note.
     const isNew = noteOf(view.state) === null || view.state.doc.length === 0
     const reading = sessionStorage.getItem(readingKey) ?? localStorage.getItem(readingFirstKey)
-    const isReading = !isNew && reading === 'true'
+    const isReading = !isNew && !isInCard(view.state) && reading === 'true'
     show(view, isReading ? 'reading' : editingMode())
   })
   return {}

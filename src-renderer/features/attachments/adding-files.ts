@@ -56,15 +56,20 @@ const waitingFiles = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 })
 
-/** Handles pasted files, and pictures dragged from a web page. */
+/** Handles pasted files, dropped ones that the window has left to the editor, and pictures dragged from a web page. */
 export function addingFiles(addFiles: (files: readonly File[], at: number) => void): Extension {
   return [
     waitingFiles,
     EditorView.domEventHandlers({
       drop: ({ dataTransfer, clientX: x, clientY: y }, view) => {
-        const link = dataTransfer === null ? null : droppedPicture(dataTransfer)
-        if (link === null || view.state.readOnly) return false
+        if (dataTransfer === null || view.state.readOnly) return false
         const at = view.posAtCoords({ x, y }, false)
+        if (dataTransfer.files.length > 0) {
+          addFiles([...dataTransfer.files], at)
+          return true
+        }
+        const link = droppedPicture(dataTransfer)
+        if (link === null) return false
         const changes = fileInsertion(view.state, at, link, { hasCursor: false, isFurther: false })
         view.dispatch({ changes, userEvent: 'input.drop' })
         return true

@@ -23,7 +23,7 @@ export const pictureTextFeature: Feature = {
 export function attachmentsFeature(
   services: Services,
   viewers: readonly FileViewer[],
-): Feature & Pick<NoteFiles, 'attach' | 'store'> {
+): Feature & Pick<NoteFiles, 'attach' | 'store' | 'inText'> {
   const files = createNoteFiles(services, viewers)
   const { router } = services
   const picker = createRef<FilePickerHandle>()
@@ -36,7 +36,8 @@ export function attachmentsFeature(
       file: ({ page, before }) =>
         page.kind === 'file' && <FilePage key={page.path} page={page} before={before} />,
     },
-    editor: files.inText,
+    inText: files.inText,
+    editor: files.inText((added, at) => void files.attach(added, at)),
     commands: {
       'note.attach': () => picker.current?.open(),
     },

@@ -33,8 +33,8 @@ export interface NoteFiles {
   readonly store: FilesView
   /** The picture shown in the picture dialog. */
   readonly enlarged: Store<Enlarged | null>
-  /** For the editor. */
-  readonly inText: Extension
+  /** For an editor. `attach` gets the files that are pasted into it. */
+  inText(attach: (files: readonly File[], at: number) => void): Extension
   /** Saves a copy outside the app. */
   save(file: FileInfo): void
   /** Opens it in another program, or in a new tab. */
@@ -43,6 +43,8 @@ export interface NoteFiles {
   viewerOf(file: FileInfo): FileViewer | undefined
   /** The menu item that copies a picture's text; none if this window cannot get it. */
   textItems: FilePorts['textItems']
+  /** The menu item that renames the file; none where it cannot be renamed. */
+  renameItems: FilePorts['renameItems']
   /** Replaces the file everywhere in the open note. */
   replace(file: FileInfo, other: NamedBytes): Promise<void>
   mark(file: ListedFile, as: 'kept' | 'trashed' | 'purged'): Promise<void>
@@ -158,34 +160,37 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
     const copy = async () => (await import('./picture-text.ts')).copyPictureText(ports, file)
     return [{ id: 'text', label: t('Copy text'), run: () => void copy().catch(notifyError) }]
   }
+  const renameItems: NoteFiles['renameItems'] = (file) =>
+    bridge.shell === 'phone' || file.note !== undefined
+      ? []
+      : [{ id: 'rename', label: t('Rename or move…'), run: () => rename(file) }]
   const viewerOf: NoteFiles['viewerOf'] = (file) => viewers.find(({ shows }) => shows(file))
-  const inText = [
-    addingFiles((files, at) => void attach(files, at)),
-    embeddedFiles({
-      store,
-      enlarge: (file, alt) => enlarged.set({ file, alt }),
-      save,
-      open: openOutside,
-      viewerOf,
-      textItems,
-      show: (file, fragment, event) =>
-        ports.router.openFile(file.path, {
-          ...viewerOf(file)?.locationOf(fragment),
-          note: file.note,
-          where: whereForLink(event),
-        }),
-      saveFromWeb,
-      notify: notices.notify,
-    }),
-  ]
-  return {
+  const embedded = embeddedFiles({
     store,
-    enlarged,
-    inText,
+    enlarge: (file, alt) => enlarged.set({ file, alt }),
     save,
     open: openOutside,
     viewerOf,
     textItems,
+    renameItems,
+    show: (file, fragment, event) =>
+      ports.router.openFile(file.path, {
+        ...viewerOf(file)?.locationOf(fragment),
+        note: file.note,
+        where: whereForLink(event),
+      }),
+    saveFromWeb,
+    notify: notices.notify,
+  })
+  return {
+    store,
+    enlarged,
+    inText: (attach) => [addingFiles(attach), embedded],
+    save,
+    open: openOutside,
+    viewerOf,
+    textItems,
+    renameItems,
     replace,
     mark,
     rename,

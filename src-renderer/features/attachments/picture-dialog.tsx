@@ -45,6 +45,17 @@ export function PictureDialog() {
             {label}
           </Button>
         ))}
+        {files.renameItems(file).map(({ id, label, run }) => (
+          <Button
+            key={id}
+            onClick={() => {
+              close()
+              run()
+            }}
+          >
+            {label}
+          </Button>
+        ))}
         {isInNote ? <Button onClick={() => chooser.current?.open()}>{t('Replace…')}</Button> : null}
         <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
         <Button variant="main" {...first} onClick={close}>

@@ -15,7 +15,8 @@ import { createStore, useSelected, useStore } from '../../ui/store.ts'
 import { cardSizeMin } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { cardContent } from './card-content.ts'
-import { Field } from './field.tsx'
+import { CardEditor } from './card-editor.tsx'
+import { LabelField } from './label-field.tsx'
 import { useCardTasks } from './use-card-tasks.ts'
 
 export type CardNode = Node<Item, 'card'>
@@ -65,7 +66,7 @@ export const Card = memo(function Card(props: NodeProps<CardNode>) {
     <>
       <div className={`canvas-card is-${kind}`} style={colorStyle(node)} hidden={!isPainted}>
         {isEdited && kind === 'text' ? (
-          <Field of="nodes" id={id} name="text" />
+          <CardEditor id={id} />
         ) : name !== null ? (
           <div className="canvas-name">
             <span dir="auto">{name}</span>
@@ -75,7 +76,7 @@ export const Card = memo(function Card(props: NodeProps<CardNode>) {
         )}
         {kind === 'group' && (canWrite || label !== '') ? (
           <div className="canvas-group-label" dir="auto">
-            {isEdited ? <Field of="nodes" id={id} name="label" /> : label}
+            {isEdited ? <LabelField of="nodes" id={id} /> : label}
           </div>
         ) : null}
       </div>

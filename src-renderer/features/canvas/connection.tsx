@@ -6,7 +6,7 @@ import { useSelected } from '../../ui/store.ts'
 import { only } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { colorStyle } from './card.tsx'
-import { Field } from './field.tsx'
+import { LabelField } from './label-field.tsx'
 
 export type ConnectionEdge = Edge<{ readonly edge: Item; readonly route: Route }, 'connection'>
 
@@ -34,7 +34,7 @@ export const Connection = memo(function Connection({ id, data }: EdgeProps<Conne
             style={{ left: route.middle.x, top: route.middle.y }}
             onPointerDown={() => board.select(only({ of: 'edges', id }))}
           >
-            {isEdited ? <Field of="edges" id={id} name="label" /> : label}
+            {isEdited ? <LabelField of="edges" id={id} /> : label}
           </div>
         </EdgeLabelRenderer>
       )}

@@ -33,6 +33,6 @@ export function cardName(node: Item): string {
 
 /** These have keys, menus and clicks of their own. */
 export function isInControl({ target }: { readonly target: EventTarget | null }): boolean {
-  const controls = 'textarea, input, quire-view, quire-pdf, [role=menu]'
+  const controls = '.editor, textarea, input, quire-view, quire-pdf, [role=menu]'
   return target instanceof Element && target.closest(controls) !== null
 }

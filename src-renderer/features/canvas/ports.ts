@@ -8,6 +8,8 @@ import type { EmbeddedTaskPort, RenderPorts } from '../../markdown/rendering.ts'
 export interface CardPorts {
   /** The editor extensions that draw files, views and drawings. */
   embedders(): Extension
+  /** What a card's editor has beyond `textExtensions`. `attach` gets the files that are pasted into it. */
+  editor(attach: (files: readonly File[]) => void): Extension
   renderPorts(
     view: EditorView,
     from: LinkOrigin,

@@ -25,7 +25,7 @@ import { actionFor } from './keys.ts'
 import { menuItems } from './menu.ts'
 import { isInControl, partAt } from './parts.ts'
 import { Toolbar } from './toolbar.tsx'
-import { useActions, wholeView } from './use-actions.tsx'
+import { ActionsContext, useActions, wholeView } from './use-actions.tsx'
 import { useClipboard } from './use-clipboard.ts'
 import { useGraph } from './use-graph.ts'
 
@@ -118,7 +118,9 @@ export const Surface = memo(function Surface({ find }: { readonly find: string |
   }
   // The import takes notes, folders and exports before they get here.
   const onDrop = (event: DragEvent): void => {
-    const { dataTransfer } = event
+    const { dataTransfer, defaultPrevented } = event
+    // The editor of a card has taken it.
+    if (defaultPrevented) return
     if (accepts(event)) return void actions.addNotes(draggedNotes(dataTransfer), pointOf(event))
     if (!canWrite || dataTransfer.files.length === 0) return
     event.preventDefault()
@@ -145,34 +147,36 @@ export const Surface = memo(function Surface({ find }: { readonly find: string |
       onDrop={onDrop}
     >
       <Toolbar actions={actions} />
-      <ReactFlow
-        {...graph}
-        {...start}
-        aria-label={t('Canvas')}
-        ariaLabelConfig={ariaLabels}
-        nodeTypes={nodeTypes}
-        edgeTypes={edgeTypes}
-        fitViewOptions={wholeView}
-        minZoom={0.02}
-        onMoveEnd={(_, viewport) => viewports.set(path, viewport)}
-        panOnScroll
-        panOnScrollSpeed={1}
-        zoomOnDoubleClick={false}
-        nodesDraggable={canWrite}
-        nodesConnectable={canWrite}
-        connectionMode={ConnectionMode.Loose}
-        connectOnClick={false}
-        snapToGrid
-        snapGrid={snapGrid}
-        zIndexMode="manual"
-        elevateNodesOnSelect={false}
-        multiSelectionKeyCode={multiSelectionKeys}
-        // The library would take these keys in the whole window.
-        deleteKeyCode={null}
-        panActivationKeyCode={null}
-      >
-        <Background gap={gridStep} />
-      </ReactFlow>
+      <ActionsContext value={actions}>
+        <ReactFlow
+          {...graph}
+          {...start}
+          aria-label={t('Canvas')}
+          ariaLabelConfig={ariaLabels}
+          nodeTypes={nodeTypes}
+          edgeTypes={edgeTypes}
+          fitViewOptions={wholeView}
+          minZoom={0.02}
+          onMoveEnd={(_, viewport) => viewports.set(path, viewport)}
+          panOnScroll
+          panOnScrollSpeed={1}
+          zoomOnDoubleClick={false}
+          nodesDraggable={canWrite}
+          nodesConnectable={canWrite}
+          connectionMode={ConnectionMode.Loose}
+          connectOnClick={false}
+          snapToGrid
+          snapGrid={snapGrid}
+          zIndexMode="manual"
+          elevateNodesOnSelect={false}
+          multiSelectionKeyCode={multiSelectionKeys}
+          // The library would take these keys in the whole window.
+          deleteKeyCode={null}
+          panActivationKeyCode={null}
+        >
+          <Background gap={gridStep} />
+        </ReactFlow>
+      </ActionsContext>
       {graph.nodes.length > 0 ? null : (
         <p className="canvas-hint">
           {canWrite

@@ -1,7 +1,8 @@
 /** What the toolbar, the menu and the keys do. */
 
 import { useReactFlow } from '@xyflow/react'
-import { type RefObject, useMemo } from 'react'
+import { createContext, type RefObject, use, useMemo } from 'react'
+import { assert } from '../../../src-shared/base/assert.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Canvas } from '../../../src-shared/canvas/canvas.ts'
 import { isOpened, markdownOf, noteNameOf } from '../../../src-shared/canvas/cards.ts'
@@ -27,6 +28,15 @@ import { CardPicker, NotePicker } from './pickers.tsx'
 export const wholeView = { maxZoom: 1, padding: { x: 24, top: 40, bottom: 76 } } as const
 
 export type Actions = ReturnType<typeof useActions>
+
+export const ActionsContext = createContext<Actions | null>(null)
+
+/** The actions of the surface that a card lies on. */
+export function useSurfaceActions(): Actions {
+  const actions = use(ActionsContext)
+  assert(actions !== null, 'a card is rendered outside its surface')
+  return actions
+}
 
 export function useActions(surface: RefObject<HTMLElement | null>) {
   const { board, path, ports, canWrite } = useOpenCanvas()

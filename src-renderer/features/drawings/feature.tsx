@@ -72,6 +72,7 @@ export function drawingsFeature(services: Services): Feature {
           label: msg('Drawing'),
           icon: PenTool,
           also: 'new sketch excalidraw whiteboard',
+          needsNote: true,
           run: (view) => {
             keysWaitFor(newDrawing(services, view))
             return true

@@ -1,3 +1,4 @@
+import type { Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { flushSync } from 'react-dom'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -16,6 +17,10 @@ import { type Inner, innerPorts } from './linked-content.ts'
 import { noteLinks } from './note-links.ts'
 
 interface LinksFeature extends Feature {
+  /** The part of `editor` that says where links lead. */
+  readonly resolving: Extension
+  /** The part of `editor` that a card of a canvas has too. */
+  readonly inText: Extension
   /** Makes the links and embeds of Markdown outside a note work. */
   renderPorts(view: EditorView, from: LinkOrigin, task?: EmbeddedTaskPort): Inner
 }
@@ -29,7 +34,7 @@ export function linksFeature(services: Services): LinksFeature {
     if (panel !== null) panel.focus()
     else if (!isTouch()) workspace.focus()
   }
-  const { editor, actions, content } = noteLinks(bridge, {
+  const { resolving, inText, inNote, actions, content } = noteLinks(bridge, {
     notices,
     sessions,
     summary: (id) => store.get().byId.get(id),
@@ -44,7 +49,9 @@ export function linksFeature(services: Services): LinksFeature {
   const heading = headingRename(services)
   return {
     commands: { 'go.backlinks': toggleBacklinks, 'heading.rename': heading.run },
-    editor: [editor, heading.editor],
+    editor: [inText, inNote, heading.editor],
+    resolving,
+    inText,
     renderPorts: (view, from, task) => innerPorts({ ...content, task }, view, from, []),
     providers: [provideLinkActions(actions)],
     slots: {

@@ -26,7 +26,7 @@ import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
 import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
 import { acceptingEarly } from '../../editor/early-accept.ts'
-import { noteOf } from '../../session/note-of.ts'
+import { isInCard, noteOf } from '../../session/note-of.ts'
 import { randomHex } from '../../session/sessions.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -80,9 +80,10 @@ async function completeLink(ports: Ports, context: CompletionContext) {
   const [, name = '', mark, part = ''] = /^\[\[([^#]*?)(?:(#\^|\^|#)(.*))?$/.exec(typed.text) ?? []
   const from = typed.from + '[['.length
   const note = noteOf(context.state)
-  if (mark === undefined) return result(from, await nameOptions(ports, name, note))
+  if (mark === undefined)
+    return result(from, await nameOptions(ports, name, isInCard(context.state) ? null : note))
   const target = name === '' ? note : (await ports.store.resolve(note, { form: 'wiki', name }))?.id
-  if (!target) return null
+  if (!target || (target === note && isInCard(context.state))) return null
   const text =
     target === note
       ? context.state.doc.toString()

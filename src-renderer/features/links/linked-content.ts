@@ -17,6 +17,7 @@ import {
   fileWidget,
   followToFile,
   hasFileEnding,
+  whenKnown,
 } from '../../editor/media/embedded-files.ts'
 import { baseDrawer } from '../../editor/preview/bases.ts'
 import { drawingPainter, meansDrawing, placeDrawing } from '../../editor/preview/drawings.ts'
@@ -166,8 +167,13 @@ export function innerPorts(
   const nested: LinkedContent[] = []
   let isDestroyed = false
   const dim = (link: MarkdownLink, anchor: HTMLElement): void => {
-    const isMissing = store.target(from, asNoteLink(link)) === null
-    anchor.classList.toggle('is-missing', isMissing && fileOf(view.state, link, from) === null)
+    if (store.target(from, asNoteLink(link)) !== null) return anchor.classList.remove('is-missing')
+    const file = () => fileOf(view.state, link, from)
+    whenKnown(
+      view.state,
+      () => file() !== undefined,
+      () => anchor.classList.toggle('is-missing', file() === null),
+    )
   }
   const unsubscribe = store.subscribe(() => links.forEach(dim))
   const embedNote = async (link: MarkdownLink): Promise<Node | null> => {

@@ -16,7 +16,7 @@ import { propertySuggester } from '../../editor/properties/property-suggester.ts
 import { suggester } from '../../editor/properties/suggestions.tsx'
 import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
 import { announceRename } from '../../notes/rename-notice.ts'
-import { noteOf } from '../../session/note-of.ts'
+import { isInCard, noteOf } from '../../session/note-of.ts'
 import type { Sessions } from '../../session/sessions.ts'
 import { when } from '../../ui/store.ts'
 import type { LinkActions } from '../../workspace/link-actions.ts'
@@ -35,10 +35,17 @@ export interface NoteLinksPorts extends FollowingPorts {
   showTag(tag: string): void
 }
 
-export function noteLinks(
-  bridge: WindowBridge,
-  ports: NoteLinksPorts,
-): { readonly editor: Extension; readonly actions: LinkActions; readonly content: ContentPorts } {
+interface NoteLinks {
+  /** Says where links lead. */
+  readonly resolving: Extension
+  /** For a note and for a card of a canvas. */
+  readonly inText: Extension
+  readonly inNote: Extension
+  readonly actions: LinkActions
+  readonly content: ContentPorts
+}
+
+export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): NoteLinks {
   const { notices, summary } = ports
   const store = createLinkStore(bridge)
   const following = createFollowing(bridge, store, ports)
@@ -76,37 +83,29 @@ export function noteLinks(
     notices.notify(t('Copied a link to this block.'), null, [id])
   }
 
-  const editor = [
-    linkPorts.of({
-      openNote: (link, view, event) => following.follow(noteOf(view.state), link, event),
-      isMissing: (link, state) => link.name !== '' && store.target(noteOf(state), link) === null,
-      embed: (link, state, label) => {
-        const from = noteOf(state)
-        const target = store.target(from, link)
-        // A note that embeds all of itself would never end.
-        if (!target || (target.id === from && (link.heading ?? link.block) === null)) return null
-        return new NoteEmbed(content, { target, anchor: link, label, within: from })
-      },
-      copyBlockLink: (block, view) => {
-        const id = noteOf(view.state)
-        if (id !== null)
-          copyBlockLink(id, block).catch((error) => notices.notify(errorMessage(error)))
-      },
-      openAddress: (address) => following.openAddress(address),
-      searchTag: (tag) => ports.showTag(tag),
-    }),
+  const resolving = linkPorts.of({
+    openNote: (link, view, event) => following.follow(noteOf(view.state), link, event),
+    isMissing: (link, state, from = noteOf(state)) =>
+      link.name !== '' && store.target(from, link) === null,
+    embed: (link, state, label) => {
+      const from = noteOf(state)
+      const target = store.target(from, link)
+      // A note that embeds all of itself would never end.
+      if (!target || (target.id === from && (link.heading ?? link.block) === null)) return null
+      return new NoteEmbed(content, { target, anchor: link, label, within: from })
+    },
+    copyBlockLink: (block, view) => {
+      const id = noteOf(view.state)
+      if (id !== null && !isInCard(view.state))
+        copyBlockLink(id, block).catch((error) => notices.notify(errorMessage(error)))
+    },
+    openAddress: (address) => following.openAddress(address),
+    searchTag: (tag) => ports.showTag(tag),
+  })
+  const inText = [
+    resolving,
     ViewPlugin.define((view) => ({ destroy: store.subscribe(() => requestRedraw(view)) })),
     linkCompletion({ bridge, store, notices }),
-    suggester.of(propertySuggester(bridge)),
-    hoverPreview(content),
-    linkDroppedNotes((ids, from) =>
-      Promise.all(ids.map((id) => linkTo(id, from))).catch((error) => {
-        notices.notify(errorMessage(error))
-        return null
-      }),
-    ),
-    // If the connection is lost, the device ends the rename itself.
-    titleLine((state, isPartOfStep) => void titleLeft(state, isPartOfStep).catch(unlessLost)),
     EditorView.clipboardInputFilter.of((text, state) => {
       const id = noteInLink(text)
       const { from, to } = state.selection.main
@@ -117,7 +116,19 @@ export function noteLinks(
       return `[${selected === '' || selected.includes('\n') ? title : selected}](${noteLink(id)})`
     }),
   ]
-  return { editor, content, actions: { ...following, showTag: ports.showTag } }
+  const inNote = [
+    suggester.of(propertySuggester(bridge)),
+    hoverPreview(content),
+    linkDroppedNotes((ids, from) =>
+      Promise.all(ids.map((id) => linkTo(id, from))).catch((error) => {
+        notices.notify(errorMessage(error))
+        return null
+      }),
+    ),
+    // If the connection is lost, the device ends the rename itself.
+    titleLine((state, isPartOfStep) => void titleLeft(state, isPartOfStep).catch(unlessLost)),
+  ]
+  return { resolving, inText, inNote, content, actions: { ...following, showTag: ports.showTag } }
 }
 
 /** Resolves to the id of the editor's note. On a busy device, a new note may get its id only after its editor has closed. */

@@ -7,7 +7,7 @@ import type { KeyboardBarProps } from './keyboard-bar.tsx'
 const aboveBar = tooltips({ tooltipSpace: ({ scrollDOM }) => scrollDOM.getBoundingClientRect() })
 
 /** A tapped suggestion replaces the word that the keyboard is composing, and the browser then never reports its end. */
-const endsReplacedWord = EditorView.updateListener.of(({ view, transactions }) => {
+export const endsReplacedWord = EditorView.updateListener.of(({ view, transactions }) => {
   if (view.compositionStarted && transactions.some((each) => each.isUserEvent('input.complete')))
     view.contentDOM.dispatchEvent(new CompositionEvent('compositionend', { bubbles: true }))
 })

@@ -25,7 +25,7 @@ import { withRecurrence } from '../../editor/task-checking.ts'
 import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
 import { runWhen } from '../../ui/held-keys/held-keys.ts'
 import { isTouch } from '../../ui/touch.ts'
-import { isInDataNote, isInDrawing, isInPdf } from '../../workspace/command-needs.ts'
+import { focusedCard, isInDataNote, isInDrawing, isInPdf } from '../../workspace/command-needs.ts'
 import { drawingModeOf, toggleDrawing } from '../../workspace/drawing-mode.ts'
 import type { Services } from '../../workspace/services.ts'
 
@@ -36,7 +36,7 @@ export function commands({ workspace, notices }: Services): CommandTable {
     runWhen(
       () => editor.get() !== null || session.get()?.status.get().phase !== 'opening',
       () => {
-        const view = editor.get()
+        const view = focusedCard() ?? editor.get()
         view?.focus()
         if (view !== null) command(view)
       },
@@ -51,11 +51,12 @@ export function commands({ workspace, notices }: Services): CommandTable {
   const alsoInField = (name: 'undo' | 'redo', command: (view: EditorView) => unknown): Command => ({
     run: () => {
       if (isInField()) document.execCommand(name)
+      else if (focusedCard() !== null) inEditor(command)()
       else if (isInDrawing(workspace) || isInDataNote(workspace))
         workspace.request.set(`edit.${name}`)
       else inEditor(command)()
     },
-    needsNothing: isInField,
+    needsNothing: () => isInField() || focusedCard() !== null,
   })
   const switchSource = (): void => {
     const session = workspace.editors.session.get()

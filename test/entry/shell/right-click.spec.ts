@@ -26,6 +26,7 @@ test('a picture is copied, saved and cut from its menu', async ({ machine }) => 
     'Enlarge',
     'Open outside Quire',
     'Save…',
+    'Rename or move…',
     'Cut',
     'Copy',
   ])
