@@ -18,7 +18,7 @@ import { graphFeature } from '../features/graph/feature.tsx'
 import { historyFeature } from '../features/history/feature.ts'
 import { originsButton } from '../features/history/open-origins.tsx'
 import { undoTextAction } from '../features/history/undo-text-action.ts'
-import { importFeature } from '../features/import/feature.tsx'
+import { importFeature, phoneDropFeature } from '../features/import/feature.tsx'
 import { linksFeature } from '../features/links/feature.tsx'
 import { confirmAddress } from '../features/links/link-dialog.tsx'
 import { listFeature } from '../features/list/feature.ts'
@@ -126,6 +126,7 @@ export function createFeatures(services: Services): readonly Feature[] {
       assistantsFeature,
       pictureTextFeature,
     ]),
+    ...(services.bridge.shell === 'phone' ? [phoneDropFeature(attach)] : []),
     ...(isTouch() ? [keyboardBarFeature(attach)] : []),
     ...Object.values(commandFiles).map((commands) => ({ commands: commands(services) })),
   ]

@@ -7,11 +7,16 @@ import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { exportEndings, fromPicker } from './chosen-files.ts'
 import { ImportDialog } from './import-dialog.tsx'
-import { ImportDrop, type ImportDropProps } from './import-drop.tsx'
+import { AttachDrop, ImportDrop, type ImportDropProps } from './import-drop.tsx'
 import { createImports, provideImports } from './imports.ts'
 
 const otherEndings = ['.json', '.html', '.htm', '.tgz', '.gz', '.tar']
 const importable = [...noteEndings, ...exportEndings, ...otherEndings]
+
+/** A phone imports nothing, so it attaches what is dropped. */
+export function phoneDropFeature(attach: ImportDropProps['attach']): Feature {
+  return { slots: { window: () => <AttachDrop attach={attach} /> } }
+}
 
 export function importFeature({ bridge }: Services, attach: ImportDropProps['attach']): Feature {
   const imports = createImports(bridge)

@@ -2,6 +2,7 @@ import type { EditorView } from '@codemirror/view'
 import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import { exportEndings, fromDrop, toChosenFiles } from './chosen-files.ts'
 import { useImports } from './imports.ts'
@@ -34,13 +35,38 @@ export function ImportDrop({ attach }: ImportDropProps) {
   ) : null
 }
 
+/** For a window without imports: attaches the files that are dropped on the text, and refuses all others. */
+export function AttachDrop({ attach }: ImportDropProps) {
+  const { editor } = usePane()
+  const { notify } = useNotices()
+  useEffect(
+    () =>
+      listenForDrops(
+        () => undefined,
+        (event) => {
+          const at = positionOfDrop(event, editor.get())
+          if (at === null)
+            notify(t('To attach a file, drop it on the text of a note that you can edit.'))
+          else attach([...(event.dataTransfer?.files ?? [])], at)
+        },
+      ),
+    [editor, attach, notify],
+  )
+  return null
+}
+
+/** Null unless the drop is on a text that can be edited. */
+function positionOfDrop({ target, clientX: x, clientY: y }: DragEvent, view: EditorView | null) {
+  const isOnText = target instanceof Node && view?.contentDOM.contains(target) === true
+  return isOnText && !view.state.readOnly ? view.posAtCoords({ x, y }, false) : null
+}
+
 /** Files dropped on the editor are attached at the drop position. Null if all is one import. */
 function dropTargetOf(event: DragEvent, view: EditorView | null) {
-  const transfer = event.dataTransfer
-  const isOnText = event.target instanceof Node && view?.contentDOM.contains(event.target) === true
-  if (transfer === null || view === null || !isOnText || view.state.readOnly) return null
-  const split = splitDrop(transfer)
-  return split && { ...split, at: view.posAtCoords({ x: event.clientX, y: event.clientY }, false) }
+  const at = positionOfDrop(event, view)
+  if (event.dataTransfer === null || at === null) return null
+  const split = splitDrop(event.dataTransfer)
+  return split && { ...split, at }
 }
 
 interface SplitDrop {

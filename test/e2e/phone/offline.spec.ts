@@ -265,3 +265,29 @@ test('a canvas is edited and made offline, and keeps its plain name', async ({ h
   await expect.poll(() => cardsOf('Ideas.canvas')).toEqual(['Tent pegs'])
   await expect.poll(() => cardsOf('Train ideas.canvas')).toEqual(['Bern'])
 })
+
+test('a picture that is dropped on the text is attached, and refused elsewhere', async ({
+  host,
+  phone,
+}) => {
+  await host.add({ body: 'Weekend\n\nWe walk.' })
+  await phone.pair()
+  await phone.openNote('Weekend')
+  const dropOn = (target: Locator) =>
+    target.evaluate(
+      (element, bytes) => {
+        const dataTransfer = new DataTransfer()
+        dataTransfer.items.add(new File([new Uint8Array(bytes)], 'lake.png', { type: 'image/png' }))
+        const { right: clientX, bottom: clientY } = element.getBoundingClientRect()
+        const init = { dataTransfer, clientX, clientY, bubbles: true, cancelable: true }
+        element.dispatchEvent(new DragEvent('drop', init))
+      },
+      [...photo],
+    )
+  await dropOn(phone.badge)
+  await expect(phone.page.locator('.notice')).toContainText('drop it on the text of a note')
+  await dropOn(phone.text.locator('.cm-line').last())
+  await expectPhoto(phone.text.locator('img[src^="/files/"]'))
+  const saved = async () => withoutLink(await host.text()).trimEnd()
+  await expect.poll(saved).toBe('Weekend\n\nWe walk.\nPHOTO')
+})
