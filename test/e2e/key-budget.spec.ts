@@ -1,6 +1,7 @@
 /** The page's clock stands still unless the test moves it, so the counts are the same on a slow machine. */
 import { expect, type Page } from '@playwright/test'
 import { budgets } from '../budgets/budgets.ts'
+import { canvasText, card, edge, nodeValues } from '../support/canvases.ts'
 import { test } from './support/open-note.ts'
 import type { TestDevice } from './support/test-device.ts'
 import { installWorkProbe, type WorkProbe } from './support/work-probe.ts'
@@ -39,7 +40,11 @@ function counted(page: Page) {
 }
 
 async function workOfKey(page: Page, device: TestDevice) {
-  const { id, rev = 0 } = (await device.notes()).find(({ title }) => title === 'Rye') ?? {}
+  const {
+    id,
+    rev = 0,
+    dataKind,
+  } = (await device.notes()).find(({ title }) => title === 'Rye') ?? {}
   await page.evaluate(() => workProbe.start())
   await page.keyboard.press('a')
   await expect
@@ -52,12 +57,34 @@ async function workOfKey(page: Page, device: TestDevice) {
       },
       status: { outbox: { pending: 0 }, steady: { isWaiting: false } },
       links: {},
+      // A canvas is also a file.
+      ...(dataKind && { files: null }),
     })
   await runClock(page, stepMs)
   const atOnce = await counted(page)
   await page.evaluate(() => workProbe.release())
   await runClock(page, aftermathMs)
   return { atOnce, inAll: await counted(page) }
+}
+
+/** Types two keys, and counts the work of the second. */
+async function expectKeyWithinBudgets(page: Page, device: TestDevice): Promise<void> {
+  await page.waitForLoadState('networkidle')
+  // On the hour, so that no displayed time changes during the test.
+  await page.clock.pauseAt((Math.ceil(Date.now() / hourMs) + 1) * hourMs)
+  await runClock(page, aftermathMs)
+  // The first key also finishes what the start has put off.
+  await workOfKey(page, device)
+
+  const { atOnce, inAll } = await workOfKey(page, device)
+  expect(atOnce.messages, 'saving waits for no timer').toContain('response to notes/push')
+  expect(inAll.components, 'the probe sees renders').toBeGreaterThan(0)
+  expect.soft(atOnce.components).toBeLessThanOrEqual(budgets.keyComponentsAtOnce)
+  expect.soft(inAll.components).toBeLessThanOrEqual(budgets.keyComponents)
+  expect
+    .soft(atOnce.messages.length, atOnce.messages.join())
+    .toBeLessThanOrEqual(budgets.keyMessagesAtOnce)
+  expect.soft(inAll.messages.length, inAll.messages.join()).toBeLessThanOrEqual(budgets.keyMessages)
 }
 
 test('a key stays within its budgets of components and messages', async ({
@@ -73,23 +100,24 @@ test('a key stays within its budgets of components and messages', async ({
   // By then the link index has read the notes.
   await expect(page.locator('.pane.sidebar')).toContainText('kitchen')
   await expect(page.locator('.note-footer-start')).toContainText('12')
-  await page.waitForLoadState('networkidle')
-  // On the hour, so that no displayed time changes during the test.
-  await page.clock.pauseAt((Math.ceil(Date.now() / hourMs) + 1) * hourMs)
-  await runClock(page, aftermathMs)
-  // The first key also finishes what the start has put off.
-  await workOfKey(page, device)
-
-  const { atOnce, inAll } = await workOfKey(page, device)
+  await expectKeyWithinBudgets(page, device)
   await note.becomes(`${text}aa`)
-  expect(atOnce.messages, 'saving waits for no timer').toContain('response to notes/push')
-  expect(inAll.components, 'the probe sees renders').toBeGreaterThan(0)
-  expect.soft(atOnce.components).toBeLessThanOrEqual(budgets.keyComponentsAtOnce)
-  expect.soft(inAll.components).toBeLessThanOrEqual(budgets.keyComponents)
-  expect
-    .soft(atOnce.messages.length, atOnce.messages.join())
-    .toBeLessThanOrEqual(budgets.keyMessagesAtOnce)
-  expect.soft(inAll.messages.length, inAll.messages.join()).toBeLessThanOrEqual(budgets.keyMessages)
+})
+
+test('a key in a card of a canvas stays within the same budgets', async ({ page, device }) => {
+  await device.addAll(Array.from({ length: 12 }, (_, at) => ({ body: `Loaf ${at}`, age: 60 })))
+  const others = Array.from({ length: 12 }, (_, at) => card(`Crumb ${at}`, { x: 700, y: 80 * at }))
+  const cards = [card('a', { text, width: 600, height: 400 }), ...others]
+  const body = canvasText(cards, [edge('a', 'Crumb 0')])
+  const id = await device.add({ title: 'Rye', body, dataKind: 'canvas' })
+  await page.clock.install()
+  await page.addInitScript(installWorkProbe)
+  await page.goto(device.open)
+  await page.locator('.react-flow__node').first().press('Enter')
+  await expect(page.getByLabel('Card text')).toBeFocused()
+  await expect(page.locator('.pane.sidebar')).toContainText('kitchen')
+  await expectKeyWithinBudgets(page, device)
+  expect(nodeValues(await device.text(id), 'text')[0]).toBe(`${text}aa`)
 })
 
 test('the cursor blinks only while it rests', async ({ page, note }) => {

@@ -7,7 +7,7 @@ import { usePane } from '../workspace.ts'
 import type { DataText } from './data-text.ts'
 import { noteTextOf } from './note-text.ts'
 
-/** Every key in a canvas is a change of the files, and a former path still finds the note. In ms. */
+/** A former path still finds the note, so there is no hurry. In ms. */
 const pathGapMs = 1_000
 
 /** The path from which the note's links and `this` are resolved. Null until it is known; empty if the note is deleted. */
@@ -15,7 +15,8 @@ export function useNotePath(id: NoteId): string | null {
   const { data } = useCall(
     'files/of-note',
     { id },
-    { follows: { event: 'files', gapMs: pathGapMs } },
+    // Every key in a canvas is a change of the files, but only names decide the path.
+    { follows: { event: 'links', ignoring: id, gapMs: pathGapMs } },
   )
   return data && (data.file?.path ?? '')
 }

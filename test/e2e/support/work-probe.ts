@@ -31,7 +31,7 @@ export function installWorkProbe(): void {
     unanswered: new Map(),
     held: new Map(),
     start: () => {
-      batched = ['notes', 'status', 'links']
+      batched = ['notes', 'status', 'links', 'files']
       probe.rendered.clear()
       probe.messages.length = 0
     },
