@@ -13,7 +13,7 @@ const dragDistanceMin = 4
 const scrollEdge = 48
 
 /** Calls `begin` if the press turns into a drag. The click that would follow it is dropped. */
-export function dragFrom(press: ReactPointerEvent, begin: () => Drag): void {
+export function dragFrom(press: PointerEvent | ReactPointerEvent, begin: () => Drag): void {
   if (press.button !== 0) return
   const { clientX: startX, clientY: startY } = press
   const listening = new AbortController()
@@ -86,9 +86,12 @@ export function liftCard(card: HTMLElement, press: ReactPointerEvent) {
   }
 }
 
-/** Scrolls a box sideways by one frame's step, if the pointer is near its edge. */
-export function scrollNearEdge(box: Element, x: number): void {
-  const { left, right } = box.getBoundingClientRect()
-  const depth = Math.min(0, x - left - scrollEdge) + Math.max(0, x - right + scrollEdge)
-  box.scrollLeft += Math.max(-scrollEdge, Math.min(scrollEdge, depth)) / 4
+/** Scrolls a box along an axis by one frame's step, if the pointer is near its edge. */
+export function scrollNearEdge(box: Element, at: number, axis: 'x' | 'y' = 'x'): void {
+  const { left, right, top, bottom } = box.getBoundingClientRect()
+  const start = axis === 'x' ? left : top
+  const end = axis === 'x' ? right : bottom
+  const depth = Math.min(0, at - start - scrollEdge) + Math.max(0, at - end + scrollEdge)
+  box[axis === 'x' ? 'scrollLeft' : 'scrollTop'] +=
+    Math.max(-scrollEdge, Math.min(scrollEdge, depth)) / 4
 }

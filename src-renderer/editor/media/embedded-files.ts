@@ -20,6 +20,7 @@ import { isRedrawRequested, requestRedraw } from '../preview/revealing.ts'
 import { type FileEmbedder, fragmentOf } from './file-embedder.ts'
 import { nameOf } from './file-store.ts'
 import { type FilePorts, FileWidget, locationLabel } from './file-widget.ts'
+import { draggedPicture } from './picture-drag.ts'
 import { preloadSize } from './picture-sizes.ts'
 import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 
@@ -47,7 +48,7 @@ export function embeddedFiles(ports: EmbeddedFilesPorts): Extension {
       destroy: ports.store.subscribe(() => requestRedraw(view)),
     }
   })
-  return [filePorts.of(ports), redrawing]
+  return [filePorts.of(ports), redrawing, draggedPicture]
 }
 
 /** How far beyond each end of the viewport pictures are loaded, in UTF-16 units, and how many at most. */

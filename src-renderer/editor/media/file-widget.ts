@@ -14,6 +14,7 @@ import { showInNote } from './embed-switch.ts'
 import { type FileEmbedder, fragmentOf } from './file-embedder.ts'
 import { type FilesView, nameOf } from './file-store.ts'
 import { markIcon } from './inline-icons.ts'
+import { moveOnDrag } from './picture-drag.ts'
 import { pictureEdge } from './picture-edge.ts'
 import { limitHeight, rememberSize, sizeOf } from './picture-sizes.ts'
 
@@ -171,6 +172,7 @@ export class FileWidget extends WidgetType {
     source.addEventListener('click', () => enterSource(view, frame, 2))
     const link = () => mediaSourceAt(view, view.posAtDOM(frame))
     frame.append(source, pictureEdge(view, picture, link))
+    moveOnDrag(view, enlarge, link)
     return frame
   }
 
