@@ -1,6 +1,8 @@
 /** How to write a link so that it reaches a given note. */
+import { linkTo } from '../files/links.ts'
 import { noteLink } from '../ipc/note-link.ts'
 import { encodeDestination } from '../markdown/destination.ts'
+import type { MarkdownLink } from '../markdown/links.ts'
 import { exactPath, isDotted, pathFrom } from '../markdown/paths.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import type { LinkBase, LinkName, NameTable } from './name-table.ts'
@@ -74,6 +76,12 @@ export function destinationSource(path: string, isAngled: boolean): string {
 export function attributeSource(path: string): string {
   const percentEncode = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
   return destinationSource(path, false).replace(/["'&<>=`]/g, percentEncode)
+}
+
+/** A file's path as source text for this link. */
+export function fileLinkSource({ kind, isAngled }: MarkdownLink, path: string): string {
+  if (kind === 'wiki') return /[[\]|#`]|%%/.test(path) ? linkTo(path) : path
+  return kind === 'html' ? attributeSource(path) : destinationSource(path, isAngled)
 }
 
 export function labelSource(form: LinkName['form'], label: string): string {

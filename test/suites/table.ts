@@ -250,6 +250,8 @@ export const slow = [
   'features/mirror/rules.test.ts',
   'features/mirror/typed-again.test.ts',
   'features/mirror/unreadable.test.ts',
+  'features/moving/any-move.test.ts',
+  'features/moving/move.test.ts',
   'features/pairing/carried-edits.test.ts',
   'features/pairing/collection-names.test.ts',
   'features/pairing/copied-folder.test.ts',

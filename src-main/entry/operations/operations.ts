@@ -12,6 +12,7 @@ import { historyOperations } from './tables/history.ts'
 import { historySearchOperations } from './tables/history-search.ts'
 import { importOperations } from './tables/imports.ts'
 import { linkOperations } from './tables/links.ts'
+import { moveOperations } from './tables/moves.ts'
 import { nameOperations } from './tables/names.ts'
 import { noteOperations } from './tables/notes.ts'
 import { openNoteOperations } from './tables/open-notes.ts'
@@ -44,6 +45,7 @@ export const operations = [
   ...fileOperations,
   ...importOperations,
   ...clipOperations,
+  ...moveOperations,
   ...backupOperations,
   ...statusOperations,
   ...activityOperations,

@@ -9,11 +9,7 @@ import {
   linkTo,
   targetOf,
 } from '../../../../src-shared/files/links.ts'
-import {
-  attributeSource,
-  destinationSource,
-  labelSource,
-} from '../../../../src-shared/links/link-spelling.ts'
+import { fileLinkSource, labelSource } from '../../../../src-shared/links/link-spelling.ts'
 import type { Edit } from '../../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
 import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
@@ -139,7 +135,7 @@ export class FileMoves {
     )
     if (path === undefined || path === written) return []
     this.#onRespelled?.(file, written, path)
-    const target = escapeForQuote(sourceOf(link, path) + rest, link.quote)
+    const target = escapeForQuote(fileLinkSource(link, path) + rest, link.quote)
     return [[keyOf(link, null), target], ...labelReplacements(link, fileNameOf(old.path), name)]
   }
 }
@@ -164,11 +160,6 @@ export function fileLinkEdits(text: string, replacements: readonly Replacement[]
 
 function keyOf(link: MarkdownLink, label: string | null): string {
   return JSON.stringify([link.kind, link.quote, link.isAngled, targetOf(link).text, label])
-}
-
-function sourceOf({ kind, isAngled }: MarkdownLink, path: string): string {
-  if (kind === 'wiki') return /[[\]|#`]|%%/.test(path) ? linkTo(path) : path
-  return kind === 'html' ? attributeSource(path) : destinationSource(path, isAngled)
 }
 
 /** A label that is exactly the file's name follows it. */

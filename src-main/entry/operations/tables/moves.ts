@@ -1,0 +1,33 @@
+/** Moving notes between collections. The desktop shell starts a move, because only it can reach the other collection. */
+
+import { z } from 'zod'
+import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
+import { chosenNotesSchema, notesPerRequestMax } from '../../../../src-shared/ipc/schemas.ts'
+import { arrived, arrivingNote } from '../../../features/moving/arriving-note.ts'
+import { fallible, route } from '../operation.ts'
+import { fileName } from '../parameters.ts'
+
+export const moveRequest = chosenNotesSchema.extend({ isCopy: boolean })
+
+export const moveOperations = [
+  // What a move would take along and cut, or why it would be refused.
+  fallible('moves/preview', moveRequest, async (request, device) => {
+    const { previewMove } = await import('../../../features/moving/departure.ts')
+    return previewMove(await device.member(), request)
+  }),
+  route('POST /v1/arrivals/files', 'Add an attachment from another collection, under a free name', {
+    params: { name: fileName((text) => text ?? '') },
+    consumes: '*/*',
+    output: object(() => ({ path: string })),
+    run: ({ name }, { files }, { http }) =>
+      files.add(null, name, http.env.incoming.iterator({ destroyOnReturn: false })),
+  }),
+  route('POST /v1/arrivals', 'Add notes from another collection', {
+    body: z.strictObject({ notes: z.array(arrivingNote).max(notesPerRequestMax) }),
+    output: arrived,
+    run: async ({ notes }, device) => {
+      const { receiveNotes } = await import('../../../features/moving/arrival.ts')
+      return receiveNotes(await device.member(), notes)
+    },
+  }),
+] as const

@@ -1,0 +1,106 @@
+/** Reads the notes that are to leave, with their attachments and links. Changes nothing. */
+import { dataKindOf, dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { utf8Length } from '../../../src-shared/base/utf8.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { listOf, quoteName, type Text } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { CutLink, MovePreview, MoveRequest } from '../../../src-shared/ipc/moves.ts'
+import { baseOf, linkingNotes } from '../../core/link-index/link-queries.ts'
+import type { ReadNote } from '../../core/link-index/note-reader.ts'
+import { homeOfNote } from '../../core/notes/note-home.ts'
+import { failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
+import { type Meaning, meaningsIn } from './links.ts'
+import type { MovingParts } from './parts.ts'
+
+/** The texts of one move, in UTF-8. They travel in one request. */
+export const movedBytesMax = 32 * 1024 * 1024
+const namedMax = 3
+
+export interface LeavingNote {
+  readonly note: ReadNote
+  readonly text: string
+  /** What goes along, by the link that leads to it. */
+  readonly links: ReadonlyMap<string, Meaning>
+}
+
+interface Departure {
+  readonly notes: readonly LeavingNote[]
+  readonly files: ReadonlySet<FileRecord>
+  readonly cutLinks: readonly CutLink[]
+}
+
+export async function previewMove(parts: MovingParts, request: MoveRequest): Result<MovePreview> {
+  const read = await readDeparture(parts, request)
+  return read.ok ? ok({ attachments: read.value.files.size, cutLinks: read.value.cutLinks }) : read
+}
+
+export async function readDeparture(parts: MovingParts, request: MoveRequest): Result<Departure> {
+  const { index, notes, slices } = parts.links
+  const ids = new Set(request.ids)
+  const leaving: LeavingNote[] = []
+  const cutLinks: CutLink[] = []
+  const slice = slices()
+  let bytes = 0
+  await index.read()
+  // One state of the files for all notes, so that each file has one record.
+  const fileNames = parts.attachments.names
+  for (const id of ids) {
+    const text = await notes.text(id)
+    const note = notes.note(id)
+    if (text === null || note === null) return fail(noSuchNote)
+    bytes += utf8Length(text)
+    const refusal = bytes > movedBytesMax ? tooMuch : refusalOf(parts, note, request)
+    if (refusal !== null) return failWith('not-now', refusal)
+    const links = new Map<string, Meaning>()
+    const staying = new Set<string>()
+    const place = {
+      names: index.names,
+      files: fileNames,
+      base: baseOf(index, id),
+      home: homeOfNote(note.origin),
+    }
+    for (const [link, to] of meaningsIn(dataKindOf(note.fields), text, place)) {
+      // A canvas or a base that is still an attachment stays, like one that is a note.
+      if (typeof to === 'string' ? ids.has(to) : dataKindOfPath(to.path) === null)
+        links.set(link, to)
+      else staying.add(typeof to === 'string' ? (notes.note(to)?.title ?? '') : fileNameOf(to.path))
+    }
+    for (const to of staying) cutLinks.push({ from: note.title, to })
+    for (const from of request.isCopy ? [] : linkingNotes(index, id, { dataNotes: true })) {
+      if (!ids.has(from.id)) cutLinks.push({ from: from.title, to: note.title })
+    }
+    leaving.push({ note, text, links })
+    await slice()
+  }
+  const files = new Set(leaving.flatMap(filesOf))
+  const missing = await missingAmong(parts, files)
+  return missing === null ? ok({ notes: leaving, files, cutLinks }) : failWith('not-now', missing)
+}
+
+export function filesOf({ links }: LeavingNote): readonly FileRecord[] {
+  return [...links.values()].filter((to) => typeof to !== 'string')
+}
+
+const tooMuch = message('move.too-much', 'That is too much text at once. Choose fewer notes.')
+
+/** A conflict's record stays behind, and may be all that has the other side's title. */
+function refusalOf({ view }: MovingParts, note: ReadNote, { isCopy }: MoveRequest): Text | null {
+  const { id, title, trashed } = note
+  if (trashed) return message('move.trashed', '“{title}” is in Trash. Restore it first.', { title })
+  if (isCopy || !view.summary(id)?.reviews) return null
+  return message('move.conflicts', '“{title}” has conflicts. Review them first.', { title })
+}
+
+async function missingAmong(parts: MovingParts, files: Iterable<FileRecord>): Promise<Text | null> {
+  const { isHere } = parts.attachments.forExport
+  const names: Text[] = []
+  for (const file of files) if (!(await isHere(file))) names.push(quoteName(fileNameOf(file.path)))
+  if (names.length === 0) return null
+  return message(
+    'move.missing-files',
+    'This device doesn’t have {names} yet. Try again when your devices have synced.',
+    { names: listOf(names, namedMax) },
+  )
+}

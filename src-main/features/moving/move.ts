@@ -1,0 +1,136 @@
+/** The source's side of a move: sends the notes, compares the copies, and only then puts the originals into Trash. */
+import { dataKindIn } from '../../../src-shared/base/data-kind.ts'
+import { type NoteId, newEpoch } from '../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { Moved, MoveRequest } from '../../../src-shared/ipc/moves.ts'
+import { namesOf } from '../../../src-shared/links/note-names.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { type ReadNote, readDocument } from '../../core/link-index/note-reader.ts'
+import { withMetadataEdits, withTrashRecord } from '../../core/notes/writes/metadata-edit.ts'
+import type { Edit } from '../../core/notes/writes/planned-edit.ts'
+import { type ApiError, failWith, notNow, type Result } from '../../core/requests/errors.ts'
+import type { Arrived, ArrivingNote } from './arriving-note.ts'
+import { filesOf, type LeavingNote, readDeparture } from './departure.ts'
+import type { MovingParts } from './parts.ts'
+
+/** The other collection. A write resolves when it is durable there, and every failure rejects. */
+export interface MoveTarget {
+  addFile(name: string, bytes: AsyncIterable<Uint8Array>): Promise<{ readonly path: string }>
+  addNotes(notes: readonly ArrivingNote[]): Promise<Arrived>
+  /** `hashes`: of the attachments that the note shows, and whose bytes are there. */
+  read(id: NoteId): Promise<{ readonly text: string; readonly hashes: readonly string[] }>
+}
+
+const changedMeanwhile: ApiError = notNow('The note changed while it was being moved.')
+
+export async function moveNotes(
+  parts: MovingParts,
+  target: MoveTarget,
+  request: MoveRequest,
+  random: Random,
+): Result<Moved> {
+  const departure = await readDeparture(parts, request)
+  if (!departure.ok) return departure
+  const { notes, files } = departure.value
+  try {
+    const { stream } = parts.attachments.forExport
+    const paths = new Map<FileRecord, string>()
+    for (const file of files)
+      paths.set(file, (await target.addFile(fileNameOf(file.path), stream(file))).path)
+    // A move that is repeated finds its copies, and a copy never does.
+    const salt = request.isCopy ? newEpoch(random) : parts.selfId
+    await compare(target, notes, await target.addNotes(arrivingNotes(notes, paths, salt)))
+  } catch (error) {
+    return failWith(
+      'not-now',
+      message('move.failed', 'Couldn’t finish. Your notes are still here. {cause}', {
+        cause: causeOf(error),
+      }),
+    )
+  }
+  return request.isCopy ? ok({ changed: [] }) : trashOriginals(parts, notes)
+}
+
+function arrivingNotes(
+  notes: readonly LeavingNote[],
+  paths: ReadonlyMap<FileRecord, string>,
+  salt: string,
+): readonly ArrivingNote[] {
+  const keys = new Map<NoteId | FileRecord, string>(paths)
+  for (const { note, text } of notes)
+    keys.set(note.id, textHash(salt + note.id + contentOf(note, text)).slice(0, 32))
+  return notes.map(({ note, text, links }) => {
+    const { name } = namesOf(note)
+    return {
+      key: keys.get(note.id) ?? '',
+      title: note.title,
+      titleDerived: note.explicitTitle === null,
+      ...(name !== note.title && { formerName: name }),
+      body: text,
+      ...dataKindIn(note.fields),
+      tags: note.tags,
+      ...fieldsWithDefaults(note.fields),
+      createdAt: note.createdAt,
+      updatedAt: note.updatedAt,
+      links: Array.from(links, ([link, to]) => ({ link, to: keys.get(to) ?? '' })),
+    }
+  })
+}
+
+/** All that the user has given to a note. */
+function contentOf({ explicitTitle, tags, fields }: ReadNote, text: string): string {
+  return JSON.stringify([explicitTitle, tags, fieldsWithDefaults(fields), text])
+}
+
+/** Reads each copy back. Rejects unless it has the original's text, apart from its new links, and shows the same bytes. */
+async function compare(
+  target: MoveTarget,
+  notes: readonly LeavingNote[],
+  arrived: Arrived,
+): Promise<void> {
+  for (const [at, leaving] of notes.entries()) {
+    const { id = '', edits = [] } = arrived.notes[at] ?? {}
+    const { text, hashes } = await target.read(id)
+    const hasFiles = filesOf(leaving).every(({ hash }) => hashes.includes(hash))
+    if (hasFiles && text === applyEdits(leaving.text, edits)) continue
+    const { title } = leaving.note
+    throw new TextError(
+      message('move.differs', 'The copy of “{title}” differs from the original.', { title }),
+    )
+  }
+}
+
+async function trashOriginals(parts: MovingParts, notes: readonly LeavingNote[]): Result<Moved> {
+  const writes = parts.writes()
+  const results = await Promise.all(
+    notes.map((each) => writes.change(each.note.id, trashIfUnchanged(parts, each), { ms: 0 })),
+  )
+  const errors = results.map((result) => (result.ok ? null : result.error))
+  const failure = errors.find(
+    (error) => error !== changedMeanwhile && error?.kind !== 'not-found' && error !== null,
+  )
+  if (failure) return fail(failure)
+  return ok({
+    changed: notes.flatMap(({ note }, at) => (errors[at] === changedMeanwhile ? note.id : [])),
+  })
+}
+
+/** An edit that arrives later is reported as one in Trash. */
+function trashIfUnchanged({ attachments }: MovingParts, leaving: LeavingNote): Edit {
+  return (document, at) => {
+    const now = readDocument(document)
+    const isSame =
+      now !== null &&
+      contentOf(now, document.text) === contentOf(leaving.note, leaving.text) &&
+      filesOf(leaving).every((file) => attachments.at(addressOf(file))?.hash === file.hash)
+    if (!isSame) return fail(changedMeanwhile)
+    return withMetadataEdits(document, withTrashRecord(document, { kind: 'trash' }, false), at)
+  }
+}
