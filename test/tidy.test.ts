@@ -485,6 +485,7 @@ const rules: Readonly<Record<string, Rule>> = {
   // The command line loads this file too.
   'src-main/features/backup/candidates.ts': { modules: ['src-shared'], packages: [] },
   'src-main/features/mirror': deviceModule('mirror'),
+  'src-main/features/moving': deviceModule('moving'),
   'src-main/features/daily': deviceModule('daily'),
   'src-main/features/guests': deviceModule('guests'),
   'src-main/features/views': deviceModule('views'),
@@ -513,6 +514,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [
       'src-main/entry/collections',
       'src-main/entry/operations',
+      'src-main/features/moving/move.ts',
       scheduling,
       ...base,
       'src-shared/files',
@@ -568,6 +570,10 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/entry/collections',
       'src-main/entry/operations/desktop-calls.ts',
       'src-main/entry/operations/window-handlers.ts',
+      // Only the shell can reach another collection.
+      'src-main/entry/operations/tables/moves.ts',
+      'src-main/entry/serve/move-target.ts',
+      'src-main/features/moving/move.ts',
       // Both shells take the same options, serve the same page and take in what was left for them.
       'src-main/entry/serve/api-client.ts',
       'src-main/entry/serve/assets.ts',

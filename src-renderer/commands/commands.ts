@@ -23,6 +23,8 @@ export interface Command {
   label?(): string
   /** True while it can run without what its row `needs`. */
   needsNothing?(): boolean
+  /** False while only the native menu lists it. */
+  isOffered?(): boolean
 }
 
 export type CommandTable = { readonly [Id in CommandId]?: Command | (() => void) }
@@ -80,7 +82,7 @@ export function createCommands(
     byId[id].run()
   }
   return {
-    has: (id) => !leftOut.has(id),
+    has: (id) => !leftOut.has(id) && (byId[id].isOffered?.() ?? true),
     run: (id) =>
       runWhen(
         () => !isEarly(id),

@@ -26,6 +26,8 @@ export interface Trash {
   trashAll(ids: readonly NoteId[]): Promise<void>
   /** Archives those that are not archived yet, with a single Undo. */
   archive(ids: readonly NoteId[]): Promise<void>
+  /** For another action that takes the notes out of the list. False: it failed, and the user was told why. */
+  removeWith(ids: readonly NoteId[], action: () => Promise<ErrorMessage>): Promise<boolean>
   restore(ids: readonly NoteId[]): Promise<void>
   /** False: it failed, and the user was told why. */
   purge(ids: readonly NoteId[]): Promise<boolean>
@@ -154,6 +156,7 @@ export function createTrash(ports: TrashPorts): Trash {
       }
       notices.notify(archivedText(ids.length), undoAction(undo), ids)
     },
+    removeWith: removeNotes,
     restore: async (ids) => {
       if (!notices.report(await store.restore(ids), ids)) return
       notices.notify(restoredText(ids.length), undoAction(await undoOfAdding(store, ids)), ids)

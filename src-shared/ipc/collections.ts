@@ -1,6 +1,7 @@
 /** Collections as a window sees them. Only the desktop app has them; each runs in a process of its own. */
 import type { NoteId } from '../base/ids.ts'
 import type { Outcome } from '../base/outcome.ts'
+import type { Moved, MoveRequest } from './moves.ts'
 
 /** In characters. */
 export const collectionNameLengthMax = 40
@@ -40,4 +41,6 @@ export interface DesktopCollections {
   open(dataDir: string): Promise<Outcome<null, string>>
   /** Shows a note in the other collection that has it. False: it is in this one, or in none. */
   openElsewhere(note: NoteId): Promise<boolean>
+  /** Moves or copies notes to another collection, and starts that in the background if it is not running. */
+  moveNotes(dataDir: string, request: MoveRequest): Promise<Outcome<Moved, string>>
 }

@@ -143,6 +143,8 @@ export const commands = [
   ofNote('note', 'note.duplicate', msg('Duplicate')),
   ofText('note', 'note.extract', msg('Extract selection to a new note…')),
   ofNote('note', 'note.merge', msg('Merge into another note…')),
+  ofNote('note', 'collections.move-notes', msg('Move to collection…')),
+  ofNote('note', 'collections.copy-notes', msg('Copy to collection…')),
   ofNote('note', 'note.archive', msg('Archive or unarchive')),
   ofNote('note', 'note.trash', msg('Move to Trash')),
   ofNote('note', 'note.restore', msg('Restore from Trash')),

@@ -148,6 +148,8 @@ const notMoving: readonly RegExp[] = [
   /^files\.(?:import-files|import-folder|export)$/,
   /^list\.export$/,
   /^sidebar\.collapse$/,
+  // A browser has none of these.
+  /^collections\./,
 ]
 
 /** The notes and the fields that have a letter of the marker, each with its text. */

@@ -42,6 +42,7 @@ export const channels = {
   changeCollections: 'desktop/change-collections',
   openCollection: 'desktop/open-collection',
   openElsewhere: 'desktop/open-elsewhere',
+  moveNotes: 'desktop/move-notes',
   ping: 'desktop/ping',
   ready: 'desktop/ready',
   dismiss: 'desktop/dismiss',

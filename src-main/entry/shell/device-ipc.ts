@@ -37,6 +37,8 @@ export function deviceHandlers(device: Device, settings: SettingsFile): DeviceHa
     [channels.pickFiles]: (event, request) => pickFiles(ownerOf(event), request),
     [channels.readPicked]: (event, request) => readPicked(event.sender, request),
     [channels.openFile]: (_event, file) => openFile(device.files, file),
+    [channels.moveNotes]: async (_event, dataDir, request) =>
+      (await import('./move-notes.ts')).moveToCollection(device, dataDir, request),
   }
 }
 

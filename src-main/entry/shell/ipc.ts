@@ -25,6 +25,7 @@ const deviceChannels = [
   channels.pickFiles,
   channels.readPicked,
   channels.openFile,
+  channels.moveNotes,
 ] as const
 
 export type DeviceHandlers = Readonly<Record<(typeof deviceChannels)[number], IpcHandler>>

@@ -78,6 +78,7 @@ function fileMenu(isMac: boolean): Submenu {
         'collections',
         t('Collections'),
         ['collections.open', 'collections.new', 'collections.add'],
+        ['collections.move-notes', 'collections.copy-notes'],
         ['collections.rename', 'collections.remove'],
       ),
     ],

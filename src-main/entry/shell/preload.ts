@@ -87,6 +87,7 @@ const desktop: DesktopBridge = {
     change: (change) => ipcRenderer.invoke(channels.changeCollections, change),
     open: (dataDir) => ipcRenderer.invoke(channels.openCollection, dataDir),
     openElsewhere: (note) => ipcRenderer.invoke(channels.openElsewhere, note),
+    moveNotes: (dataDir, request) => ipcRenderer.invoke(channels.moveNotes, dataDir, request),
   },
   openFile: (file) => ipcRenderer.invoke(channels.openFile, file),
   export: (ids, title) => ipcRenderer.invoke(channels.export, ids, title),

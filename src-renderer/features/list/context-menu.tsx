@@ -27,6 +27,7 @@ const about: Readonly<Record<MenuRequest['about'], readonly (readonly CommandId[
     ['tab.detach', 'tab.detach-beside', 'note.window'],
     ['note.pin', 'note.title', 'note.tags', 'note.notebook'],
     ['note.duplicate', 'note.merge', 'note.link', 'note.share', 'note.history', 'note.export'],
+    ['collections.move-notes', 'collections.copy-notes'],
     ['note.archive', 'note.trash', 'note.restore', 'note.purge'],
   ],
   notebook: [
