@@ -1,7 +1,8 @@
 /** Starts and asks the processes of the other collections. */
-import { spawn } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
+import { closeSync, existsSync, openSync, readdirSync } from 'node:fs'
+import { devNull } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
@@ -32,13 +33,27 @@ export async function startCollection(
   const wanted = dataDir === list.all[0].dataDir ? null : dataDir
   const all = [...argumentsOfSibling(process.argv.slice(1), wanted), ...args]
   try {
-    // Detached, so that it outlives this process, however that ends.
-    const child = spawn(appExecutable(), all, { detached: true, stdio: 'ignore' })
+    const child = spawnApart(all)
     await once(child, 'spawn')
     child.unref()
     return ok(null)
   } catch (error) {
     return fail(t('Couldn’t start the collection: {cause}', { cause: errorText(error) }))
+  }
+}
+
+/**
+ * The process outlives this one, however that ends. On Linux it would inherit the files that Chromium has open in this profile, and
+ * Node cannot close them for a child, so each is replaced with the null device.
+ */
+function spawnApart(args: readonly string[]): ChildProcess {
+  const highest = process.platform === 'linux' ? Math.max(...readdirSync('/dev/fd').map(Number)) : 2
+  const nothing = openSync(devNull, 'r+')
+  try {
+    const stdio = Array<number>(highest + 1).fill(nothing)
+    return spawn(appExecutable(), args, { detached: true, stdio })
+  } finally {
+    closeSync(nothing)
   }
 }
 
