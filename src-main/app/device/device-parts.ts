@@ -80,6 +80,7 @@ export interface DevicePorts
   readonly importing?: ImportOptions | undefined
   mcpLaunch(): McpLaunch
   collectionName(): string | null
+  otherCollections(): readonly string[]
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }
@@ -183,6 +184,7 @@ export class DeviceParts {
     this.mirror = new MirrorApi({
       clock,
       dataDir,
+      otherCollections: ports.otherCollections,
       disk,
       install,
       changed: () => {

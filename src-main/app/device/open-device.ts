@@ -104,6 +104,8 @@ export interface DeviceOptions {
   readonly collectionName?: () => string | null
   /** Tells the collection from the others in an assistant's settings. Null: the default one, or a folder that is not listed. */
   readonly collectionKey?: () => string | null
+  /** The data folders of this user's other collections. */
+  readonly otherCollections?: () => readonly string[]
   /** Replaces the stored table, for guests that connect without the listener. */
   readonly guestTable?: GuestTable | undefined
   /** Replacements for the real host ports. The directory is still locked. */
@@ -252,6 +254,7 @@ export async function openLocked(parts: {
       collectionKey: options.collectionKey?.() ?? null,
     }),
     collectionName: () => options.collectionName?.() ?? null,
+    otherCollections: () => options.otherCollections?.() ?? [],
     peerHost: options.listen.host,
     release,
   })

@@ -9,6 +9,7 @@ export const keyWordsLengthMax = 16
 interface CollectionOptions {
   collectionName(): string | null
   collectionKey(): string | null
+  otherCollections(): readonly string[]
 }
 
 /** The list is read at each call, because another process may rename the collection. */
@@ -19,6 +20,11 @@ export function collectionOptions(defaultDir: string, dataDir: string): Collecti
       const list = readCollections(defaultDir)
       const own = collectionAt(list, dataDir)
       return own === null || own === list.all[0] ? null : collectionKey(dataDir)
+    },
+    otherCollections: () => {
+      const list = readCollections(defaultDir)
+      const own = collectionAt(list, dataDir)
+      return own === null ? [] : list.all.filter((each) => each !== own).map((each) => each.dataDir)
     },
   }
 }

@@ -26,6 +26,8 @@ export interface MirrorApiPorts {
   parts(): Promise<MirrorParts>
   group(): Promise<OwnGroup>
   readonly dataDir: string
+  /** Their data folders. */
+  otherCollections(): readonly string[]
   readonly disk: Disk
   readonly install: string
   readonly files?: FileSystem
@@ -130,6 +132,10 @@ export class MirrorApi {
       throw new MirrorError(
         message('mirror.inside-data', 'Choose a mirror folder outside Quire’s data folder.'),
       )
+    }
+    if (folder !== null) {
+      const { refuseOverlap } = await import('./other-collections.ts')
+      await refuseOverlap(folder, this.#ports.otherCollections())
     }
     const before = await loadSettings(disk).catch((cause: unknown) => {
       if (cause instanceof NewerFile) throw cause

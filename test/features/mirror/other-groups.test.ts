@@ -31,6 +31,20 @@ test('both devices warn until one stops, and asking changes nothing', async () =
   await until('the warning to go', () => laptop.mirror.status.warning === undefined)
 })
 
+test('a folder that overlaps the mirror or the data of another collection is refused', async () => {
+  const homeDir = await house.newDir()
+  const home = await house.start('Home', homeDir)
+  const work = await house.start('Work', undefined, { otherCollections: () => [homeDir] })
+  value(await home.mirror.choose(join(folder, 'Notes')))
+  for (const taken of [folder, join(folder, 'Notes'), join(folder, 'Notes', 'Work'), homeDir]) {
+    const { error } = await work.mirror.choose(taken)
+    expect(error.message).toContain('Another collection uses')
+  }
+  value(await work.mirror.choose(join(folder, 'Notes at work')))
+  value(await home.mirror.choose(null))
+  value(await work.mirror.choose(join(folder, 'Notes', 'Work')))
+})
+
 test('a device that was erased does not count, and one that is not running does', async () => {
   const [desktop, laptop] = await house.group('Desktop', 'Laptop')
   const office = await house.start('Office')

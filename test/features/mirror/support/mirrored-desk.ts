@@ -184,6 +184,7 @@ export class MirroredDesk {
       clock: desk.clock,
       disk,
       dataDir: '/data',
+      otherCollections: () => [],
       install: 'one',
       changed: () => undefined,
       files: this.files.port(() => this.desk !== desk || this.#crashed !== null),
