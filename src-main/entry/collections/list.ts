@@ -1,5 +1,5 @@
 /** The list of this user's collections. It is read without zod and at once, because the app and every command start with it. */
-import { existsSync, readFileSync, realpathSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { isAbsolute, join, relative, resolve } from 'node:path'
 import { isFields } from '../../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -96,9 +96,18 @@ export function realPath(path: string): string {
   }
 }
 
+const usedFolderSigns = ['identity', 'wal', 'switch.json']
+
 /** A new collection has only its inbox. The empty mount point of a drive that is not connected has none of these. */
 export function hasNotes(dataDir: string): boolean {
-  return ['identity', 'wal', 'inbox', 'switch.json'].some((name) => existsSync(join(dataDir, name)))
+  return [...usedFolderSigns, 'inbox'].some((name) => existsSync(join(dataDir, name)))
+}
+
+/** A backup can become all that the folder holds. That includes a collection that was made but never opened. */
+export function isUnused(dataDir: string): boolean {
+  if (usedFolderSigns.some((name) => existsSync(join(dataDir, name)))) return false
+  const inbox = join(dataDir, 'inbox')
+  return !existsSync(inbox) || readdirSync(inbox).length === 0
 }
 
 /** Only the default collection is made when it is first used. */

@@ -33,6 +33,17 @@ async function user() {
   return { home, run, work, usual: join(home, 'Quire') }
 }
 
+test('a backup fills a new collection, and each knows the folder of the other', async () => {
+  const { home, run, work, usual } = await user()
+  const backups = mkdtempSync(join(home, 'backups-'))
+  await run(['add', 'Diary'])
+  await run(['backup', backups])
+  expect((await run(['restore', backups, '--collection', 'Work'])).code).toBe(0)
+  expect((await run(['search', 'Diary', '--collection', 'Work'])).stdout).toContain('Diary')
+  const othersOf = (dataDir: string) => collectionOptions(usual, dataDir).otherCollections()
+  expect([usual, work, backups].map(othersOf)).toEqual([[work], [usual], []])
+})
+
 test('commands and assistants reach only the collection that is named', async () => {
   const { run, work } = await user()
   await run(['add', 'Diary with a zebra'])

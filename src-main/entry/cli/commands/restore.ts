@@ -6,7 +6,7 @@ import type {
   MissingPart,
 } from '../../../../src-shared/ipc/backups.ts'
 import { candidates } from '../../../features/backup/candidates.ts'
-import { hasNotes } from '../../collections/list.ts'
+import { isUnused } from '../../collections/list.ts'
 import { matchNotes } from '../../operations/note-lookup.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { chooseBackup, prepareRestore } from '../backup-choice.ts'
@@ -45,7 +45,7 @@ export const restore: Command<RestoreFlags> = {
     const from = resolve(context.cwd, given)
     if (!existsSync(from)) throw new CommandError(`There is no backup at ${from}.`)
     if (list || names.length > 0) return restoreNotes(context, from, names, flags)
-    if (!hasNotes(context.dataDir)) return restoreAll(context, from, flags)
+    if (isUnused(context.dataDir)) return restoreAll(context, from, flags)
     if (all) return restoreNotes(context, from, names, flags)
     throw new CommandError(
       `${context.dataDir} already has notes. Name the notes to restore, add --all, or use an empty --data-dir.`,

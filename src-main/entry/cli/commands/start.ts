@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { hasNotes } from '../../collections/list.ts'
+import { isUnused } from '../../collections/list.ts'
 import { type ServeFlags, type ServeOptions, serveOptionsOf } from '../../serve/options.ts'
 import { prepareRestore } from '../backup-choice.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
@@ -128,7 +128,7 @@ async function runDevice(
 ): Promise<never> {
   const given = parseFlags(context, flags)
   const { restoreFrom } = given
-  const isRestoring = restoreFrom !== undefined && !hasNotes(given.dataDir)
+  const isRestoring = restoreFrom !== undefined && isUnused(given.dataDir)
   const options = {
     ...given,
     ...(isRestoring && (await prepareRestore(context, restoreFrom, flags))),
