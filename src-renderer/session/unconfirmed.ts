@@ -21,7 +21,7 @@ export const unsavedMs = 1_000
 const pollMs = 200
 
 /** This window's edits that are not on disk yet. The badge and the status sentence show this. */
-export interface NotSaved {
+interface NotSaved {
   /** Null stands for a new note that has no id yet. */
   readonly notes: ReadonlySet<NoteId | null>
   /** The badge's short text. */
