@@ -113,7 +113,8 @@ test('two paired collections sync without windows and after a restart, and share
       mkdirSync(backups)
       await api.call('POST /v1/backups', {}, { folder: backups })
       expect(await titles(api)).toEqual(['Closed', 'Restarted', 'Typed'].map((s) => `${s} ${word}`))
-      expect((await api.call('GET /v1/notes', { q: foreign })).notes).toEqual([])
+      expect((await api.call('GET /v1/search', { query: word })).notes).toHaveLength(3)
+      expect((await api.call('GET /v1/search', { query: foreign })).notes).toEqual([])
       expect(assistantAnswer(machine, name, 'Typed')).toContain(word)
       expect(assistantAnswer(machine, name, 'Typed')).not.toContain(foreign)
       await other.end('SIGTERM')
@@ -206,6 +207,30 @@ test('a link opens in the collection that has its note, and a quick note in the 
   await typeQuickNote('By keys')
   expect(await titles(await reach(work))).toEqual(['Budget', 'By command', 'By keys', 'Travel'])
   expect(await home.texts()).toEqual([])
+})
+
+test('a note moves to a collection that is not running, which gets no word of the others', async ({
+  machine,
+}) => {
+  machine.addTray()
+  const work = await withWork(machine)
+  const home = machine.start([], { showsPages: true })
+  const api = await home.api()
+  await api.call('POST /v1/notes', {}, { body: 'Diary\nmarmalade' })
+  const { id } = await api.call('POST /v1/notes', {}, { body: 'Budget\nSee [[Diary]].' })
+  machine.start([noteLink(id)])
+  await machine.display.focus(await machine.display.window('Budget · Home · Quire'))
+  await runCommand(machine, 'Move to collection')
+  const page = await home.page()
+  await expect(page.getByRole('dialog')).toContainText('From “Budget” to “Diary”')
+  await page.getByRole('button', { name: 'Move', exact: true }).click()
+  await expect.poll(() => titles(api)).toEqual(['Diary'])
+
+  // The original is in Trash only once the copy outlasts a kill.
+  await machine.killAll()
+  expect(filesWith('marmalade', work, `${work}-window`)).toEqual([])
+  machine.start(['--collection=Work', '--background'])
+  expect(await titles(await reach(work))).toEqual(['Budget'])
 })
 
 test('a missing folder and a damaged list are reported, and the default collection opens', async ({
