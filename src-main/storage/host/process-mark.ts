@@ -5,9 +5,12 @@ export async function processMark(pid: number): Promise<string | null> {
   try {
     const boot = await promises.readFile('/proc/sys/kernel/random/boot_id', 'utf8')
     const stat = await promises.readFile(`/proc/${pid}/stat`, 'utf8')
-    // The name in parentheses may hold anything; the start is field 22, the 20th behind it.
-    const started = stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19]
-    return started === undefined ? null : `${boot.trim()}/${started}`
+    // The name in parentheses may hold anything. Behind it are the state (field 3), the threads (20) and the start (22).
+    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+    const started = fields[19]
+    // A killed process stays listed until its parent, or the one that adopted it, has noticed.
+    const hasEnded = fields[0] === 'Z' && fields[17] === '1'
+    return started === undefined || hasEnded ? null : `${boot.trim()}/${started}`
   } catch {
     return null
   }

@@ -19,6 +19,7 @@ import { createInterface } from 'node:readline'
 import { afterAll, expect, test, vi } from 'vitest'
 import { lockDirectory } from '../../../src-main/storage/host/directory-lock.ts'
 import { readOwnerRecord } from '../../../src-main/storage/host/owner-record.ts'
+import { until } from '../../support/headless-device.ts'
 import { testOnLinux, testOnPosix } from '../../support/skipping.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-lock-'))
@@ -114,6 +115,25 @@ testOnLinux('a process in another network namespace is detected by its lock reco
     error: { kind: 'in-use', pid: process.ppid },
   })
 })
+
+testOnLinux('a killed owner that its parent has not noticed yet holds no directory', async () => {
+  const path = fresh()
+  const { processMark } = await import('../../../src-main/storage/host/process-mark.ts')
+  const parent = spawn('sh', ['-c', 'sleep 600 & echo $!; exec sleep 600'])
+  children.push(parent)
+  const pid = Number(String((await once(parent.stdout, 'data'))[0]))
+  const mark = await processMark(pid)
+  await until('the shell to be replaced', () => statOf(parent.pid).includes('(sleep)'))
+  process.kill(pid, 'SIGKILL')
+  await until('the end of the owner', () => statOf(pid).includes(') Z '))
+  mkdirSync(path, { recursive: true })
+  writeFileSync(join(path, 'lock'), `${pid} ${mark} ${'a'.repeat(32)} file 0\n`)
+  const locked = await lockDirectory(path)
+  expect(locked.ok).toBe(true)
+  await locked.value.release()
+})
+
+const statOf = (pid: number) => readFileSync(`/proc/${pid}/stat`, 'utf8')
 
 testOnPosix(
   'taking over from a silent owner renews the files, so its late writes change nothing',
