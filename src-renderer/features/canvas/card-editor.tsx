@@ -61,7 +61,7 @@ export function CardEditor({ id }: { readonly id: string }) {
           annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
           filter: false,
         }),
-      isComposing: () => view.compositionStarted,
+      hasOpenComposition: () => view.compositionStarted,
       otherFields: () => (isGrowing ? measureGrowth(view, parent) : null),
     })
     view.focus()

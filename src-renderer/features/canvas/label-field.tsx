@@ -21,7 +21,7 @@ export function LabelField({ of, id }: Part) {
     const typed = connect({
       read: () => area.value,
       show: (text) => showKeepingSelection(area, text),
-      isComposing: () => isComposing,
+      hasOpenComposition: () => isComposing,
     })
     const onComposition = ({ type }: CompositionEvent): void => {
       isComposing = type === 'compositionstart'

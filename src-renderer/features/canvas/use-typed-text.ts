@@ -12,7 +12,7 @@ export interface TextInput {
   read(): string
   /** Shows other text, and keeps the selection on its words. */
   show(text: string): void
-  isComposing(): boolean
+  hasOpenComposition(): boolean
   /** What else a key changes about the card. */
   otherFields?(): object | null
 }
@@ -41,7 +41,7 @@ export function useTypedText({ of, id }: Part, name: 'text' | 'label', label: st
       // A new text would end a composition, so another device's change waits for that.
       const follow = (): void => {
         const stored = readStored()
-        if (input.isComposing() || input.read() !== shown || stored === shown) return
+        if (input.hasOpenComposition() || input.read() !== shown || stored === shown) return
         shown = stored
         input.show(stored)
       }
