@@ -50,7 +50,7 @@ function pastWith(body: string) {
       state: {
         renames: [],
         members: new Map(),
-        notes: new Map([['n', { ...latest, chain: 'c', seqs: {} }]]),
+        notes: new Map([['n', { ...latest, body, chain: 'c', seqs: {} }]]),
       },
     },
     history: { adoptions: 0, frames: async () => read(), framesOfEach: async () => [read()] },
