@@ -210,6 +210,10 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...base, 'src-shared/markdown', 'src-shared/notes'],
     packages: ['re2js'],
   },
+  'src-shared/notes/preview-text.ts': {
+    modules: ['src-shared/tasks/fields.ts'],
+    packages: [],
+  },
   'src-shared/notes/task-keys.ts': {
     modules: [...base, 'src-shared/markdown', 'src-shared/notes', 'src-shared/tasks'],
     packages: [],

@@ -1,4 +1,5 @@
-/** Keeps out of a preview what is written for programs: Dataview's fields, lines of tags, and scripts. */
+/** Keeps out of a preview what is written for programs: Dataview's fields, lines of tags, dates of tasks, and scripts. */
+import { fieldsIn } from '../tasks/fields.ts'
 
 // Fields are looked for in plain text, where code has no marks, so `std::cout` must not count.
 const key = String.raw`[\p{L}\p{N}_](?:[\p{L}\p{M}\p{N} _/-]{0,60}[\p{L}\p{M}\p{N}_])?`
@@ -29,6 +30,23 @@ export function withPlainFields(plain: string): string {
       bracket === '[' ? `${name}: ${text}` : text,
     )
     .replace(lineField, '$1:')
+}
+
+/** How far into a source the tasks of its preview are looked for. UTF-16 units. */
+export const taskScanLengthMax = 2_000
+const dateOrRule = /\d{4}-\d\d-\d\d|🔁|repeat::/u
+const taskLine = /^[ \t>]*(?:[-*+]|\d{1,9}[.)]) +\[.\] (.*)/gmu
+
+/** The plain text of `source` without the dates, rules and other fields of its dated tasks. */
+export function withoutTaskDates(plain: string, source: string): string {
+  let rest = plain
+  for (const [, text = ''] of source.slice(0, taskScanLengthMax).matchAll(taskLine)) {
+    if (!dateOrRule.test(rest)) break
+    if (!dateOrRule.test(text)) continue
+    for (const field of Object.values(fieldsIn(text)))
+      if (field !== null) rest = rest.replace(text.slice(field.from, field.to), '')
+  }
+  return rest
 }
 
 const templaterLines = /^<%(?:(?!<%|%>)[\s\S])*%>[ \t]*$/gm

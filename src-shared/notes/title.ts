@@ -11,7 +11,12 @@ import { type FrontMatter, frontMatterOf, textsOf, textUnder } from '../markdown
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
 import { isLiteral, simplePlainText } from '../markdown/simple-text.ts'
 import { splitNoteEnding } from './file-names.ts'
-import { withoutLeadingFields, withoutScripts, withPlainFields } from './preview-text.ts'
+import {
+  withoutLeadingFields,
+  withoutScripts,
+  withoutTaskDates,
+  withPlainFields,
+} from './preview-text.ts'
 import { titleLengthMax } from './replicated/limits.ts'
 import type { Note } from './replicated/note.ts'
 import { isInsidePair } from './replicated/splice.ts'
@@ -111,7 +116,7 @@ function headOfWords(text: string, given: string | null, path: string | null): H
     const prose = withoutLeadingFields(body)
     // Fields may stand above the heading that repeats the title.
     const rest = hasTitle ? prose : withoutLeadingFields(withoutTitle(prose, title ?? ''))
-    words = onOneLine(withPlainFields(rest))
+    words = onOneLine(withPlainFields(withoutTaskDates(rest, text.slice(start))))
     if (words.length > previewLengthMax) break
   }
   if (words === '') words = onOneLine(withPlainFields(body))

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { taskScanLengthMax } from '../../../src-shared/notes/preview-text.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle, headOf, preview, previewLengthMax } from '../../../src-shared/notes/title.ts'
 
@@ -124,6 +125,23 @@ test.each([
     expect(preview(text, null, 'Plan.md')).toBe(expected)
   },
 )
+
+test.each([
+  ['Day\n- [ ] Buy due: 2027-01-02\n- [ ] Ring due: 2027-01-03 18:00', 'Buy Ring'],
+  ['Day\r\n1. [x] Run 🔁 every day 📅 2027-01-02 ✅ 2027-01-02\r\nTired', 'Run Tired'],
+  ['Day\n> - [ ] Pay [due:: 2027-01-15] #home', 'Pay #home'],
+  ['- [ ] Buy due: 2027-01-02\n- [ ] Ring due: 2027-01-03', 'Ring'],
+  ['Bill\nIt is due: 2027-01-02\n- [ ] Read 2027-01-05', 'It is due: 2027-01-02 Read 2027-01-05'],
+])('a preview has the words of a task without its dates: %j', (text, expected) => {
+  expect(preview(text, null)).toBe(expected)
+})
+
+test('the tasks of a preview are looked for near the start', () => {
+  const task = '- [ ] Buy due: 2027-01-02'
+  const below = (lines: number): string => preview('\n'.repeat(lines) + task, 'Given')
+  expect(below(taskScanLengthMax - task.length)).toBe('Buy')
+  expect(below(taskScanLengthMax - task.length + 1)).toBe('Buy due: 2027-01-02')
+})
 
 test('deeply nested marks are handled cheaply', () => {
   for (const mark of ['[', '*', '_', '`', '> ', '![', '|', '](', '- ', '(a:: ', '#a ', '<%\n']) {
