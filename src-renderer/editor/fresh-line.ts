@@ -101,6 +101,13 @@ const drawnCursor = EditorView.contentAttributes.of(({ state }) =>
   isDrawnBelow(state) ? { class: 'is-below-title' } : null,
 )
 
+/** Whether the cursor is at the end of a text that has nothing but the title, which the field shows too. */
+function isBehindLoneTitle(state: EditorState): boolean {
+  const { length } = state.doc
+  if (state.selection.main.from < length) return false
+  return titleEnd(state) === length && titleDisplayOf(state).kind !== 'line'
+}
+
 /** The cursor is at the title's end already, so a key or a click that leads there would not end the offer by itself. */
 const enteringTitle = ViewPlugin.define(
   () => ({ wasOffered: false, wasHidden: false, isTap: false }),
@@ -115,6 +122,11 @@ const enteringTitle = ViewPlugin.define(
       },
     },
     eventObservers: {
+      // Whoever comes back to that row wants to write, and not to see the title twice.
+      focus(_event, view) {
+        if (isBehindLoneTitle(view.state) && offerBelowTitle(view.state) === null)
+          view.dispatch({ selection: view.state.selection, effects: lineBelowTitle })
+      },
       pointerdown({ pointerType }, { state }) {
         this.wasOffered = offerBelowTitle(state) !== null
         this.wasHidden = titleDisplayOf(state).kind === 'instead'

@@ -139,6 +139,22 @@ test('words never go in front of a code fence that follows the title', async ({ 
   await note.becomes(`${properties}# Soup\nStir\n${code}`)
 })
 
+test('back in a note that has only a title and properties, words go below the title', async ({
+  page,
+  note,
+}) => {
+  await note.open(`${properties}Tile`)
+  await press(page, 'End', 's')
+  await note.becomes(`${properties}Tiles`)
+  await press(page, 'Alt+n')
+  await expect(page.getByRole('button', { name: 'Add property' })).toHaveCount(0)
+  await press(page, 'ControlOrMeta+p')
+  await page.keyboard.type('Tiles\n')
+  await expect(page.getByLabel('Title', { exact: true })).toHaveValue('Tiles')
+  await page.keyboard.type('Open')
+  await note.becomes(`${properties}Tiles\nOpen`)
+})
+
 /** From the cursor to the editor's bottom edge, in pixels. */
 function roomBelowCursor(page: Page): Promise<number> {
   return page.locator('.cm-scroller').evaluate((scroller) => {
@@ -146,6 +162,18 @@ function roomBelowCursor(page: Page): Promise<number> {
     return scroller.getBoundingClientRect().bottom - (cursor?.bottom ?? Number.POSITIVE_INFINITY)
   })
 }
+
+test('going to the start of a long note shows its title above the properties', async ({
+  page,
+  note,
+}) => {
+  await note.open(`${properties}Wise\n${long}`)
+  const title = page.getByLabel('Title', { exact: true })
+  await press(page, 'ControlOrMeta+End')
+  await expect(title).not.toBeInViewport()
+  await press(page, 'ControlOrMeta+Home')
+  await expect(title).toBeInViewport()
+})
 
 test('the line being typed keeps room below it', async ({ page, note }) => {
   await note.open(long)

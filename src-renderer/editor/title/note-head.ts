@@ -156,7 +156,8 @@ const keys = keymap.of([
 
 /** Scrolling to the start of the text shows the head too. */
 const scrolling = EditorView.scrollHandler.of(({ state, scrollDOM }, { head }, { y }) => {
-  if (head > (panelOf(state) === null ? typingStart(state) : 0)) return false
+  // Properties may fill the window, and only `nearest` goes on to the cursor below them.
+  if (head > (panelOf(state) === null || y === 'nearest' ? typingStart(state) : 0)) return false
   scrollDOM.scrollTop = 0
   return y !== 'nearest'
 })
