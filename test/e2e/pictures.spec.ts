@@ -39,6 +39,20 @@ test('a picture is dragged while the note changes elsewhere, taken back by one U
   await expect.poll(editor.saved).toContain('![](rye.svg)')
 })
 
+test('the formatting toolbar leaves a selected picture alone', async ({ editor, page }) => {
+  await editor.open('Bread\n\n![](loaf.svg)', { 'loaf.svg': svgPicture(120, 80) })
+  await expect(editor.content.getByRole('img', { name: 'loaf.svg' })).toBeVisible()
+  const toolbar = page.getByRole('toolbar', { name: 'Formatting' })
+  await editor.content.focus()
+  await page.clock.install()
+  await editor.press('ControlOrMeta+End', 'Shift+Home')
+  await expect(editor.content.locator('.md-selected')).toHaveCount(1)
+  await page.clock.runFor(1_000)
+  await expect(toolbar).toHaveCount(0)
+  await editor.press('Shift+ArrowUp', 'Shift+ArrowUp')
+  await expect(toolbar).toBeVisible()
+})
+
 test('a link to an attached Markdown file leads to it, unless a note has its name', async ({
   editor,
   page,

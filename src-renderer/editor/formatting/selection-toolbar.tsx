@@ -5,6 +5,7 @@ import { type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { mediaSourceAt } from '../preview/inline-builder.ts'
 import { element } from '../preview/widgets.ts'
 import { hidesToolbar } from '../view-settings.ts'
 import { isWithin } from './context.ts'
@@ -81,6 +82,8 @@ class SelectionToolbar {
     const shouldShow = this.#isChosen && !this.#isPressed && view.hasFocus && !hidesToolbar.get()
     const isVisualMode = view.scrollDOM.classList.contains('cm-vimMode')
     if (!shouldShow || isVisualMode || isWithin(view.state, from, unformatted)) return this.#hide()
+    // A picture has nothing to format.
+    if (mediaSourceAt(view, from)?.to === to) return this.#hide()
     const start = view.coordsAtPos(from, 1)
     const end = view.coordsAtPos(to, -1)
     if (start === null || end === null) return this.#hide()
