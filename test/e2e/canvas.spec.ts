@@ -157,6 +157,37 @@ test('a canvas is made and edited by keyboard and mouse, while another device ad
   expect(edges[1]).toMatchObject({ fromSide: 'bottom', toNode: nodes[4].id, label: 'needs' })
 })
 
+test('a card grows above the toolbar and for its rendered text, and is offered by its words', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Plans', { 'Ideas.canvas': '{}' })
+  await runCommand(page, 'Go to note')
+  await page.getByRole('combobox').fill('ideas')
+  await page.getByRole('option', { name: /^Ideas.canvas/ }).click()
+  await expect(page.locator('.canvas-surface')).toBeFocused()
+  const tools = await page.locator('.canvas-tools').boundingBox()
+  await page.mouse.dblclick(tools.x + tools.width / 2, tools.y - 60)
+  await expect(page.getByRole('textbox', { name: 'Card text' })).toBeFocused()
+  const text = '## One\na\n## Two\nb\n## Three\nc'
+  await page.keyboard.insertText(text)
+  const bottom = () =>
+    page.locator('.canvas-card').evaluate((box) => box.getBoundingClientRect().bottom)
+  await expect.poll(() => cardTexts(device)).toEqual([text])
+  await expect.poll(bottom).toBeLessThanOrEqual(tools.y)
+  await editor.press('Escape')
+  const content = page.locator('.canvas-content')
+  await expect(content).toContainText('Three')
+  await expect.poll(() => content.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0)
+  await editor.press('ControlOrMeta+z')
+  await expect.poll(() => cardTexts(device)).not.toContain(text)
+  await editor.press('ControlOrMeta+Shift+z', 'n')
+  await expect(page.getByRole('textbox', { name: 'Card text' })).toBeFocused()
+  await editor.press('x', 'Escape', 'c')
+  await expect(page.getByRole('dialog').getByRole('option')).toHaveText(['One a Two b Three c'])
+})
+
 test('a canvas goes before loose matches of its name, and a card grows, and is copied and cut', async ({
   editor,
   page,

@@ -1,6 +1,7 @@
 import { type Extension, Prec, Transaction } from '@codemirror/state'
 import { EditorView, keymap, tooltips } from '@codemirror/view'
 import { useEffect, useRef } from 'react'
+import { setting } from '../../../src-shared/canvas/edits.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { originOfFile } from '../../../src-shared/ipc/link-origin.ts'
 import { textExtensions } from '../../editor/editor-setup.ts'
@@ -10,11 +11,11 @@ import { difference, textOf } from '../../session/difference.ts'
 import { sessionNote } from '../../session/note-of.ts'
 import { focusedElement } from '../../ui/held-keys/holding-field.ts'
 import { nonceOfPage } from '../../ui/nonce.ts'
-import { gridStep } from './board.ts'
+import { gridStep, only } from './board.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { focusPart } from './parts.ts'
 import { useSurfaceActions } from './use-actions.tsx'
-import { useTypedText } from './use-typed-text.ts'
+import { type TextInput, useTypedText } from './use-typed-text.ts'
 
 /** A card grows with its text up to this height. */
 const grownHeightMax = 600
@@ -32,7 +33,8 @@ export function CardEditor({ id }: { readonly id: string }) {
   useEffect(() => {
     const parent = host.current
     const surface = parent?.closest('.canvas-surface')
-    if (!parent || !surface) return
+    const card = parent?.parentElement
+    if (!parent || !surface || !card) return
     const popups = element('div', 'cm-editor')
     const layer = surface.appendChild(element('div', 'editor canvas-popups', popups))
     const doc = textOf(readStored())
@@ -53,7 +55,8 @@ export function CardEditor({ id }: { readonly id: string }) {
     })
     // A card that is too small for its text already was made so on purpose.
     const isGrowing = missingHeight(view) <= 0
-    const typed = connect({
+    let isChanged = false
+    const input: TextInput = {
       read: () => view.state.doc.toString(),
       show: (text) =>
         view.dispatch({
@@ -62,8 +65,21 @@ export function CardEditor({ id }: { readonly id: string }) {
           filter: false,
         }),
       hasOpenComposition: () => view.compositionStarted,
-      otherFields: () => (isGrowing ? measureGrowth(view, parent) : null),
-    })
+      otherFields: () => {
+        isChanged = true
+        const growth = isGrowing ? growthOf(card, missingHeight(view)) : null
+        // Once it has its new height, it may reach behind the toolbar.
+        if (growth !== null) queueMicrotask(latest.current.actions.reveal)
+        return growth
+      },
+    }
+    const typed = connect(input)
+    // The rendered text may be taller than it was in the editor.
+    const fitRendered = (): void => {
+      const content = card.querySelector('.canvas-content')
+      const growth = content && growthOf(card, content.scrollHeight - content.clientHeight)
+      if (growth) board.change(setting(only({ of: 'nodes', id }), growth), input)
+    }
     view.focus()
     if (!isGrowing) view.dispatch({ scrollIntoView: true })
     const listening = new AbortController()
@@ -85,6 +101,7 @@ export function CardEditor({ id }: { readonly id: string }) {
       typed.stop()
       view.destroy()
       layer.remove()
+      if (isGrowing && isChanged) queueMicrotask(fitRendered)
     }
   }, [board, ports, id, readStored, connect])
   return <div ref={host} className="editor canvas-editor nodrag nopan nowheel nokey" />
@@ -103,10 +120,9 @@ function missingHeight({ contentDOM, scrollDOM }: EditorView): number {
   return contentDOM.offsetHeight - scrollDOM.clientHeight
 }
 
-/** The height that the card around `host` needs, if that is more than it has. */
-function measureGrowth(view: EditorView, host: HTMLElement): { readonly height: number } | null {
-  const missing = missingHeight(view)
-  const now = host.parentElement?.offsetHeight ?? grownHeightMax
+/** The height that the card needs, if that is more than it has. */
+function growthOf(card: HTMLElement, missing: number): { readonly height: number } | null {
+  const now = card.offsetHeight
   if (missing <= 0 || now >= grownHeightMax) return null
   return { height: Math.min(grownHeightMax, Math.ceil((now + missing) / gridStep) * gridStep) }
 }

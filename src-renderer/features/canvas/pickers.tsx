@@ -1,6 +1,9 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Item } from '../../../src-shared/canvas/canvas.ts'
+import { kindOf } from '../../../src-shared/canvas/cards.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
+import { plainLine } from '../../../src-shared/notes/title.ts'
 import { rankNotes } from '../../notes/note-ranking.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import type { DialogProps } from '../../ui/dialog.tsx'
@@ -34,6 +37,11 @@ export function NotePicker({ onPick, onClose }: DialogProps & { onPick(id: NoteI
   )
 }
 
+function plainName(node: Item): string {
+  const name = cardName(node)
+  return (kindOf(node) === 'text' && plainLine(name)) || name
+}
+
 /** Connects the selected cards with another one. */
 export function CardPicker({ board, onClose }: DialogProps & { readonly board: Board }) {
   const selected = board.selected('nodes')
@@ -41,11 +49,11 @@ export function CardPicker({ board, onClose }: DialogProps & { readonly board: B
     board
       .canvas()
       .nodes.filter((node) => !selected.includes(node))
-      .filter((node) => searchForm(cardName(node)).includes(searchForm(typed.trim())))
+      .filter((node) => searchForm(plainName(node)).includes(searchForm(typed.trim())))
       .slice(0, choicesMax)
       .map((node) => ({
         key: node.id,
-        label: escapeBidi(cardName(node)),
+        label: escapeBidi(plainName(node)),
         run: () => {
           for (const from of selected) board.connect({ node: from }, { node })
         },

@@ -52,13 +52,13 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
       const { x, y, width, height } = surface.current?.getBoundingClientRect() ?? new DOMRect()
       return flow.screenToFlowPosition({ x: x + width / 2, y: y + height / 2 })
     }
-    /** Brings the new cards into view, if there was no room for them at the point. */
-    const reveal = (at: Point): void => {
+    /** Brings the selected cards into view, unless they are new and have found room at the point. */
+    const reveal = (at?: Point): void => {
       const boxes = board.selected('nodes').map(boxOf)
       const view = surface.current?.getBoundingClientRect()
       if (view === undefined || boxes.length === 0) return
       const box = around(boxes, gridStep)
-      if (contains(box, { ...at, width: 0, height: 0 })) return
+      if (at !== undefined && contains(box, { ...at, width: 0, height: 0 })) return
       const start = flow.flowToScreenPosition(box)
       const end = flow.flowToScreenPosition({ x: box.x + box.width, y: box.y + box.height })
       const bottom = view.bottom - wholeView.padding.bottom
@@ -118,6 +118,7 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
       addNotes,
       attach,
       enter,
+      reveal,
       addCard: (at = center(), text = ''): void => {
         board.addText(at, text)
         reveal(at)
