@@ -47,7 +47,7 @@ export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
   return (
     <div className="banner-area" role="status" aria-live="polite">
       {advice === null ? null : (
-        <div className="banner is-advice">
+        <div className="banner is-advice takes-room">
           <advice.Icon size={17} aria-hidden />
           <p>{advice.text}</p>
           <Button onClick={() => dismiss(advice.kind)}>{t('OK')}</Button>

@@ -1,6 +1,8 @@
 /** The appearance of the desktop app around its page. */
 import { expect } from '@playwright/test'
 import { test } from './support/fixture.ts'
+import { type } from './support/page.ts'
+import { Shell } from './support/shell.ts'
 
 test('the menu bar is dark from the start after Dark was chosen, and Settings says so', async ({
   machine,
@@ -34,4 +36,21 @@ test('a banner leaves the first start’s buttons free', async ({ machine }) => 
   const offer = await page.locator('.first-run').boundingBox()
   const strip = await page.locator('.banner-area').boundingBox()
   expect(Number(offer?.y) + Number(offer?.height)).toBeLessThanOrEqual(Number(strip?.y))
+})
+
+test('the keyring’s notice covers nothing of a note, whose text stays in place as it grows', async ({
+  machine,
+}) => {
+  const page = await Shell.start(machine).opened()
+  await expect(page.locator('.banner')).toContainText('keyring')
+  await type(page, 'Soup')
+  const footer = await page.locator('.note-footer').boundingBox()
+  const strip = await page.locator('.banner-area').boundingBox()
+  expect(Number(footer?.y) + Number(footer?.height)).toBeLessThanOrEqual(Number(strip?.y) + 1)
+
+  const scroller = page.locator('.cm-scroller')
+  const width = await scroller.evaluate((box) => box.clientWidth)
+  await page.keyboard.insertText('\nStir'.repeat(60))
+  await expect.poll(() => scroller.evaluate((box) => box.scrollTop)).toBeGreaterThan(0)
+  expect(await scroller.evaluate((box) => box.clientWidth)).toBe(width)
 })
