@@ -1,5 +1,7 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Command, CommandTable } from '../commands/commands.ts'
+import { savePosition } from '../editor/cursor-memory.ts'
+import { positionIn } from '../editor/editor-view.ts'
 import type { Services } from './services.ts'
 import { activePane, activeTab, allTabs, type Tab } from './tabs.ts'
 
@@ -52,6 +54,9 @@ export function commands({ workspace, layout, router }: Services): CommandTable 
     'tab.next': cycle(1),
     'tab.previous': cycle(-1),
     'tab.split': inMain(({ page }) => {
+      const view = workspace.editors.editor.get()
+      // The other pane opens at the saved place, which is otherwise as old as the last switch of notes.
+      if (page.kind === 'note' && view !== null) savePosition(page.id, positionIn(view))
       if (page.kind === 'draft') router.newNote('', 'beside')
       else workspace.open(page, { where: 'beside' })
     }),

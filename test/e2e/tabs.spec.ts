@@ -281,6 +281,20 @@ test('a tab keeps its undo while many notes are read in another', async ({ page,
   await expect.poll(() => device.text(id)).toBe('Keep these words')
 })
 
+test('the other pane opens with the cursor where it was', async ({ page, device }) => {
+  const id = await device.add({ body: 'List\n\neggs\nmilk' })
+  await page.goto(device.open)
+  const texts = page.locator('.cm-content')
+  await texts.getByText('milk').click()
+  await page.keyboard.press('ControlOrMeta+End')
+  await page.keyboard.type('\nrye')
+  await expect.poll(() => device.text(id)).toContain('rye')
+  await page.keyboard.press('ControlOrMeta+\\')
+  await expect(texts.nth(1)).toBeFocused()
+  await page.keyboard.type(' bread')
+  await expect.poll(() => device.text(id)).toBe('List\n\neggs\nmilk\nrye bread')
+})
+
 test('a find bar that opens in the other pane makes that pane the active one', async ({
   page,
   device,
