@@ -221,7 +221,17 @@ function endsLineBetween(old: readonly Token[], first: Edit, second: Edit): bool
   return isInsertion(second) && old[first.to - 1]?.kind === 'line-end'
 }
 
-const month = /^(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)/i
+/** In English and in German, in full and abbreviated. */
+const monthNames = [
+  'january february march april may june july august september october november december',
+  'januar februar märz mai juni juli oktober dezember',
+  'jan feb mar apr jun jul aug sep sept oct okt nov dec dez',
+].flatMap((names) => names.split(' '))
+
+/** "Jan-Feb" is one word, and counts too. */
+function isMonth(word: string): boolean {
+  return monthNames.includes(word.toLowerCase().replace(/[^\p{L}\p{M}].*/u, ''))
+}
 
 /** A number and its noun or month belong together: "6 eggs" and "2 apples" must not merge into "6 apples". */
 function areOneThing(old: readonly Token[], first: Edit, second: Edit): boolean {
@@ -238,7 +248,7 @@ function areOneThing(old: readonly Token[], first: Edit, second: Edit): boolean 
   if (!isOther(first) || !isOther(second)) return false
   const one = old[first.from] as Token
   const other = old[second.from] as Token
-  return isNumber(one.text) ? !isNumber(other.text) : isNumber(other.text) && month.test(one.text)
+  return isNumber(one.text) ? !isNumber(other.text) : isNumber(other.text) && isMonth(one.text)
 }
 
 /** The first edit adds markup around words that the second deleted. Markup around a replaced word is no conflict. */
