@@ -84,7 +84,7 @@ export function versionsIn(versions: TextVersions, side: Side, block: Block): re
   const rival = otherSide(side)
   const { from, to } = block[side] ?? { from: 0, to: 0 }
   const made = Array.from({ length: to - from }, (_, at) =>
-    additionOf(side, versions[side], from + at, true),
+    additionOf(side, versions[side], from + at, 'version'),
   )
   const other = block[rival]
   if (other === null) return made

@@ -1,7 +1,7 @@
 /** What each side inserted or moved between the blocks of the base. */
 
 import { pushTo } from '../base/collections.ts'
-import { type Addition, additionOf, closesAll } from './additions.ts'
+import { type Addition, additionOf, isIndented } from './additions.ts'
 import { isHeading, type Result, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import { inOldLists } from './entries.ts'
@@ -12,6 +12,7 @@ import {
   type TextVersion,
   type TextVersions,
 } from './fragments.ts'
+import { keyOf } from './segments.ts'
 import { bothSides, otherSide, type Side } from './three.ts'
 
 /** The block index of each segment of a side; -1 for a new segment. */
@@ -44,7 +45,7 @@ export function followersOf(
   const follow = (neighbor: number, from: number, to: number) => {
     for (let at = from; at < to; at++) {
       if (blockOf[at] === -1)
-        pushTo(followers, blockOf[neighbor] as number, additionOf(side, version, at))
+        pushTo(followers, blockOf[neighbor] as number, additionOf(side, version, at, 'new-text'))
     }
   }
   let above = -1
@@ -120,9 +121,8 @@ export function additionsOf(
     const index = blockOf[at] as number
     const block = blocks[index]
     const addition = (): Addition => ({
-      ...additionOf(side, versions[side], at),
-      isInOldList: isInOldList[at] === 1,
-      ...(beginsOldLine.has(at) && { closes: closesAll }),
+      ...additionOf(side, versions[side], at, isInOldList[at] === 1 ? 'in-old-list' : 'new-text'),
+      ...(beginsOldLine.has(at) && { opening: { kind: 'old-line' } }),
     })
     if (block === undefined) {
       if (!isDeleted.has(at)) found[point]?.push(addition())
@@ -134,7 +134,7 @@ export function additionsOf(
       const other = otherSide(side)
       const before = along.filter((each) => (each[other]?.from ?? 0) < (block[other]?.from ?? 0))
       const fragments = [...before, ...moved.fragments, ...along.slice(before.length)]
-      found[point]?.push({ ...moved, line: null, fragments })
+      found[point]?.push({ ...moved, lineKey: null, fragments })
     }
   })
   return found
@@ -145,13 +145,14 @@ export function outdatedFields(
   committed: readonly Addition[],
   ours: readonly Addition[],
 ): ReadonlySet<Addition> {
-  const given = new Map(ours.map((addition) => [addition.key, addition.fragments[0]?.text]))
+  const given = new Map(ours.map(({ segment, fragments }) => [keyOf(segment), fragments[0]?.text]))
   const outdated = new Set<Addition>()
   let isOutdated = false
   for (const addition of committed) {
-    const { key, fragments } = addition
+    const { segment, fragments } = addition
+    const key = keyOf(segment)
     if (key !== null) isOutdated = given.has(key) && given.get(key) !== fragments[0]?.text
-    else if (!addition.isContinued) isOutdated = false
+    else if (!isIndented(addition)) isOutdated = false
     if (isOutdated) outdated.add(addition)
   }
   return outdated
@@ -168,10 +169,14 @@ function placeMovedBlock(
     case 'gone':
       return { ...position, fragments: [] }
     case 'stands':
-      return { ...position, fragments: result.fragments, isShared: result.conflict !== null }
+      return { ...position, fragments: result.fragments, hasConflict: result.conflict !== null }
     case 'versions': {
       const both = bothSides.flatMap((side) => versionsIn(versions, side, block))
-      return { ...position, fragments: both.flatMap(({ fragments }) => fragments), isShared: true }
+      return {
+        ...position,
+        fragments: both.flatMap(({ fragments }) => fragments),
+        hasConflict: true,
+      }
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Merges a text by its segments: sentences in prose, otherwise lines. */
 
-import { type PositionedAddition, putInTwice } from './additions.ts'
+import type { PositionedAddition } from './additions.ts'
 import {
   isContested,
   isHeading,
@@ -24,7 +24,7 @@ import {
   rivalTo,
   stretchAt,
 } from './points.ts'
-import { findRewordedBy, listsOf } from './repeated-lines.ts'
+import { findDuplicates } from './repeated-lines.ts'
 import { retainedBlocks } from './retained-blocks.ts'
 import { withRewrittenLines } from './rewritten-lines.ts'
 import { segmentsOf } from './segments.ts'
@@ -98,12 +98,8 @@ function settle(given: TextVersions): readonly Stretch[] {
     }
   }
   points.push(point)
-  const lists = listsOf(versions, blocks)
-  const twice = putInTwice(points, lists, {
-    committed: findRewordedBy(versions, 'committed', blocks),
-    ours: findRewordedBy(versions, 'ours', blocks),
-  })
-  const once = (all: readonly PositionedAddition[]) => all.filter((each) => !twice.has(each))
+  const duplicates = findDuplicates(versions, blocks, points)
+  const once = (all: readonly PositionedAddition[]) => all.filter((each) => !duplicates.has(each))
   return points.flatMap((each, at) => {
     const stretch = { ...each, committed: once(each.committed), ours: once(each.ours) }
     return [stretchAt(versions, stretch), ...standing.slice(at, at + 1)]

@@ -1,8 +1,9 @@
 /** Groups the insertions and conflicting versions that stand at one position of the base. */
 
-import { type Addition, type PositionedAddition, together } from './additions.ts'
+import type { Addition, PositionedAddition } from './additions.ts'
 import { type Stretch, spanOf } from './block-result.ts'
 import type { Block } from './blocks.ts'
+import { combineAdditions } from './combine-additions.ts'
 import { type Fragment, structureOf, type TextVersion, type TextVersions } from './fragments.ts'
 import { spanOver } from './merged-text.ts'
 import type { Segment } from './segments.ts'
@@ -29,7 +30,7 @@ export function newPoint(): Point {
  */
 export function cutOffNew(point: Point, position: number, isUnderHeading: boolean): Point | null {
   const split = (all: readonly PositionedAddition[]) => {
-    const first = all.findIndex((each) => each.position === position && each.isFirst)
+    const first = all.findIndex((each) => each.position === position && each.hasBreakBefore)
     const at = first < 0 ? all.length : first
     return { kept: all.slice(0, at), cut: all.slice(at) }
   }
@@ -44,7 +45,7 @@ export function cutOffNew(point: Point, position: number, isUnderHeading: boolea
 }
 
 function shareSegment(some: readonly Addition[], others: readonly Addition[]): boolean {
-  const nameOf = ({ line, fragments }: Addition) => line ?? fragments[0]?.text
+  const nameOf = ({ lineKey, fragments }: Addition) => lineKey ?? fragments[0]?.text
   const names = new Set(some.map(nameOf))
   return others.some((each) => names.has(nameOf(each)))
 }
@@ -61,7 +62,7 @@ export function hasBreakAfterNew(point: Point): boolean {
   return bothSides.some((side) =>
     point[side]
       .slice(point[side].findLastIndex(({ fragments }) => fragments[0]?.isVersion) + 1)
-      .some(({ isLast }) => isLast),
+      .some(({ hasBreakAfter }) => hasBreakAfter),
   )
 }
 
@@ -72,7 +73,7 @@ export function rivalTo(point: Point, { committed, ours }: Block): Side | null {
 }
 
 export function stretchAt(versions: TextVersions, point: Point): Stretch {
-  const fragments = together(point.committed, point.ours, point.areVersions)
+  const fragments = combineAdditions(point.committed, point.ours, point.areVersions)
   return { fragments, conflict: conflictAt(versions, point, fragments) }
 }
 
@@ -82,10 +83,10 @@ function conflictAt(
   point: Point,
   fragments: readonly Fragment[],
 ): Stretch['conflict'] {
-  const isMoved = [...point.committed, ...point.ours].some(({ isShared }) => isShared)
+  const hasMovedConflict = [...point.committed, ...point.ours].some((each) => each.hasConflict)
   const isShared = point.blocks.length > 0 || versions.base.segments.length === 0
   const areAllOf = (side: Side) => fragments.every((fragment) => fragment[side] !== null)
-  const isMixed = isMoved || (isShared && !areAllOf('committed') && !areAllOf('ours'))
+  const isMixed = hasMovedConflict || (isShared && !areAllOf('committed') && !areAllOf('ours'))
   if (!isMixed && !point.isShortened) return null
   const within = (side: Side) => {
     const ranges = point[side].flatMap((addition) =>

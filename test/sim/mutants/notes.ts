@@ -133,9 +133,9 @@ const notes: readonly Mutant[] = [
   },
   {
     name: 'equal lines of two different new entries are kept once',
-    file: 'src-shared/merging/additions.ts',
-    from: 'addition.key === null) lead = name',
-    to: 'addition.key === null) lead = -1',
+    file: 'src-shared/merging/combine-additions.ts',
+    from: 'keyOf(segment) === null) lead = item.name',
+    to: 'keyOf(segment) === null) lead = -1',
     tests: ['test/sim/editing.test.ts'],
   },
   {
