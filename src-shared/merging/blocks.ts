@@ -72,8 +72,8 @@ function withRuns(versions: TextVersions, blocks: readonly Block[]): readonly Bl
   for (const block of blocks) {
     const last = found.at(-1)
     const isSame = isUntouched(versions, block)
-    if (last !== undefined && isRun && isSame && goesOn(versions, last, block)) {
-      found[found.length - 1] = together(last, block)
+    if (last !== undefined && isRun && isSame && areAdjacent(versions, last, block)) {
+      found[found.length - 1] = joinBlocks(last, block)
     } else found.push(block)
     isRun = isSame
   }
@@ -89,7 +89,7 @@ function isUntouched({ base, committed, ours }: TextVersions, block: Block): boo
   return isSame(committed, block.committed) && isSame(ours, block.ours)
 }
 
-function goesOn(versions: TextVersions, last: Block, next: Block): boolean {
+function areAdjacent(versions: TextVersions, last: Block, next: Block): boolean {
   const space = spaceBefore(versions.base, next.from)
   return bothSides.every(
     (side) =>
@@ -98,7 +98,7 @@ function goesOn(versions: TextVersions, last: Block, next: Block): boolean {
   )
 }
 
-function together(last: Block, next: Block): Block {
+function joinBlocks(last: Block, next: Block): Block {
   const over = (side: Side) => {
     const one = last[side]
     const other = next[side]

@@ -95,7 +95,7 @@ function linkReworded(
   const letters = lettersIn(words)
   const otherLetters = lettersIn(otherWords)
   const isEnough = (shared: number, all: number, both: SharedWords) =>
-    shared >= all * shareOf(old[both.segment] as Segment, other[both.other] as Segment)
+    shared >= all * sharedLettersMin(old[both.segment] as Segment, other[both.other] as Segment)
   const unsplit = withoutStrays([...shared.values()], 'segment', other)
   const pairs = withOneRowEach(withoutStrays(unsplit, 'other', old), old, other)
   const alike = new Set(
@@ -114,7 +114,7 @@ function linkReworded(
     return isPart || alike.has(both)
   })
   const links: SegmentLink[] = []
-  for (const both of withoutMovesInside(linked, contested)) add(links, both.segment, both.other)
+  for (const both of withoutMovesInside(linked, contested)) addLink(links, both.segment, both.other)
   return links
 }
 
@@ -160,14 +160,14 @@ function withOneRowEach(
 }
 
 /** The fraction of the shorter segment's letters that two segments must share to be linked. */
-function shareOf(segment: Segment, other: Segment): number {
+function sharedLettersMin(segment: Segment, other: Segment): number {
   if (segment.form === 'row' && other.form === 'row') return 0
   if (segment.form === 'row' || other.form === 'row') return Infinity
   return segment.form === 'task' && other.form === 'task' ? 0.7 : 0.5
 }
 
 /** Links are added in order. Two links that share a segment are joined. */
-function add(links: SegmentLink[], segment: number, other: number): void {
+function addLink(links: SegmentLink[], segment: number, other: number): void {
   const last = links.at(-1)
   if (last !== undefined && (segment < last.to || other < last.otherTo)) {
     const to = Math.max(last.to, segment + 1)

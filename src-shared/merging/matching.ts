@@ -18,7 +18,7 @@ export function itemFor(names: Map<string, number>, text: string, weight: number
 export const cellsMax = 250_000
 const effortMax = 500
 /** Scales weights above the sum of all substitution bonuses, so that those only break ties. */
-const segment = 2 * cellsMax
+const weightScale = 2 * cellsMax
 
 /** Pairs of equal items. Ties prefer the matching whose gaps have the same length on both sides. */
 export function match(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
@@ -32,16 +32,16 @@ export function match(one: readonly Item[], other: readonly Item[]): readonly Pa
   const middle = one.slice(start, one.length - end)
   const otherMiddle = other.slice(start, other.length - end)
   const isSmall = middle.length * otherMiddle.length <= cellsMax
-  const within = (isSmall ? heaviest : longest)(middle, otherMiddle)
+  const within = (isSmall ? matchByWeight : matchByCount)(middle, otherMiddle)
   for (const [at, otherAt] of within) pairs.push([start + at, start + otherAt])
   for (let at = end; at > 0; at--) pairs.push([one.length - at, other.length - at])
   return pairs
 }
 
-function heaviest(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
+function matchByWeight(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
   const isSame = (at: number, otherAt: number) => one[at]?.name === other[otherAt]?.name
   const gainOf = (at: number, otherAt: number) =>
-    isSame(at, otherAt) ? (one[at] as Item).weight * segment : 1
+    isSame(at, otherAt) ? (one[at] as Item).weight * weightScale : 1
   return bestPairs(one.length, other.length, gainOf).filter((pair) => isSame(...pair))
 }
 
@@ -78,7 +78,7 @@ export function bestPairs(
   return pairs
 }
 
-function longest(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
+function matchByCount(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
   const names = (items: readonly Item[]) => items.map(({ name }) => name)
   const pairs: Pair[] = []
   let at = 0

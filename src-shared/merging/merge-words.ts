@@ -36,10 +36,10 @@ export function mergeWords(base: string, committed: string, ours: string): strin
   const out: Token[] = []
   let at = 0
   for (const group of groupsOf(old, edits)) {
-    const settled = settle(old, group)
-    if (settled === null) return null
+    const merged = mergeGroup(old, group)
+    if (merged === null) return null
     append(out, old.slice(at, group.from))
-    append(out, settled)
+    append(out, merged)
     at = group.to
   }
   append(out, old.slice(at))
@@ -119,7 +119,8 @@ function editsIn(old: readonly Token[], whole: Stretch, isCommitted: boolean): r
   const words = wordPositions(before)
   const newWords = wordPositions(put)
   const common = { isCommitted, isWordForWord: words.length === 0 }
-  if (put.length === 0) return byLine(old, from, to).map((line) => ({ ...line, put, ...common }))
+  if (put.length === 0)
+    return splitIntoLines(old, from, to).map((line) => ({ ...line, put, ...common }))
   if (words.length !== newWords.length) return [{ from, to, put, ...common }]
   if (words.length === 0) {
     if (before.length !== put.length) return [{ from, to, put, ...common }]
@@ -153,7 +154,7 @@ function editsIn(old: readonly Token[], whole: Stretch, isCommitted: boolean): r
 }
 
 /** Splits a deletion into lines, so that the other side's edit of one line restores only that line. */
-function byLine(old: readonly Token[], from: number, to: number): readonly Range[] {
+function splitIntoLines(old: readonly Token[], from: number, to: number): readonly Range[] {
   const lines: Range[] = []
   let start = from
   for (let at = from; at < to; at++) {
@@ -207,12 +208,12 @@ function collide(old: readonly Token[], one: Edit, other: Edit): boolean {
   const isFirst = one.from < other.from || (one.from === other.from && one.to <= other.to)
   const [first, second] = isFirst ? [one, other] : [other, one]
   if (second.from < first.to) return true
-  if (second.from > first.to) return areOneThing(old, first, second)
+  if (second.from > first.to) return changeNumberAndNoun(old, first, second)
   if (isInsertion(one) && isInsertion(other)) return true
   if (endsLineBetween(old, first, second)) return false
   if (touchesWords(old, one) && touchesWords(old, other))
     return !isCorrectedBefore(old, first, second)
-  return marksWhatWent(one, other) || marksWhatWent(other, one)
+  return addsMarkupToDeletedWords(one, other) || addsMarkupToDeletedWords(other, one)
 }
 
 /** One side inserted at the end or start of a line, and the other deleted from there across the line break. */
@@ -233,9 +234,9 @@ function isMonth(word: string): boolean {
   return monthNames.includes(word.toLowerCase().replace(/[^\p{L}\p{M}].*/u, ''))
 }
 
-/** A number and its noun or month belong together: "6 eggs" and "2 apples" must not merge into "6 apples". */
-function areOneThing(old: readonly Token[], first: Edit, second: Edit): boolean {
-  const isOther = ({ from, to, put }: Edit) => {
+/** Whether one edit replaces a number and the other its noun or month: "6 eggs" and "2 apples" must not merge into "6 apples". */
+function changeNumberAndNoun(old: readonly Token[], first: Edit, second: Edit): boolean {
+  const replacesWord = ({ from, to, put }: Edit) => {
     const word = old[from]
     const other = put[0]
     if (to - from !== 1 || put.length !== 1 || word === undefined || other === undefined)
@@ -245,14 +246,14 @@ function areOneThing(old: readonly Token[], first: Edit, second: Edit): boolean 
     )
   }
   if (second.from !== first.to + 1 || old[first.to]?.kind !== 'space') return false
-  if (!isOther(first) || !isOther(second)) return false
+  if (!replacesWord(first) || !replacesWord(second)) return false
   const one = old[first.from] as Token
   const other = old[second.from] as Token
   return isNumber(one.text) ? !isNumber(other.text) : isNumber(other.text) && isMonth(one.text)
 }
 
 /** The first edit adds markup around words that the second deleted. Markup around a replaced word is no conflict. */
-function marksWhatWent({ put }: Edit, { isWordForWord }: Edit): boolean {
+function addsMarkupToDeletedWords({ put }: Edit, { isWordForWord }: Edit): boolean {
   return !isWordForWord && put.some(({ kind }) => kind === 'mark')
 }
 
@@ -270,29 +271,29 @@ function isCorrectedBefore(old: readonly Token[], first: Edit, second: Edit): bo
   const corrected = first.put[0]
   if (first.to - first.from !== 1 || first.put.length !== 1) return false
   if (word === undefined || corrected === undefined || !isInsertion(second)) return false
-  const isInList = partsOf(old.slice(Math.max(0, first.from - 2), first.from)) !== null
-  if (isInList && isWord(corrected) && partsOf(second.put) !== null) return true
+  const isInList = listElementsOf(old.slice(Math.max(0, first.from - 2), first.from)) !== null
+  if (isInList && isWord(corrected) && listElementsOf(second.put) !== null) return true
   return isCorrection(word.text, corrected.text) && second.put[0]?.kind === 'space'
 }
 
 // Resolving a group
 
-function settle(old: readonly Token[], group: Group): readonly Token[] | null {
-  const committed = after(old, group, true)
-  const ours = after(old, group, false)
+function mergeGroup(old: readonly Token[], group: Group): readonly Token[] | null {
+  const committed = tokensOfSide(old, group, true)
+  const ours = tokensOfSide(old, group, false)
   if (committed === null) return ours
   if (ours === null) return committed
   const before = old.slice(group.from, group.to)
   if (isSame(committed, ours)) return committed
-  if (group.edits.every(({ put }) => put.length === 0)) return withoutBoth(old, group)
+  if (group.edits.every(({ put }) => put.length === 0)) return withoutDeleted(old, group)
   if (isSame(committed, before)) return ours
   if (isSame(ours, before)) return committed
   // An edit beside a deleted line is no edit of that line, and must not restore it.
   if (!committed.some(isWord) && sharesLine(ours, before)) return null
   if (!ours.some(isWord) && sharesLine(committed, before)) return null
   return (
-    longer(committed, ours) ??
-    listOfBoth(group, committed, ours) ??
+    longerIfExtended(committed, ours) ??
+    combineInlineLists(group, committed, ours) ??
     marksAndWords(old, group, committed, ours)
   )
 }
@@ -308,7 +309,11 @@ function sharesLine(one: readonly Token[], other: readonly Token[]): boolean {
 }
 
 /** The tokens of the group's range as one side has them; null: it changed nothing there. */
-function after(old: readonly Token[], group: Group, isCommitted: boolean): readonly Token[] | null {
+function tokensOfSide(
+  old: readonly Token[],
+  group: Group,
+  isCommitted: boolean,
+): readonly Token[] | null {
   const edits = group.edits.filter((edit) => edit.isCommitted === isCommitted)
   if (edits.length === 0) return null
   let at = group.from
@@ -325,14 +330,17 @@ function isSame(one: readonly Token[], other: readonly Token[]): boolean {
   return comparisonKey(one) === comparisonKey(other)
 }
 
-function withoutBoth(old: readonly Token[], { from, to, edits }: Group): readonly Token[] {
+function withoutDeleted(old: readonly Token[], { from, to, edits }: Group): readonly Token[] {
   return old
     .slice(from, to)
     .filter((_, at) => !edits.some((edit) => edit.from <= from + at && from + at < edit.to))
 }
 
 /** The longer version, if it begins with the other or has the other as its last sentences. */
-function longer(committed: readonly Token[], ours: readonly Token[]): readonly Token[] | null {
+function longerIfExtended(
+  committed: readonly Token[],
+  ours: readonly Token[],
+): readonly Token[] | null {
   if (begins(ours, committed) || endsWithSentences(committed, ours)) return committed
   if (endsWithSentences(ours, committed)) return ours
   return mergeExtension(committed, ours) ?? mergeExtension(ours, committed)
@@ -346,21 +354,21 @@ function endsWithSentences(all: readonly Token[], last: readonly Token[]): boole
 }
 
 /** Combines the additions of both sides to an inline list: comma-separated names, or tags. */
-function listOfBoth(
+function combineInlineLists(
   { edits }: Group,
   committed: readonly Token[],
   ours: readonly Token[],
 ): readonly Token[] | null {
   if (!edits.every(isInsertion)) return null
-  const parts = partsOf(committed)
-  const ourParts = partsOf(ours)
+  const parts = listElementsOf(committed)
+  const ourParts = listElementsOf(ours)
   if (parts === null || ourParts === null) return null
   const keys = new Set(parts.map(comparisonKey))
   return [...parts, ...ourParts.filter((part) => !keys.has(comparisonKey(part)))].flat()
 }
 
 /** Splits the tokens into inline list elements; null if they do not start with a separator or tag. */
-function partsOf(tokens: readonly Token[]): readonly (readonly Token[])[] | null {
+function listElementsOf(tokens: readonly Token[]): readonly (readonly Token[])[] | null {
   const isComma = (at: number) => /^[,;、，；]$/.test(tokens[at]?.text ?? '')
   const isTag = (at: number) => tokens[at]?.kind === 'space' && tokens[at + 1]?.text === '#'
   const starts = (at: number) => isComma(at) || isTag(at)

@@ -77,7 +77,7 @@ function findBlocksToRetain(
   }
 
   const isElsewhere = movesOf(versions, editor, blocks)
-  const shareLeft = rewritesOf(versions.base.text, versions[deleter].text)
+  const keptShareOf = keptShareIn(versions.base.text, versions[deleter].text)
   for (const block of blocks) {
     const edited = block[editor]
     if (block[deleter] !== null || edited === null) continue
@@ -88,11 +88,11 @@ function findBlocksToRetain(
     if (isElsewhere(block, edited)) {
       // A heading that moved past a line is too little reason to keep the line beside its rewritten form.
       // Nor is a moved line kept if the other side has all its words in another line.
-      if (isChanged || shareLeft(before) < (edited.isMoved ? 1 : 0.5)) retainWithAll(block.from)
+      if (isChanged || keptShareOf(before) < (edited.isMoved ? 1 : 0.5)) retainWithAll(block.from)
     } else if (isChanged) retainWhole(block.from)
   }
-  const additions = additionsOf(versions[editor], editor, blocks, isElsewhere)
-  for (const { head, above, newLevel, isItem } of additions) {
+  const newSegments = newSegmentsOf(versions[editor], editor, blocks, isElsewhere)
+  for (const { head, above, newLevel, isItem } of newSegments) {
     if (head >= 0 && areDeleted(head, outline.end[head] as number)) retainWhole(head)
     else if (above >= 0 && isDeleted(above)) {
       if (isItem) retainLabel(above)
@@ -112,7 +112,7 @@ function isLabel(version: TextVersion, at: number): boolean {
 }
 
 /** Of the words that occur only in this part of `base`, the share that `later` still has: 0 to 1. */
-function rewritesOf(base: string, later: string): (part: string) => number {
+function keptShareIn(base: string, later: string): (part: string) => number {
   let all: { readonly counts: ReadonlyMap<string, number>; readonly left: Set<string> } | undefined
   return (part) => {
     all ??= { counts: countsOf(wordsIn(base)), left: new Set(wordsIn(later)) }
@@ -216,7 +216,7 @@ function outlineOf(segments: readonly Segment[]): Outline {
 }
 
 /** The position of a new segment, as base indexes; -1: none. */
-interface Addition {
+interface NewSegment {
   /** The parent segment. */
   readonly head: number
   /** The preceding segment. */
@@ -228,12 +228,12 @@ interface Addition {
 }
 
 /** New and moved segments, except headings. */
-function additionsOf(
+function newSegmentsOf(
   { segments }: TextVersion,
   side: Side,
   blocks: readonly Block[],
   isElsewhere: (block: Block, became: Became) => boolean,
-): readonly Addition[] {
+): readonly NewSegment[] {
   const baseOf = new Int32Array(segments.length).fill(-1)
   for (const block of blocks) {
     const became = block[side]
@@ -242,7 +242,7 @@ function additionsOf(
       baseOf[at] = Math.min(block.from + at - became.from, block.to - 1)
     }
   }
-  const additions: Addition[] = []
+  const newSegments: NewSegment[] = []
   let position = { above: -1, newLevel: Infinity }
   segments.forEach((segment, at) => {
     const known = baseOf[at] as number
@@ -251,8 +251,8 @@ function additionsOf(
     else if (level > 0) position = { ...position, newLevel: Math.min(position.newLevel, level) }
     else {
       const isItem = isListed(segment) && baseOf[at - 1] === position.above
-      additions.push({ head: baseOf[segment.head] ?? -1, ...position, isItem })
+      newSegments.push({ head: baseOf[segment.head] ?? -1, ...position, isItem })
     }
   })
-  return additions
+  return newSegments
 }
