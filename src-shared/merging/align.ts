@@ -1,4 +1,4 @@
-/** Sequence alignment for diff.ts, over tokens encoded as numbers. */
+/** Finds the differences between two sequences. */
 
 import { ascending } from './structures/order.ts'
 
@@ -30,6 +30,21 @@ export function align(
     const within = trimCommonEnds(one, other, gap)
     return myers(one, other, within, effortMax) ?? [within]
   })
+}
+
+/** `align` for lines, segments or words. */
+export function alignTexts(
+  one: readonly string[],
+  other: readonly string[],
+  effortMax: number,
+): readonly Hunk[] {
+  const ids = new Map<string, number>()
+  const idOf = (text: string): number => {
+    const id = ids.get(text) ?? ids.size
+    ids.set(text, id)
+    return id
+  }
+  return align(one.map(idOf), other.map(idOf), effortMax)
 }
 
 function trimCommonEnds(one: readonly number[], other: readonly number[], range: Hunk): Hunk {

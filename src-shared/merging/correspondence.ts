@@ -3,10 +3,11 @@
 import { countsOf } from '../base/collections.ts'
 import type { Pair } from './align.ts'
 import { repeatedTexts, type SegmentLink } from './entries.ts'
+import { isCorrection } from './likeness.ts'
 import { type Item, itemFor, match } from './matching.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'
 import { type SharedWords, withoutStrays } from './stray-words.ts'
-import { isWord, lettersOf, tokensOf } from './tokens.ts'
+import { isNumber, lettersOf, wordTokensOf } from './tokens.ts'
 
 /** In order. Segments without a link were deleted from the old text or added to the new one. `rival` is the other side's version. */
 export function linksBetween(
@@ -73,8 +74,8 @@ function linkReworded(
 ): readonly SegmentLink[] {
   const { from, to, otherFrom, otherTo } = range
   if (from === to || otherFrom === otherTo) return []
-  const words = wordsOf(old, from, to).filter(({ segment }) => !moved.old.has(segment))
-  const otherWords = wordsOf(other, otherFrom, otherTo).filter(
+  const words = wordsOfSegments(old, from, to).filter(({ segment }) => !moved.old.has(segment))
+  const otherWords = wordsOfSegments(other, otherFrom, otherTo).filter(
     ({ segment }) => !moved.other.has(segment),
   )
   const shared = new Map<string, SharedWords>()
@@ -175,11 +176,10 @@ function addLink(links: SegmentLink[], segment: number, other: number): void {
   } else links.push({ from: segment, to: segment + 1, otherFrom: other, otherTo: other + 1 })
 }
 
-function wordsOf(segments: readonly Segment[], from: number, to: number): readonly Word[] {
+function wordsOfSegments(segments: readonly Segment[], from: number, to: number): readonly Word[] {
   const words: Word[] = []
   for (let segment = from; segment < to; segment++) {
-    for (const token of tokensOf((segments[segment] as Segment).text)) {
-      if (!isWord(token)) continue
+    for (const token of wordTokensOf((segments[segment] as Segment).text)) {
       const { text, kind } = token
       words.push({ text, letters: lettersOf(token), isAddress: kind === 'address', segment })
     }
@@ -243,25 +243,6 @@ function endOfSegment(words: readonly Word[], from: number, to: number): number 
   let end = from
   while (end < to && words[end]?.segment === words[from - 1]?.segment) end++
   return end
-}
-
-export function isNumber(word: string): boolean {
-  return /^\p{N}[\p{N}.,:]*$/u.test(word)
-}
-
-/** Whether one word is a prefix or suffix of the other, or their common prefix and suffix cover half of the longer word. */
-export function isCorrection(one: string, other: string): boolean {
-  const [short, long] = one.length < other.length ? [one, other] : [other, one]
-  if (long.startsWith(short) || long.endsWith(short)) return true
-  // Compare code points: most emoji share their high surrogate.
-  const letters = [...one]
-  const others = [...other]
-  const shorter = Math.min(letters.length, others.length)
-  let start = 0
-  while (start < shorter && letters[start] === others[start]) start++
-  let end = 0
-  while (end < shorter - start && letters.at(-1 - end) === others.at(-1 - end)) end++
-  return 2 * (start + end) >= Math.max(letters.length, others.length)
 }
 
 /** Segments that were moved unchanged. They are excluded from similarity matching. */

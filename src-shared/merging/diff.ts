@@ -11,7 +11,7 @@
 
 import { sectionsMax } from '../notes/replicated/limits.ts'
 import { type Changes, isInsidePair, normalize, type Section } from '../notes/replicated/splice.ts'
-import { align, type Hunk } from './align.ts'
+import { alignTexts, type Hunk } from './align.ts'
 import { commonEnd, commonStart } from './common-ends.ts'
 
 /** Differences that one run of the algorithm looks for; its time and memory grow with the square. */
@@ -67,45 +67,39 @@ function alignTokens(
   after: string,
   range: Hunk,
 ): readonly Hunk[] {
-  const names = new Map<string, number>()
-  const one = tokens(cut(before.slice(range.from, range.to)), range.from, names)
-  const other = tokens(cut(after.slice(range.otherFrom, range.otherTo)), range.otherFrom, names)
-  return align(one.ids, other.ids, effortMax).map((hunk) => ({
-    from: one.starts[hunk.from] as number,
-    to: one.starts[hunk.to] as number,
-    otherFrom: other.starts[hunk.otherFrom] as number,
-    otherTo: other.starts[hunk.otherTo] as number,
+  const one = cut(before.slice(range.from, range.to))
+  const other = cut(after.slice(range.otherFrom, range.otherTo))
+  const starts = startsOf(one, range.from)
+  const otherStarts = startsOf(other, range.otherFrom)
+  return alignTexts(one, other, effortMax).map((hunk) => ({
+    from: starts[hunk.from] as number,
+    to: starts[hunk.to] as number,
+    otherFrom: otherStarts[hunk.otherFrom] as number,
+    otherTo: otherStarts[hunk.otherTo] as number,
   }))
 }
 
-interface Tokens {
-  readonly ids: readonly number[]
-  /** The start of each token, then the end of the last. */
-  readonly starts: readonly number[]
-}
-
-function tokens(texts: readonly string[], from: number, names: Map<string, number>): Tokens {
-  const ids: number[] = []
+/** The start of each token, then the end of the last. */
+function startsOf(tokens: readonly string[], from: number): readonly number[] {
   const starts = [from]
   let at = from
-  for (const text of texts) {
-    const id = names.get(text) ?? names.size
-    names.set(text, id)
-    ids.push(id)
-    at += text.length
+  for (const token of tokens) {
+    at += token.length
     starts.push(at)
   }
-  return { ids, starts }
+  return starts
 }
 
-function linesOf(text: string): readonly string[] {
+/** With their line ends. */
+export function linesOf(text: string): readonly string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 }
 
 // In scripts that separate words by spaces, a run of letters is one token. Every other code point is its own token.
 const wordPattern = /\r\n|[\w\u00c0-\u1fff]+|[\s\S]/gu
 
-function wordsOf(text: string): readonly string[] {
+/** Finer than `tokensOf`, which keeps a date or an address whole: a change should cover no more than it must. */
+function wordsAndSignsOf(text: string): readonly string[] {
   return text.match(wordPattern) ?? []
 }
 
@@ -114,7 +108,7 @@ function refineHunk(before: string, after: string, hunk: Hunk): readonly Hunk[] 
   const otherLength = hunk.otherTo - hunk.otherFrom
   if (length === 0 || otherLength === 0) return [hunk]
   if (Math.max(length, otherLength) <= refineLengthMax) {
-    const words = alignTokens(wordsOf, before, after, hunk)
+    const words = alignTokens(wordsAndSignsOf, before, after, hunk)
     return words.flatMap((word) => lettersOf(before, after, word))
   }
   const narrow = narrowHunk(before, after, hunk)

@@ -1,13 +1,14 @@
 /** Merges two edits of the same segments word by word. */
 
 import { countsOf } from '../base/collections.ts'
-import { isCorrection, isNumber } from './correspondence.ts'
+import { isCorrection } from './likeness.ts'
 import { type Item, itemFor, match } from './matching.ts'
 import type { Side } from './three.ts'
 import {
   begins,
   comparisonKey,
   endsSentence,
+  isNumber,
   isWord,
   lettersOf,
   mergeExtension,

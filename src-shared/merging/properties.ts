@@ -2,10 +2,10 @@
 import { frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
 import { readFields } from '../markdown/yaml/fields.ts'
+import { shareOfBoth } from './likeness.ts'
 import { type MergeConflict, type MergedText, shiftConflict } from './merged-text.ts'
 import { mergeLists, namesIn } from './property-lists.ts'
 import { orderOf } from './structures/order.ts'
-import { sharedCount } from './structures/pairing.ts'
 import { mapThree, pickChanged, type Three } from './three.ts'
 
 /** The lines of a key, or a comment. */
@@ -107,7 +107,7 @@ function overlapOf(one: Entry, other: Entry): number {
         .map((line) => line.trim())
     )
   }) as [string[], string[]]
-  return (2 * sharedCount(items, others)) / Math.max(1, items.length + others.length)
+  return shareOfBoth(items, others)
 }
 
 interface Side {

@@ -1,11 +1,11 @@
 /** Finds text that one side brings back from an older version, and that the other side already has: as it was, or reworded. */
-import { countsOf } from '../base/collections.ts'
 import type { Span } from '../markdown/span.ts'
-import { align, type Hunk } from './align.ts'
+import { alignTexts, type Hunk } from './align.ts'
 import { effortMax } from './diff.ts'
+import { shareOfBoth } from './likeness.ts'
 import { cellsMax } from './matching.ts'
 import type { Three } from './three.ts'
-import { isWord, tokensOf } from './tokens.ts'
+import { wordsIn } from './tokens.ts'
 
 /** A line or a sentence. */
 export interface Piece extends Span {
@@ -51,9 +51,8 @@ function withoutEditsOf(old: readonly Piece[], pieces: readonly Piece[]): readon
 }
 
 function hunksBetween(one: readonly Piece[], other: readonly Piece[]): readonly Hunk[] {
-  const ids = new Map([...one, ...other].map(({ text }, at) => [text, at]))
-  const idOf = ({ text }: Piece): number => ids.get(text) as number
-  return align(one.map(idOf), other.map(idOf), effortMax)
+  const textOf = ({ text }: Piece): string => text
+  return alignTexts(one.map(textOf), other.map(textOf), effortMax)
 }
 
 function counterparts(returning: readonly Piece[], present: readonly Piece[]): Counterparts[] {
@@ -80,7 +79,7 @@ function rewordings(old: readonly Piece[], present: readonly Piece[]): Counterpa
     const words = wordsIn(returning.text)
     return present.flatMap((piece, at) => {
       const others = presentWords[at] ?? []
-      const share = similarity(words, others)
+      const share = shareOfBoth(words, others)
       const isReworded = share > rewordedShareMin || (share > 0 && isUpdate(words, others))
       return isReworded ? { returning, present: piece, share } : []
     })
@@ -103,17 +102,4 @@ function isUpdate(old: readonly string[], words: readonly string[]): boolean {
   const isRenumbered = (at: number) =>
     old.length === words.length && [old, words].every((each) => /\d/.test(each[at] ?? ''))
   return old.every((word, at) => word === words[at] || isRenumbered(at))
-}
-
-function similarity(one: readonly string[], other: readonly string[]): number {
-  const counts = countsOf(one)
-  let common = 0
-  for (const [word, count] of countsOf(other)) common += Math.min(count, counts.get(word) ?? 0)
-  return common === 0 ? 0 : (2 * common) / (one.length + other.length)
-}
-
-export function wordsIn(text: string): readonly string[] {
-  return tokensOf(text)
-    .filter(isWord)
-    .map((token) => token.text)
 }

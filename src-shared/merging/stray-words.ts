@@ -5,7 +5,7 @@
 
 import { countsOf } from '../base/collections.ts'
 import type { Segment } from './segments.ts'
-import { isWord, lettersOf, tokensOf } from './tokens.ts'
+import { lettersOf, wordTokensOf } from './tokens.ts'
 
 /** What an old segment and a new one have in common. */
 export interface SharedWords {
@@ -54,7 +54,7 @@ function matchedWordsIn(
 ): Pick<SharedWords, 'letters' | 'words'> {
   const held = { letters: 0, words: [] as string[] }
   const seen = new Map<string, number>()
-  for (const token of tokensOf(segment.text).filter(isWord)) {
+  for (const token of wordTokensOf(segment.text)) {
     const word = token.text.toLowerCase()
     const times = seen.get(word) ?? 0
     if (times === (matched.get(word) ?? 0)) continue

@@ -73,8 +73,20 @@ export function isWord({ kind }: Token): boolean {
   return kind === 'word' || kind === 'address' || kind === 'picture'
 }
 
+export function isNumber(word: string): boolean {
+  return /^\p{N}[\p{N}.,:]*$/u.test(word)
+}
+
+export function wordTokensOf(text: string): readonly Token[] {
+  return tokensOf(text).filter(isWord)
+}
+
 export function wordsIn(text: string): readonly string[] {
-  return tokensOf(text).flatMap((token) => (isWord(token) ? token.text : []))
+  return wordTokensOf(text).map((token) => token.text)
+}
+
+export function lowerCaseWordsIn(text: string): readonly string[] {
+  return wordTokensOf(text).map((token) => token.text.toLowerCase())
 }
 
 /** A comparison key that ignores white space and the case of the x in a checkbox. */

@@ -1,6 +1,8 @@
 /** Recognizes the keys and items of a side in the base. */
+
+import { shareOfBoth } from '../likeness.ts'
 import { type Id, idsOf } from '../structures/ids.ts'
-import { pairsOf, sharedCount } from '../structures/pairing.ts'
+import { pairsOf } from '../structures/pairing.ts'
 import { groupOf, isGroupKey } from './filters.ts'
 import { childOf, type Part } from './yaml-parts.ts'
 
@@ -41,8 +43,7 @@ function itemIds(
     // A column is never another one, changed. An expression is, if it tests the same thing.
     if (one.subject !== null || other.subject !== null)
       return isGroupKey(parent) && one.subject === other.subject ? 0.5 + nearness : 0
-    const share =
-      (2 * sharedCount(one.values, other.values)) / (one.values.length + other.values.length || 1)
+    const share = shareOfBoth(one.values, other.values)
     return (share >= 0.5 && parent !== 'sort' ? share : 0) + nearness
   }
   const names = olds.map(({ name }) => name)

@@ -1,6 +1,7 @@
 /** Replaces the faulty blocks of a merged text by both sides' versions of them, and lists each such place as a conflict. */
 import { lineBreakOf } from '../../base/line-break.ts'
 import type { Span } from '../../markdown/span.ts'
+import { likeness } from '../likeness.ts'
 import {
   type MergeConflict,
   type MergedText,
@@ -10,8 +11,9 @@ import {
 } from '../merged-text.ts'
 import type { Outline } from '../outline.ts'
 import { ascending } from '../structures/order.ts'
-import { likeness, pairsOf, wordsOf } from '../structures/pairing.ts'
+import { pairsOf } from '../structures/pairing.ts'
 import { mapThree, type Three } from '../three.ts'
+import { lowerCaseWordsIn } from '../tokens.ts'
 
 /** A sound block of the merged text that both sides have too: its position there, and in each version. */
 interface Anchor {
@@ -66,10 +68,10 @@ function anchorsOf(
   isFaulty: readonly boolean[],
 ): readonly Anchor[] {
   const texts = textsOf(merged)
-  const words = texts.map(wordsOf)
+  const words = texts.map(lowerCaseWordsIn)
   const pairs = mapThree(versions, (version) => {
     const others = textsOf(version)
-    const otherWords = others.map(wordsOf)
+    const otherWords = others.map(lowerCaseWordsIn)
     return pairsOf(texts, others, (at, other) =>
       texts[at] === others[other] ? 2 : likeness(words[at] ?? [], otherWords[other] ?? []),
     )
@@ -113,13 +115,13 @@ function losesText(
     new Set(texts.flatMap((text) => text.split('\n').map((line) => line.trim())))
   const kept = linesOf(sides)
   const all = linesOf([versions[1].text, versions[2].text])
-  const words = new Set(sides.flatMap(wordsOf))
+  const words = new Set(sides.flatMap(lowerCaseWordsIn))
   const stretch = slice(merged.text, spanOver(merged.blocks.slice(first.at + 1, last.at)))
   return [...linesOf([stretch])].some(
     (line) =>
       line !== '' &&
       !kept.has(line) &&
-      (all.has(line) || wordsOf(line).some((word) => !words.has(word))),
+      (all.has(line) || lowerCaseWordsIn(line).some((word) => !words.has(word))),
   )
 }
 

@@ -4,8 +4,8 @@ import type { Span } from '../../markdown/span.ts'
 import type { MergeConflict } from '../merged-text.ts'
 import type { Outline } from '../outline.ts'
 import { type Segment, segmentsOf, unnumberedText } from '../segments.ts'
-import { wordsOf } from '../structures/pairing.ts'
 import { mapThree, type Three } from '../three.ts'
+import { lowerCaseWordsIn } from '../tokens.ts'
 
 export type Segments = Readonly<Record<keyof MergeConflict, readonly Segment[]>>
 
@@ -33,15 +33,15 @@ export function wordCountsOf(all: readonly (readonly Segment[])[]): Map<string, 
     for (const [text, count] of counts) {
       const times = count - Math.min(...texts.map((each) => each.get(text) ?? 0))
       if (times === 0) continue
-      for (const word of partsOf(text)) words.set(word, (words.get(word) ?? 0) + times)
+      for (const word of wordPartsIn(text)) words.set(word, (words.get(word) ?? 0) + times)
     }
     return words
   })
 }
 
 /** The words of a text, with those inside links and compounds: `plan.md` and `plan.txt` have one in common. */
-export function partsOf(text: string): readonly string[] {
-  return wordsOf(text).flatMap((word) =>
+export function wordPartsIn(text: string): readonly string[] {
+  return lowerCaseWordsIn(text).flatMap((word) =>
     /\p{L}/u.test(word)
       ? (word.match(/(?:[\p{L}\p{M}\p{N}]|(?<=\d)[.,:/-](?=\d))+/gu) ?? [])
       : word,

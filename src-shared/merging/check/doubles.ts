@@ -9,7 +9,7 @@ import { itemFor, match } from '../matching.ts'
 import { type MergeConflict, spanOver } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'
 import type { Three } from '../three.ts'
-import { outside, partsOf, type Segments, wordCountsOf } from './compared.ts'
+import { outside, type Segments, wordCountsOf, wordPartsIn } from './compared.ts'
 
 /** Fewer doubled letters than this are chance, unless they are a third of their segment. */
 const doubledLettersMin = 4
@@ -78,12 +78,12 @@ function findAddedTwice({ base, committed, ours, merged }: Segments): readonly M
 function findEditedTwice({ base, committed, ours, merged }: Segments): readonly MergeConflict[] {
   const surplus = surplusOf(merged, [base, committed, ours])
   if (surplus.size === 0) return []
-  const wordsIn = memoize((text: string) => new Set(partsOf(text)))
+  const wordSetOf = memoize((text: string) => new Set(wordPartsIn(text)))
   const lines = {
-    base: linesOf(base, [committed, ours], wordsIn),
-    committed: linesOf(committed, [base], wordsIn),
-    ours: linesOf(ours, [base], wordsIn),
-    merged: linesOf(merged, [committed], wordsIn),
+    base: linesOf(base, [committed, ours], wordSetOf),
+    committed: linesOf(committed, [base], wordSetOf),
+    ours: linesOf(ours, [base], wordSetOf),
+    merged: linesOf(merged, [committed], wordSetOf),
   }
   const conflicts: MergeConflict[] = []
   const words = [...surplus].flatMap(([word, count]) => Array<string>(count).fill(word))
@@ -160,7 +160,7 @@ function surplusOf(
 function linesOf(
   segments: readonly Segment[],
   others: readonly (readonly Segment[])[],
-  wordsIn: (text: string) => ReadonlySet<string>,
+  wordSetOf: (text: string) => ReadonlySet<string>,
 ): Set<Line> {
   const names = new Map<string, number>()
   const itemsOf = (all: readonly Segment[]) =>
@@ -169,7 +169,7 @@ function linesOf(
   const unchanged = others.map((other) => new Set(match(items, itemsOf(other)).map(([at]) => at)))
   const lines = segments.map((segment, at) => ({
     ...spanOver([segment]),
-    words: wordsIn(unnumberedText(segment)),
+    words: wordSetOf(unnumberedText(segment)),
     changes: unchanged.filter((positions) => !positions.has(at)).length,
   }))
   return new Set(lines)

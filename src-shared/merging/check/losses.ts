@@ -6,7 +6,7 @@ import type { MergedText } from '../merged-text.ts'
 import { hasFloatingDates } from '../repeating/line-state.ts'
 import { type Segment, segmentsOf, unnumberedText } from '../segments.ts'
 import { bothSides, mapThree, otherSide, type Side, type Three } from '../three.ts'
-import { outside, partsOf, type Segments, wordCountsOf } from './compared.ts'
+import { outside, type Segments, wordCountsOf, wordPartsIn } from './compared.ts'
 import { withSegmentsListed } from './order.ts'
 
 /** `texts` are the originals, before any rule has run. */
@@ -50,7 +50,7 @@ function lossesIn(segments: Segments): { side: Side; holders: readonly Segment[]
   return bothSides.flatMap((side, at) => {
     const holders = new Map<string, Segment[]>()
     for (const segment of altered[side])
-      for (const word of partsOf(unnumberedText(segment))) pushTo(holders, word, segment)
+      for (const word of wordPartsIn(unnumberedText(segment))) pushTo(holders, word, segment)
     return [...holders].flatMap(([word, holders]) => {
       const countIn = (each: number) =>
         (counts[each]?.get(word) ?? 0) - (exempt[each]?.get(word) ?? 0)
@@ -76,19 +76,19 @@ function exemptWords(
   other: readonly Segment[],
 ): readonly string[] {
   const old = tasksIn(base)
-  const wordings = new Map(old.map(({ words, text }) => [words, new Set(partsOf(text))]))
+  const wordings = new Map(old.map(({ words, text }) => [words, new Set(wordPartsIn(text))]))
   const done = [...old, ...tasksIn(other)].filter(({ status }) => status === 'done')
   const checked = new Set(done.map(({ fields }) => referenceOf(fields)))
   return tasksIn(altered).flatMap(({ status, text, words, fields }) => {
     const undated = text.replace(/\d{4}-\d\d-\d\d/g, '')
-    const copied = partsOf(undated).filter((word) => wordings.get(words)?.has(word))
+    const copied = wordPartsIn(undated).filter((word) => wordings.get(words)?.has(word))
     const day = referenceOf(fields)
     if (status === 'done')
       return day !== null && checked.has(day) ? [...copied, fields.done?.text ?? ''] : copied
     const { due, scheduled, start, alarm, snooze } = fields
     const dates = hasFloatingDates(text) ? [due, scheduled, start, alarm, snooze] : []
     const written = dates.map((field) => (field ? text.slice(field.from, field.to) : ''))
-    return [...copied, ...written.flatMap(partsOf)]
+    return [...copied, ...written.flatMap(wordPartsIn)]
   })
 }
 

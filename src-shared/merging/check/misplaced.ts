@@ -3,14 +3,16 @@
  * not checked.
  */
 import type { Span } from '../../markdown/span.ts'
+import { likeness } from '../likeness.ts'
 import type { Outline, Structure } from '../outline.ts'
 import { counterpartsOf } from '../structures/counterparts.ts'
 import { listReadings, nameOf } from '../structures/list-readings.ts'
 import { type Item, type List, listOf } from '../structures/list-text.ts'
-import { likeness, type Pairs, wordsOf } from '../structures/pairing.ts'
+import type { Pairs } from '../structures/pairing.ts'
 import { rowOf, tableOf, tableReadings } from '../structures/table-readings.ts'
 import { columnsMax } from '../structures/tables.ts'
 import { mapThree, type Three } from '../three.ts'
+import { lowerCaseWordsIn } from '../tokens.ts'
 
 interface Fact {
   readonly value: string
@@ -147,7 +149,7 @@ function inferItemFacts([base, committed, ours]: Three<List>): readonly Fact[] {
       const isPart = (item: Item | undefined) =>
         item !== undefined &&
         !old.has(parentWordsOf(item)) &&
-        likeness(wordsOf(item.text), wordsOf(parent.text)) > 0
+        likeness(lowerCaseWordsIn(item.text), lowerCaseWordsIn(parent.text)) > 0
       const parts = twin === undefined ? [] : [twin, ...[other[twin.at + 1]].filter(isPart)]
       const texts = parent.items.flatMap((item) => [item.text, twinOf(item)?.text ?? item.text])
       return [parent, ...parts].flatMap((each) =>

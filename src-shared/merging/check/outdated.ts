@@ -1,7 +1,6 @@
 /** Lists a segment that stands in the result although one side has replaced it, mostly because the other side moved it. */
 import { countsOf } from '../../base/collections.ts'
-import { align } from '../align.ts'
-import { itemFor } from '../matching.ts'
+import { alignTexts } from '../align.ts'
 import type { MergeConflict } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'
 import { otherSide, type Side } from '../three.ts'
@@ -15,28 +14,26 @@ export function withOutdatedListed(
   segments: Segments,
   listed: readonly MergeConflict[],
 ): readonly MergeConflict[] {
-  const names = new Map<string, number>()
-  const idsOf = (all: readonly Segment[]) =>
-    all.map((each) => itemFor(names, unnumberedText(each).trim(), 1).name)
-  const base = idsOf(segments.base)
-  const merged = idsOf(segments.merged)
+  const textsOf = (all: readonly Segment[]) => all.map((each) => unnumberedText(each).trim())
+  const base = textsOf(segments.base)
+  const merged = textsOf(segments.merged)
   const before = countsOf(base)
   const spans = listed.map((each) => each.merged)
-  const after = countsOf(idsOf(outside(segments.merged, spans)))
+  const after = countsOf(textsOf(outside(segments.merged, spans)))
   const findReplacedBy = (side: Side): Partial<Positions>[] => {
-    const own = idsOf(segments[side])
+    const own = textsOf(segments[side])
     const left = countsOf(own)
-    const others = countsOf(idsOf(segments[otherSide(side)]))
-    const isBack = (id: number) => {
-      const added = (others.get(id) ?? 0) - (before.get(id) ?? 0)
-      return added >= 0 && (after.get(id) ?? 0) > (left.get(id) ?? 0) + added
+    const others = countsOf(textsOf(segments[otherSide(side)]))
+    const isBack = (text: string) => {
+      const added = (others.get(text) ?? 0) - (before.get(text) ?? 0)
+      return added >= 0 && (after.get(text) ?? 0) > (left.get(text) ?? 0) + added
     }
-    return align(base, own, changedSegmentsMax).flatMap(({ from, to, otherFrom, otherTo }) => {
+    return alignTexts(base, own, changedSegmentsMax).flatMap(({ from, to, otherFrom, otherTo }) => {
       const isReplaced = own
         .slice(otherFrom, otherTo)
-        .some((id) => !before.has(id) && after.has(id))
+        .some((text) => !before.has(text) && after.has(text))
       const back = isReplaced ? base.slice(from, to).filter(isBack) : []
-      const places = back.flatMap((id) => [merged.indexOf(id), merged.lastIndexOf(id)])
+      const places = back.flatMap((text) => [merged.indexOf(text), merged.lastIndexOf(text)])
       return places.map((at) => ({ [side]: otherFrom, merged: at }))
     })
   }

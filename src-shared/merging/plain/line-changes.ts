@@ -1,6 +1,7 @@
 /** One side's changes by lines. Where lines moved, or repeated lines can be aligned in several ways, one change spans all of them. */
 import { pushTo } from '../../base/collections.ts'
 import type { Hunk, Pair } from '../align.ts'
+import { linesOf } from '../diff.ts'
 import { markUncrossed } from '../structures/order.ts'
 
 export interface LineChange extends Hunk {
@@ -15,7 +16,7 @@ export interface Lines {
 }
 
 export function splitLines(text: string): Lines {
-  const texts = text.match(/[^\n]*\n|[^\n]+/g) ?? []
+  const texts = linesOf(text)
   const keys = texts.map((line) =>
     line
       .trim()

@@ -1,7 +1,8 @@
 /** Finds what one side has made of each occurrence of the base. */
 import { firstWhere, pushTo } from '../../base/collections.ts'
 import type { Hunk } from '../align.ts'
-import { sharedCount, wordsOf } from '../structures/pairing.ts'
+import { shareOfShorter } from '../likeness.ts'
+import { lowerCaseWordsIn } from '../tokens.ts'
 import { type Occurrence, taskKeyOf } from './occurrences.ts'
 
 /** Limit on a note's repeating tasks times those that one side changed. Above it they merge by lines. */
@@ -124,13 +125,6 @@ function scoreOf(run: Run, old: Occurrence, isNear: boolean, isChecked: boolean)
   if (hasDay && isChecked) return null
   const keepsSchedule = hasRule && (hasDay || isChecked)
   if (!isNear && !keepsSchedule) return null
-  const share = sharedPart(words, old.words)
+  const share = shareOfShorter(lowerCaseWordsIn(words), lowerCaseWordsIn(old.words))
   return share === 1 || (isNear && (keepsSchedule || share > 1 / 2)) ? score + 2 * share : null
-}
-
-/** How much of the shorter text the other has, from 0 to 1. */
-function sharedPart(one: string, other: string): number {
-  const some = wordsOf(one)
-  const others = wordsOf(other)
-  return sharedCount(some, others) / (Math.min(some.length, others.length) || 1)
 }

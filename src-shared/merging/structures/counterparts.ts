@@ -1,9 +1,11 @@
 /** Finds the three versions of each table or list that a side changed. */
 import { countsOf } from '../../base/collections.ts'
+import { shareOfBoth } from '../likeness.ts'
 import { cellsMax } from '../matching.ts'
 import { lineStart, type Outline, type Structure } from '../outline.ts'
 import { mapThree, type Three } from '../three.ts'
-import { sharedCount, uniquePairs, wordsOf } from './pairing.ts'
+import { lowerCaseWordsIn } from '../tokens.ts'
+import { uniquePairs } from './pairing.ts'
 
 interface Known {
   readonly structure: Structure
@@ -59,15 +61,14 @@ function pairStructures(
   if (gone.length + fresh.length === 2 && isTable(first) && first.label === otherFirst.label)
     return pairs.set(first.at, otherFirst.at)
   const withWords = (all: typeof gone) =>
-    all.map((each) => ({ ...each, words: wordsOf(each.content) }))
+    all.map((each) => ({ ...each, words: lowerCaseWordsIn(each.content) }))
   const one = withWords(gone)
   const other = withWords(fresh)
   const wordCount = one.reduce((sum, { words }) => sum + words.length, 0)
   if (wordCount * other.length > 8 * cellsMax) return pairs
   const scores = one.map((old) =>
     other.map((now) => {
-      const share =
-        sharedCount(old.words, now.words) / Math.max(1, (old.words.length + now.words.length) / 2)
+      const share = shareOfBoth(old.words, now.words)
       if (old.label === now.label && (share > 0 || isTable(old))) return share + 0.5
       return share >= (one.length + other.length === 2 ? 0.25 : 0.5) ? share : 0
     }),

@@ -1,18 +1,10 @@
 /** Finds the base's items in a side's list. An item is known by its words, its parents and its sub-items. */
 import { countsOf } from '../../base/collections.ts'
+import { likeness, shareOfBoth } from '../likeness.ts'
+import { lowerCaseWordsIn } from '../tokens.ts'
 import type { Item, List } from './list-text.ts'
 import { ascending } from './order.ts'
-import {
-  bestFirst,
-  likeness,
-  type Pairs,
-  pairsOf,
-  type Reading,
-  readingsOf,
-  sharedCount,
-  uniquePairs,
-  wordsOf,
-} from './pairing.ts'
+import { bestFirst, type Pairs, pairsOf, type Reading, readingsOf, uniquePairs } from './pairing.ts'
 
 export interface ListReading extends Reading {
   readonly pairs: Pairs
@@ -39,7 +31,13 @@ function describeItems(list: List): readonly Known[] {
   return list.map((item) => {
     const below = item.items.flatMap((each) => [nameOf(each), `\n${each.text}`])
     const name = nameOf(item)
-    return { item, name, words: wordsOf(name), below, key: item.at === 0 ? '' : keyOf(item) }
+    return {
+      item,
+      name,
+      words: lowerCaseWordsIn(name),
+      below,
+      key: item.at === 0 ? '' : keyOf(item),
+    }
   })
 }
 
@@ -90,8 +88,7 @@ function swappedTwins(
 /** Among the sub-items of one parent, an item may be reworded, or wholly renamed if its own sub-items stay. */
 function scoreOf(one: Known, other: Known, isMoved: boolean): number {
   if (one.key === other.key) return 4
-  const count = one.below.length + other.below.length
-  const below = count === 0 ? 0 : (2 * sharedCount(one.below, other.below)) / count
+  const below = shareOfBoth(one.below, other.below)
   const name = one.name === other.name ? 2 : likeness(one.words, other.words)
   const isKnown = isMoved ? name >= 0.65 : name > 0 || below >= 0.4
   return isKnown ? name + below + (boxOf(one.item) === boxOf(other.item) ? 0.25 : 0) : 0

@@ -1,12 +1,15 @@
 /** Merges three versions of a list as trees: each item's words, its parent, and its place among its siblings. */
+
+import { likeness } from '../likeness.ts'
 import { mergeWords } from '../merge-words.ts'
 import { areAllDifferent, mapThree, pickChanged, pickChangedOrKept, type Three } from '../three.ts'
+import { lowerCaseWordsIn } from '../tokens.ts'
 import { findReplaced, type Id, idsOf, isReplacementSplit } from './ids.ts'
 import { boxOf, type ListReading, listReadings, nameOf } from './list-readings.ts'
 import { type Item, type List, type Style, type WrittenItem, writeList } from './list-text.ts'
 import type { LineConflict, LineRange, MergedLines } from './merged-lines.ts'
 import { findMoved, orderOf } from './order.ts'
-import { byReadings, likeness, wordsOf } from './pairing.ts'
+import { byReadings } from './pairing.ts'
 
 interface TreeItem extends Item {
   readonly parentId: Id | undefined
@@ -59,12 +62,14 @@ function parentOf(versions: Versions, id: Id): Id | undefined {
 /** An edit wins over a deletion and restores the item's parents. A move to another parent is an edit. Null: a cycle. */
 function selectKept(versions: Versions): ReadonlySet<Id> | null {
   const kept = new Set<Id>([0])
-  const wordsIn = ({ text }: TreeItem) => text.replace(/\s+/g, ' ').trim()
+  const collapsedText = ({ text }: TreeItem) => text.replace(/\s+/g, ' ').trim()
   for (const id of new Set([...versions[1].keys(), ...versions[2].keys()])) {
     const [base, committed, ours] = itemsOf(versions, id)
     const left = (committed ?? ours) as TreeItem
     const isEdited =
-      base === undefined || wordsIn(left) !== wordsIn(base) || left.parentId !== base.parentId
+      base === undefined ||
+      collapsedText(left) !== collapsedText(base) ||
+      left.parentId !== base.parentId
     if (!isEdited && (committed === undefined || ours === undefined)) continue
     const path = new Set<Id>()
     for (let each = id; !kept.has(each); each = parentOf(versions, each) as Id) {
@@ -130,9 +135,9 @@ function mayBeRewritten(
     isGone(id, side) && replaced[side - 1]?.has(id) === true
   const isReworded = (id: Id, side: 1 | 2) => {
     if (!isGone(id, side)) return false
-    const words = wordsOf(nameOf(versions[0].get(id) as TreeItem))
+    const words = lowerCaseWordsIn(nameOf(versions[0].get(id) as TreeItem))
     const isAlike = (each: Id) =>
-      likeness(words, wordsOf(nameOf(versions[side].get(each) as TreeItem))) > 0
+      likeness(words, lowerCaseWordsIn(nameOf(versions[side].get(each) as TreeItem))) > 0
     return (
       isReplaced(id, side) ||
       [...versions[side].keys()].some((each) => !versions[0].has(each) && isAlike(each))

@@ -5,9 +5,7 @@
 
 import { countsOf } from '../../base/collections.ts'
 import type { Pair } from '../align.ts'
-import { isCorrection } from '../correspondence.ts'
 import { bestPairs, cellsMax } from '../matching.ts'
-import { wordsIn } from '../tokens.ts'
 import { ascending } from './order.ts'
 
 /** From a position in the base to one in the side. */
@@ -138,42 +136,4 @@ export function byReadings<R, M extends { readonly lines: readonly string[] }>(
     otherCommitted.some((each) => differs(merge(each, ours))) ||
     otherOurs.some((each) => differs(merge(committed, each)))
   return isAmbiguous ? { ...merged, isAmbiguous } : merged
-}
-
-/** In lower case. */
-export function wordsOf(text: string): readonly string[] {
-  return wordsIn(text).map((word) => word.toLowerCase())
-}
-
-/** The number of things that both lists have. */
-export function sharedCount(one: readonly string[], other: readonly string[]): number {
-  if (one.length === 1) return Number(other.includes(one[0] as string))
-  const counts = countsOf(one)
-  let shared = 0
-  for (const each of other) {
-    const count = counts.get(each) ?? 0
-    if (count === 0) continue
-    counts.set(each, count - 1)
-    shared++
-  }
-  return shared
-}
-
-/** Longer texts are alike only by whole words. */
-const correctedWordsMax = 12
-
-/** Up to 1. It is 0 unless more than half of the shorter text's words stand in the other, as they are or corrected. */
-export function likeness(words: readonly string[], others: readonly string[]): number {
-  const [fewer, more] = words.length <= others.length ? [words, others] : [others, words]
-  const isCorrected = (word: string, at: number) => {
-    const other = more[at] as string
-    if (more.includes(word) || fewer.includes(other)) return false
-    const isNumber = /^\p{N}/u.test(word) && /^\p{N}/u.test(other)
-    return isNumber
-      ? fewer.length > 1
-      : word.length > 2 && other.length > 2 && isCorrection(word, other)
-  }
-  const corrected = more.length <= correctedWordsMax ? fewer.filter(isCorrected).length : 0
-  const shared = sharedCount(fewer, more) + 0.75 * corrected
-  return 2 * shared > fewer.length ? (2 * shared) / (words.length + others.length) : 0
 }

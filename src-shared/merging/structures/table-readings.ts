@@ -1,15 +1,9 @@
 /** Reads a table's lines, and finds the base's columns and rows in a side's table. */
 import { countsOf, memoize } from '../../base/collections.ts'
+import { likeness, sharedCount } from '../likeness.ts'
+import { lowerCaseWordsIn } from '../tokens.ts'
 import { ascending } from './order.ts'
-import {
-  likeness,
-  type Pairs,
-  pairsOf,
-  type Reading,
-  readingsOf,
-  sharedCount,
-  wordsOf,
-} from './pairing.ts'
+import { type Pairs, pairsOf, type Reading, readingsOf } from './pairing.ts'
 
 export interface Row {
   readonly line: string
@@ -46,7 +40,7 @@ export function tableReadings(
   base: Table,
   side: Table,
 ): readonly [TableReading, ...TableReading[]] {
-  const words = memoize(wordsOf)
+  const words = memoize(lowerCaseWordsIn)
   const alike = (one: string, other: string) => {
     if (one === other) return 1
     return isDigits(one) && isDigits(other) ? 0 : 0.9 * likeness(words(one), words(other))

@@ -11,10 +11,9 @@ import {
   type Piece,
   type SharedPlace,
   sharedPlaces,
-  wordsIn,
 } from '../../../../src-shared/merging/returning.ts'
 import { mapThree } from '../../../../src-shared/merging/three.ts'
-import { isWord, tokensOf } from '../../../../src-shared/merging/tokens.ts'
+import { isWord, tokensOf, wordsIn } from '../../../../src-shared/merging/tokens.ts'
 import { insertedTextOf } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Texts } from '../rewrites/follow.ts'
 import { concurrentWith, type Restoration, shortHash } from './records.ts'
