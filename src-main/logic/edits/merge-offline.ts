@@ -1,34 +1,31 @@
 /**
  * Rebases this device's pending commands on a remote change. Live typing is mapped by characters. Offline edits get a
- * three-way merge by words (src-shared/merging). If that finds a conflict, one command gets a conflict record for the user to review. A
- * command holds that record in `receipt`, which is its stored name.
+ * three-way merge by words (src-shared/merging). If that finds a conflict, one command gets a conflict record for the user to review.
  */
 
 import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
-import type {
-  ChangeNote,
-  MergedFrom,
-  NoteCommand,
-} from '../../../src-shared/notes/replicated/command.ts'
-import { conflictRecordLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import type { ChangeNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import {
-  type Changes,
-  isIdle,
-  splice,
-  weightOf,
-} from '../../../src-shared/notes/replicated/splice.ts'
+import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { type EditSource, needsMerge } from '../../../src-shared/rebasing/decision.ts'
+import { type MergedBatch, withConflictRecord } from './conflict-records.ts'
+import {
+  type EarlierMerge,
+  type Inputs,
+  knownInputs,
+  type MergedPart,
+  type Origin,
+  type Part,
+} from './earlier-merge.ts'
 import { recentRevisionOf } from './file-creation.ts'
 import { collide } from './mapping.ts'
 import { mergeInputs } from './merge-edit.ts'
 import { type MergedVersion, mergeVersions } from './merge-versions.ts'
-import type { PendingNote } from './pending.ts'
-import { boundedDiff, conflictWithoutSides, mapOver, revAfter, textAfter } from './queue.ts'
+import { boundedDiff, mapOver, textAfter } from './queue.ts'
 import { concurrentWith, restorationOf, restorationsIn } from './restorations/records.ts'
 import type { Texts } from './rewrites/follow.ts'
 import type { Rewrite } from './rewrites/records.ts'
-import { composeAll, spliceAll } from './text.ts'
+import { composeAll } from './text.ts'
 
 /** A remote change that pending commands must be rebased on. */
 export interface RemoteChange {
@@ -49,45 +46,6 @@ export interface RemoteChange {
   readonly rewrites: readonly Rewrite[]
   /** The applied note, which has the remote change. */
   readonly note: Note
-}
-
-/**
- * The inputs of a merge whose result is still pending. If more remote changes arrive, the merge is redone from these inputs,
- * because merging a merge result can give text that no user wrote.
- */
-export interface EarlierMerge {
-  /** The local text that the first part was written on. */
-  readonly start: string
-  readonly parts: readonly MergedPart[]
-  /** The parts are the rest of a batch whose first commands have left the queue. */
-  readonly isRemainder: boolean
-}
-
-/** One command's share of a batch. */
-interface Part {
-  /** Its change of the local text, as originally written. */
-  readonly written: Changes
-  /** The first part has one, and so has a restoration that changed the base. The others continue the part before them. */
-  readonly origin?: Origin
-}
-
-interface MergedPart extends Part {
-  /** The merged change. The command holds the same object and is found by identity. */
-  readonly result: Changes
-}
-
-/** What a conflict record says about the local edit. */
-interface Origin {
-  readonly base: number
-  /** The first remote revision in the merge. */
-  readonly from: number
-  /** The change from the text at `base` to the local text after the part; null if its original form is unknown. */
-  readonly edit: Changes | null
-}
-
-/** The inputs of a batch's merge. There is one part for each text command. */
-interface Inputs extends Omit<EarlierMerge, 'parts'> {
-  readonly parts: readonly Part[]
 }
 
 export interface RebasedQueue {
@@ -114,12 +72,12 @@ export function rebaseOnRemote(
   for (let at = 0; at < commands.length; ) {
     const batch = batchAt(commands, at, upTo)
     const current = batch.length > 0 ? batch : commands.slice(at, at + 1)
-    const now = { ...remote, text, foreign, isGuess }
-    const mapped =
-      batch.length > 0
-        ? mergeBatch(batch, sentCount - at, now, known)
-        : { ...mapOver(current, foreign, text, dataKindOf(remote.note.fields)), offlineMerges: [] }
-    offlineMerges.push(...mapped.offlineMerges)
+    const merged =
+      batch.length > 0 ? mergeBatch(batch, { ...remote, text, foreign, isGuess }, known) : null
+    const mapped = merged
+      ? { ...merged, commands: withConflictRecord(merged, sentCount - at, remote.over) }
+      : mapOver(current, foreign, text, dataKindOf(remote.note.fields))
+    if (merged) offlineMerges.push(merged.offlineMerge)
     isGuess ||= current.some(({ kind }) => kind === 'note.change')
     text = textAfter(text, current)
     foreign = mapped.foreign
@@ -177,10 +135,9 @@ function batchAt(
  */
 function mergeBatch(
   batch: readonly NoteCommand[],
-  sentCount: number,
   remote: RemoteChange,
   known: readonly EarlierMerge[],
-): RebasedQueue {
+): MergedBatch & Pick<RebasedQueue, 'foreign'> {
   const { text, foreign, rewrites, note } = remote
   const edits = batch.filter((each) => each.kind === 'note.change')
   const redone = knownInputs(edits, known)
@@ -199,46 +156,19 @@ function mergeBatch(
     const part = { ...(inputs.parts[at] as Part), result }
     return restored === undefined ? part : { ...part, origin: originSince(restored, remote) }
   })
-  const earlierMerge = { ...inputs, parts }
-  const conflict = conflictOf(edits, merged.versions, earlierMerge, redone !== null, remote)
-  // An unsent command that became empty will be dropped, so it cannot carry the conflict record.
-  const sent = new Set(batch.slice(0, sentCount))
-  const stays = parts.map(({ result }, at) => sent.has(edits[at] as ChangeNote) || !isIdle(result))
-  const holderAt = conflict === null ? -1 : stays.lastIndexOf(true, conflict.at)
-  let at = -1
-  const commands = batch.map((command) => {
-    if (command.kind !== 'note.change') return command
-    const { receipt: _moved, ...plain } = command
-    const { result } = parts[++at] as MergedPart
-    return { ...plain, changes: result, ...(at === holderAt && { receipt: conflict?.record }) }
-  })
-  const displayChanges = boundedDiff(textAfter(text, batch), merged.text)
-  return { commands, foreign: displayChanges, offlineMerges: [earlierMerge] }
-}
-
-/** The batch's conflict record, and the position of the edit that it belongs to. Null: it needs none. */
-function conflictOf(
-  edits: readonly ChangeNote[],
-  merged: readonly MergedVersion[],
-  { parts, isRemainder }: EarlierMerge,
-  wasRedone: boolean,
-  { over }: RemoteChange,
-): { readonly record: MergedFrom; readonly at: number } | null {
-  const conflicts = merged.at(-1)?.conflicts ?? []
-  const oldAt = edits.findLastIndex((each) => each.receipt)
-  const oldRecord = edits[oldAt]?.receipt
-  // Only a merge from the same base can tell that a recorded conflict is gone.
-  const isRedone = wasRedone && oldRecord?.base === parts[0]?.origin?.base
-  // The first part that has the conflicts in their final form gets the record: this device may be lost before the rest is applied.
-  const final = JSON.stringify(conflicts)
-  const completeAt = merged.findLastIndex((each) => JSON.stringify(each.conflicts) !== final) + 1
-  const at = isRedone && conflicts.length > 0 ? completeAt : Math.max(completeAt, oldAt)
-  const record =
-    (isRedone ? null : extendConflictRecord(oldRecord, over)) ??
-    (conflicts.length > 0 ? conflictRecordOf(originAt(parts, at), over) : null) ??
-    // The part that caused the conflict may have been applied already, while a later command holds its record. Keep that record.
-    (isRemainder ? oldRecord : undefined)
-  return record === undefined ? null : { record, at }
+  let at = 0
+  const commands = batch.map((command) =>
+    command.kind === 'note.change'
+      ? { ...command, changes: (parts[at++] as MergedPart).result }
+      : command,
+  )
+  return {
+    commands,
+    versions: merged.versions,
+    offlineMerge: { ...inputs, parts },
+    wasRedone: redone !== null,
+    foreign: boundedDiff(textAfter(text, batch), merged.text),
+  }
 }
 
 /** Expresses a part as an edit of the text that both devices restored, for the review. That needs a recent revision with this text. */
@@ -251,13 +181,6 @@ function originSince(
   return { base: rev, from: rev + 1, edit: boundedDiff(text, after) }
 }
 
-function originAt(parts: readonly Part[], at: number): Origin {
-  const from = parts.slice(0, at + 1).findLastIndex(({ origin }) => origin !== undefined)
-  const origin = parts[from]?.origin as Origin
-  const later = parts.slice(from + 1, at + 1).map(({ written }) => written)
-  return { ...origin, edit: origin.edit && composeAll([origin.edit, ...later]) }
-}
-
 function newInputs(edits: readonly ChangeNote[], remote: RemoteChange): Inputs {
   const { text, base, over, isGuess } = remote
   const parts = edits.map(({ changes: written }, at): Part => {
@@ -265,57 +188,4 @@ function newInputs(edits: readonly ChangeNote[], remote: RemoteChange): Inputs {
     return { written, origin: { base, from: over[0], edit: isGuess ? null : written } }
   })
   return { start: text, parts, isRemainder: false }
-}
-
-/** The inputs of the earlier merge, so that it can be redone for the commands that are left. Null if the text was edited since. */
-function knownInputs(edits: readonly ChangeNote[], known: readonly EarlierMerge[]): Inputs | null {
-  const earlier = known.find(({ parts }) => parts.some((each) => each.result === edits[0]?.changes))
-  if (earlier === undefined) return null
-  const positionOf = new Map(earlier.parts.map(({ result }, at) => [result, at]))
-  const positions = edits.map(({ changes }) => positionOf.get(changes) ?? -1)
-  if (positions.includes(-1)) return null
-  const writtenIn = (from: number, to: number) =>
-    earlier.parts.slice(from, to).map(({ written }) => written)
-  const first = positions[0] as number
-  const parts = positions.map((position, at): Part => {
-    // A command that the merge made empty was dropped. The next one takes over its share.
-    const from = at === 0 ? first : (positions[at - 1] as number) + 1
-    const written = composeAll(writtenIn(from, position + 1) as [Changes, ...Changes[]])
-    const hasOrigin =
-      at === 0 || earlier.parts.slice(from, position + 1).some((each) => each.origin)
-    return hasOrigin ? { written, origin: originAt(earlier.parts, position) } : { written }
-  })
-  const start = spliceAll(earlier.start, writtenIn(0, first))
-  return { start, parts, isRemainder: earlier.isRemainder || start !== earlier.start }
-}
-
-/** A merge result that was edited since keeps its conflict record, extended to the new revisions. */
-function extendConflictRecord(
-  conflict: MergedFrom | undefined,
-  over: RemoteChange['over'],
-): MergedFrom | null {
-  return conflict === undefined ? null : { ...conflict, over: [conflict.over[0], over[1]] }
-}
-
-function conflictRecordOf({ base, from, edit }: Origin, over: RemoteChange['over']): MergedFrom {
-  return trimConflictRecord({ base, changes: edit, over: [from, over[1]] })
-}
-
-/** Drops the changes from a conflict record if they are too long; the revisions stay. */
-export function trimConflictRecord(merged: MergedFrom): MergedFrom {
-  const { changes } = merged
-  return changes === null || weightOf(changes) <= conflictRecordLengthMax
-    ? merged
-    : { ...merged, changes: null }
-}
-
-/** The conflict record for an edit that was made at revision `base` (null if unknown) and then merged into the displayed text. */
-export function conflictRecordSince(
-  pending: PendingNote,
-  base: number | null,
-  changes: Changes,
-): MergedFrom {
-  const last = revAfter(pending)
-  if (base === null || base >= last) return conflictWithoutSides(last)
-  return trimConflictRecord({ base, changes, over: [base + 1, last] })
 }

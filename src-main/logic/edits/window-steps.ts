@@ -18,6 +18,7 @@ import {
   type Section,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { conflictRecordSince } from './conflict-records.ts'
 import {
   type Document,
   dataKindOfDocument,
@@ -28,7 +29,6 @@ import {
   withSteps,
 } from './document.ts'
 import { recentRevisionOf } from './file-creation.ts'
-import { conflictRecordSince } from './merge-offline.ts'
 import { applyMetadataEdit, restorationMark } from './metadata-edits.ts'
 import { boundedDiff, raisesRev, splitSectionsMax, textAfter } from './queue.ts'
 import { composeAll } from './text.ts'

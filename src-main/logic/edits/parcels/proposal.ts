@@ -19,9 +19,9 @@ import {
   normalize,
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
+import { trimConflictRecord } from '../conflict-records.ts'
 import { isFromFile } from '../file-creation.ts'
 import { mergeEdit } from '../merge-edit.ts'
-import { trimConflictRecord } from '../merge-offline.ts'
 import { boundedDiff, conflictWithoutSides, emptyCommand } from '../queue.ts'
 import { isRemoval, removalFrom } from '../removal.ts'
 import { restorationsIn } from '../restorations/records.ts'
