@@ -6,7 +6,7 @@ import type { Pair } from './align.ts'
 import type { Fragment } from './fragments.ts'
 import { type Item, itemFor, match } from './matching.ts'
 import { orderAdditions, orderVersions } from './order-additions.ts'
-import { keyOf, levelOf } from './segments.ts'
+import { levelOf } from './segments.ts'
 import { isTicked, itemComparisonKey } from './tokens.ts'
 
 /** `areVersions`: the lists hold conflicting versions, which must not be interleaved. */
@@ -111,7 +111,7 @@ function itemsFor(names: Map<string, number>, additions: readonly Addition[]): r
     if (hasParent(addition)) return item
     parent = item.name
     const isInList = isItemOrRow(addition) && (kind !== 'new-text' || lead >= 0)
-    if (!isInList && !isVersion && keyOf(segment) === null) lead = item.name
+    if (!isInList && !isVersion) lead = item.name
     return item
   })
 }

@@ -74,8 +74,7 @@ export function findDuplicates(
 /** Whether the addition, and what follows it, is an entry of its own: neither an item for an old list nor a single line. */
 function beginsEntry(addition: Addition, next: Addition | undefined): boolean {
   if (addition.kind !== 'new-text' || hasParent(addition)) return false
-  if (isItemOrRow(addition) || addition.segment.form === 'heading') return true
-  return addition.hasBreakBefore && next !== undefined
+  return isItemOrRow(addition) || (addition.hasBreakBefore && next !== undefined)
 }
 
 /** The lines that one side reworded and the other side left unchanged. Ticking a checkbox is no rewording. */

@@ -212,4 +212,66 @@ export const entries: readonly Case[] = [
     other: 'Monday\n- call the bank about the new loan\n',
     is: ['Monday\n- call\n\nTuesday\n- call the bank about the new loan\n'],
   },
+  {
+    name: 'one continues a paragraph with a sentence that the other has in a new paragraph',
+    base: 'Intro.\n',
+    one: 'Intro. We stayed inside.\n',
+    other: 'Intro.\n\nIt was cold. We stayed inside.\n',
+    is: ['Intro. We stayed inside.\n\nIt was cold. We stayed inside.\n'],
+  },
+  {
+    name: 'both add the same two sections, and fill the first differently',
+    base: 'Log\n',
+    one: 'Log\n\n## May\nwind\n\n## June\nsun\n',
+    other: 'Log\n\n## May\nrain\n\n## June\nsun\n',
+    is: [
+      'Log\n\n## May\nwind\nrain\n\n## June\nsun\n',
+      'Log\n\n## May\nrain\nwind\n\n## June\nsun\n',
+    ],
+  },
+  {
+    name: 'one adds a line of dots, one a line of words',
+    base: 'We meet\n',
+    one: 'We meet\nat noon\n',
+    other: 'We meet\n...\n',
+    is: ['We meet\nat noon\n...\n', 'We meet\n...\nat noon\n'],
+  },
+  {
+    name: 'both add a line, on different sides of a renamed heading',
+    base: '## Plan\n',
+    one: '## Plan\nRain today\n',
+    other: 'Rain today\n## Plan A\n',
+    is: ['Rain today\n## Plan A\nRain today\n'],
+  },
+  {
+    name: 'one rewords a task, one adds the new wording as a ticked task',
+    base: '- [ ] call\n- [ ] mail\n',
+    one: '- [ ] call\n- [x] call Ann\n- [ ] mail\n',
+    other: '- [ ] call Ann\n- [ ] mail\n',
+    is: ['- [ ] call Ann\n- [x] call Ann\n- [ ] mail\n'],
+  },
+  {
+    name: 'one ticks a task, one adds it again',
+    base: '- [ ] call\n- [ ] mail\n- [ ] pay\n',
+    one: '- [ ] call\n- [ ] Call\n- [ ] mail\n- [ ] pay\n',
+    other: '- [x] call\n- [ ] mail\n- [ ] pay\n',
+    is: ['- [x] call\n- [ ] Call\n- [ ] mail\n- [ ] pay\n'],
+  },
+  {
+    name: 'each makes a list of another line, and adds the same item to it',
+    base: 'Ann came\nBob left\n\n## Later\n\nEve sang\nMax ran\n',
+    one: '- Ann came\n- milk\nBob left\n\n## Later\n\nEve sang\nMax ran\n',
+    other: 'Ann came\nBob left early\n\n## Later\n\n- Eve sang\n- milk\nMax ran\n',
+    is: ['- Ann came\n- milk\nBob left early\n\n## Later\n\n- Eve sang\n- milk\nMax ran\n'],
+  },
+  {
+    name: 'one moves an item and copies its sub-item, one edits the sub-item',
+    base: '- May\n  - rain\nThe long line stays here.\nAnother long line stays too.\n',
+    one: '- May\n  - rain today\nThe long line stays here.\nAnother long line stays too.\n',
+    other:
+      'The long line stays here.\nAnother long line stays too.\n- June\n  - rain\n- May\n  - rain\n',
+    is: [
+      'The long line stays here.\nAnother long line stays too.\n- June\n  - rain\n- May\n  - rain today\n',
+    ],
+  },
 ]

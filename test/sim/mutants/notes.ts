@@ -134,8 +134,8 @@ const notes: readonly Mutant[] = [
   {
     name: 'equal lines of two different new entries are kept once',
     file: 'src-shared/merging/combine-additions.ts',
-    from: 'keyOf(segment) === null) lead = item.name',
-    to: 'keyOf(segment) === null) lead = -1',
+    from: '!isVersion) lead = item.name',
+    to: '!isVersion) lead = -1',
     tests: ['test/sim/editing.test.ts'],
   },
   {
