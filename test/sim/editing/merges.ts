@@ -212,7 +212,7 @@ function repeatedIn({ base, mine, theirs, merged }: Merge): readonly string[] {
 }
 
 /**
- * Each side added the line in an entry of its own, and the two begin differently: both stay whole, even side by side (rule 2). An entry
+ * Each side added the line in an entry of its own, and the two begin differently: both stay whole, even side by side (rule 13). An entry
  * is a new list, or new lines that go on after this one.
  */
 function isInTwoEntries(
