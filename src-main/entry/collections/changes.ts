@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs'
 import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { t } from '../../../src-shared/i18n/translate.ts'
 import {
   type CollectionChange,
   collectionNameLengthMax,
@@ -24,6 +23,7 @@ import {
   realPath,
   shownName,
 } from './list.ts'
+import { t } from './translate.ts'
 
 type Result = Outcome<string, string>
 

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { isAbsolute, join, relative, resolve } from 'node:path'
 import { isFields } from '../../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { t } from '../../../src-shared/i18n/translate.ts'
 import { decodeJsonFile, formatIndented, type JsonFile } from '../../storage/disk/json-file.ts'
+import { t } from './translate.ts'
 
 export interface Collection {
   /** Null: the default collection, until the user names it. */

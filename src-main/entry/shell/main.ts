@@ -6,6 +6,7 @@ import { app, dialog, Menu } from 'electron'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { findCollection, readCollections } from '../collections/list.ts'
+import { setCollectionsTranslator } from '../collections/translate.ts'
 import type { ServeOptions } from '../serve/options.ts'
 import { argumentsFor, optionValue, parseStartRequest, textToAdd } from './arguments.ts'
 import { askChoice } from './ask-choice.ts'
@@ -33,6 +34,7 @@ const storeCodeMs = 1_000
 
 export function main(launch: Launch, program: Program): void {
   const { args, options, profile, defaultDir } = launch
+  setCollectionsTranslator(t)
   // Without this listener Electron would quit. Whether to quit is decided before the last window closes.
   app.on('window-all-closed', () => undefined)
   if (!options.ok) return void refuse(options.error, launch)
