@@ -28,7 +28,7 @@ export interface MergedBatch {
 /** The first and the last remote revision in a merge. */
 type Revisions = MergedFrom['over']
 
-/** The batch's commands, of which at most one holds a conflict record. The first `sentCount` may have been sent. */
+/** The batch's commands, of which at most one holds a conflict record. The first `sentCount` may have been sent; it can be negative. */
 export function withConflictRecord(
   batch: MergedBatch,
   sentCount: number,
@@ -37,7 +37,7 @@ export function withConflictRecord(
   const edits = batch.commands.filter((each) => each.kind === 'note.change')
   const conflict = conflictOf(edits, batch, over)
   const candidates = conflict === null ? [] : edits.slice(0, conflict.at + 1)
-  const sent = new Set(batch.commands.slice(0, sentCount))
+  const sent = new Set(batch.commands.filter((_, at) => at < sentCount))
   // An unsent command that became empty will be dropped, so it cannot hold the record.
   const holder = candidates.findLast((edit) => sent.has(edit) || !isIdle(edit.changes))
   return batch.commands.map((command) => {
