@@ -434,6 +434,7 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
   },
   'collections.json': async (dir, name, version) => {
     const defaultDir = join(await house.newDir(), 'Quire')
+    mkdirSync(collectionsFolder(defaultDir))
     const planted = plant(collectionsFolder(defaultDir), name, version)
     expect(readCollections(defaultDir)).toMatchObject({ all: [{ name: null }], problem: 'newer' })
     const added = await changeCollections(defaultDir, { kind: 'add', name: 'Work', dataDir: dir })
