@@ -26,13 +26,14 @@ export function linksByEntry(
   const before = entriesOf(old, isUnique)
   const after = entriesOf(other, isUnique)
   const added = confineLinks(link(old.segments, other.segments), before, after, link)
+  // An entry that was deleted is a new one when the versions are swapped.
   const backwards: Linker = (one, another) => link(another, one).map(reverseLink)
   return confineLinks(added.map(reverseLink), after, before, backwards).map(reverseLink)
 }
 
 /**
  * The texts, ignoring checkboxes, that occur more than once. If half of a list's items do, all of them count: the others may only
- * seem unique because their duplicates were reworded.
+ * seem unique because their duplicates were reworded. Such texts are weak evidence of which line is which.
  */
 export function repeatedTexts(segments: readonly Segment[]): readonly string[] {
   const texts = segments.map(untickedText)
@@ -95,13 +96,14 @@ function confineLinks(
     const { otherFrom } = first
     while ((newStarts[nextNew] ?? Infinity) < otherFrom) nextNew++
     const otherTo = newStarts[nextNew] ?? Infinity
+    // Strays are the links that reach past the start of the next new entry. Twins are equal lines, as `isSameLine` sees it.
     const strays = entryLinks.filter((each) => each.otherFrom > otherTo)
     const areTwins = (each: SegmentLink) => isSameLine(each, one.segments, other.segments)
     if (strays.length === 0 || !strays.every(areTwins)) return entryLinks
     const again = link(one.segments.slice(from, to), other.segments.slice(otherFrom, otherTo)).map(
       (each) => shiftLink(each, from, otherFrom),
     )
-    // Without twins of the strays here, a new first line was only put above them.
+    // Unless half of the strays find a twin in their own entry, they were right: a new first line was only put above them.
     const found = again.filter((each) => each.from >= (strays[0] as SegmentLink).from)
     // A line's first words are no twin of it while the whole line stands further down.
     const lengthOf = (each: SegmentLink) => other.segments[each.otherFrom]?.text.length ?? 0

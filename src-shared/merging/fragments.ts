@@ -1,4 +1,4 @@
-/** The fragments of the merged text, and the white space between them. */
+/** The fragments of the merged text, and the white space between them. A segment is a sentence in prose, otherwise a line. */
 import { assert } from '../base/assert.ts'
 import type { Span } from '../markdown/span.ts'
 import { isListed, type Segment } from './segments.ts'
@@ -156,11 +156,15 @@ function widest(versions: TextVersions, before: readonly Fragment[], next: Fragm
   return found
 }
 
+/** More line breaks are wider than any number of spaces. */
 function widthOf(space: string): number {
   return space.split('\n').length * 1000 + Math.min(space.length, 999)
 }
 
-/** Only sentences may share a line. Two newly adjacent sentences do so if either shared a line before. */
+/**
+ * `space`, or what must stand instead: only sentences may share a line. An empty `space` leaves the choice open, and two sentences
+ * then share a line if either did before.
+ */
 function fitting(versions: TextVersions, last: Fragment, next: Fragment, space: string): string {
   if (space.includes('\n')) return space
   // A line has the form of the side whose text stands.

@@ -1,4 +1,8 @@
-/** Three-way merge of a note's text. The rules are in README.md. */
+/**
+ * Three-way merge of a note's text. The rules are in README.md.
+ *
+ * A step like `withTables(texts, next)` merges its share and leaves the rest to `next`. A `with…Listed` check only adds conflicts.
+ */
 
 import { memoize } from '../base/collections.ts'
 import type { DataKind } from '../base/data-kind.ts'
@@ -27,11 +31,11 @@ import { areAllDifferent, mapThree, pickChanged, type Three } from './three.ts'
 type GetOutline = (text: string) => Outline
 
 /**
- * Merges by words and whole segments, never by letters. `committed` is the group's text and comes first where both versions are
- * kept; `ours` is this device's text.
+ * Merges by words and whole segments, never by letters. `committed` is the text that the group of synced devices has, and comes
+ * first where both versions are kept; `ours` is this device's text, and counts as the later one.
  *
  * Pure and total: it never throws, and every word of the result comes from an input. If one side equals `base`, the result is the
- * other side, unless that is an unreadable canvas or base.
+ * other side, unless that is an unreadable canvas or `.base` file.
  *
  * @param kind Null: the texts are Markdown.
  */
@@ -59,6 +63,7 @@ function mergeMarkdown(texts: Three<string>): MergedText {
   return withLossesListed(texts, withRepeatingTasks(texts, mergeSettled))
 }
 
+/** The repeating tasks are merged by now, which may have made two of the texts equal. */
 function mergeSettled(texts: Three<string>): MergedText {
   if (!areAllDifferent(texts)) return { text: pickChanged(texts), conflicts: [] }
   return withProperties(texts, (bodies) => withHalfTyped(bodies, mergeBody))
@@ -76,13 +81,14 @@ function mergeBody(texts: Three<string>): MergedText {
   return { text, conflicts: checks.reduce((listed, check) => check(segments, listed), conflicts) }
 }
 
-/** A plain merge cannot double or reorder anything, so only its structure is checked. */
+/** A plain merge takes whole lines from changes that lie apart. It cannot double or reorder any, so only its structure is checked. */
 function mergePlainAndCheck(versions: Three<Outline>, outline: GetOutline): MergedText | null {
   const text = mergePlain(versions)
   if (text === null || faultsIn(outline(text), versions).length > 0) return null
   return { text, conflicts: [] }
 }
 
+/** A fault is a broken table or fence, or a cell or item in a place where neither side put it. */
 function mergeChecked(versions: Three<Outline>, outline: GetOutline): MergedText {
   // Once tables, lists and views are merged, the remaining changes may lie apart.
   const byLines = (rest: Three<string>) => {

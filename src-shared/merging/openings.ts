@@ -1,4 +1,7 @@
-/** What a new segment opens. Where both sides add at one place, what opens less comes first: a sub-item before a heading. */
+/**
+ * What a new segment opens: how large a unit of text begins with it. Where both sides add at one place, what opens less comes first,
+ * or one side's sub-item would end up under the other's new heading.
+ */
 
 import {
   hasBlankLine,
@@ -23,6 +26,7 @@ const kinds = [
   'paragraph',
   'section',
   // A sentence that was put before an old one in its line. It comes last, to stay next to the rest of that line.
+  // Only `additionsOf` gives this kind, since `openingAt` does not know what is old.
   'old-line',
 ] as const
 
@@ -43,6 +47,7 @@ export function openingAt(version: TextVersion, at: number): Opening {
     case 'row':
     case 'code':
     case 'field':
+      // Only the first line of a table, a code block or front matter has no parent, unless it stands in an item.
       return { kind: segment.head >= 0 ? 'line' : 'paragraph' }
     case 'item':
     case 'task':

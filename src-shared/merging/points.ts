@@ -9,14 +9,15 @@ import { spanOver } from './merged-text.ts'
 import type { Segment } from './segments.ts'
 import { bothSides, type Side } from './three.ts'
 
-/** The insertions and conflicting versions at one position of the base. */
+/** What both sides put at one place. It can reach across blocks that were deleted, moved or kept in two versions. */
 export interface Point {
   readonly committed: PositionedAddition[]
   readonly ours: PositionedAddition[]
   /** Blocks that both sides replaced, or that are kept in two versions. */
   readonly blocks: Block[]
+  /** The sides have rival versions of a block here, so their additions are not interleaved. */
   areVersions: boolean
-  /** An own front matter value replaced a committed one. */
+  /** Committed front matter lines were dropped here, because ours gave their key another value. That is always a conflict. */
   isShortened: boolean
 }
 
@@ -25,8 +26,9 @@ export function newPoint(): Point {
 }
 
 /**
- * Moves the paragraphs and sections that were inserted at `position` into a new point. Null if there are none, if each side wrote
- * under its own version of a heading, or if the cut would part a line from its equal on the other side.
+ * Moves the paragraphs and sections that were inserted at `position` (see `PositionedAddition`) into a new point, so that they do
+ * not stand between the two versions. Null if there are none, if each side wrote under its own version of a heading, or if the cut
+ * would part a line from its equal on the other side.
  */
 export function cutOffNew(point: Point, position: number, isUnderHeading: boolean): Point | null {
   const split = (all: readonly PositionedAddition[]) => {
@@ -77,7 +79,7 @@ export function stretchAt(versions: TextVersions, point: Point): Stretch {
   return { fragments, conflict: conflictAt(versions, point, fragments) }
 }
 
-/** Null if there is no conflict: the sides changed no common block here, or the result equals one side. */
+/** Null, no conflict, if the sides changed no common block here (an empty base counts as one) or the result equals one side. */
 function conflictAt(
   versions: TextVersions,
   point: Point,

@@ -10,6 +10,7 @@ import { mapThree, pickChanged, type Three } from './three.ts'
 
 /** The lines of a key, or a comment. */
 interface Entry extends Span {
+  /** The text before the colon, or the whole line if it has no key. Line breaks are appended to make a repeated one unique. */
   readonly key: string
   readonly text: string
 }
@@ -51,7 +52,7 @@ export function withProperties(
   return { text: matter + body.text, conflicts }
 }
 
-/** The last check: if the merged keys are not valid YAML though each side's are, the later front matter stands. */
+/** The last check: if the merged keys are not valid YAML though each side's are, our front matter stands, as a conflict. */
 function mergeAndValidate(entries: Three<readonly Entry[]>): MergedText {
   const merged = mergeEntries(entries)
   const texts = mapThree(entries, (all) => all.map(({ text }) => text))
@@ -93,9 +94,10 @@ function entriesOf(lines: readonly string[], start: number): readonly Entry[] {
   return entries
 }
 
+/** The value as written, from the colon on. Empty for a comment. */
 const sourceOf = ({ key, text }: Entry) => text.slice(key.length)
 
-/** The share of their items, or of their lines, that two values have in common. */
+/** The share of their items, or of their lines, that two values have in common. Equal values get 2, to beat any share. */
 function overlapOf(one: Entry, other: Entry): number {
   if (sourceOf(one) === sourceOf(other)) return sourceOf(one) === '' ? 0 : 2
   const [items, others] = [one, other].map((entry) => {
@@ -113,14 +115,17 @@ function overlapOf(one: Entry, other: Entry): number {
 interface Side {
   /** By their keys in the base. */
   readonly entries: ReadonlyMap<string, Entry>
-  /** The keys that look deleted, but may have been renamed. */
+  /** The keys that look deleted, but may have been renamed. The other side's edit of one is listed as a conflict. */
   readonly doubts: ReadonlySet<string>
 }
 
 /** More deleted and new keys than this are not compared. */
 const renamedPairsMax = 2_500
 
-/** A new key is a deleted one, renamed, if their values are half the same and no other is as close. */
+/**
+ * A new key is a deleted one, renamed, if their values are half the same and no other is as close. It stays a new key if `rival`, the
+ * other side, has it too.
+ */
 function sideOf(base: readonly Entry[], side: readonly Entry[], rival: readonly Entry[]): Side {
   const without = (all: readonly Entry[], others: readonly Entry[]) => {
     const keys = new Set(others.map(({ key }) => key))

@@ -10,7 +10,7 @@ import { mapThree, pickChanged, type Three } from './three.ts'
 
 interface List {
   readonly style: 'flow' | 'block' | 'commas' | 'scalar'
-  /** Before the first item, before each item, and after the last. */
+  /** The text before, between and after the items: `: [`, `, ` and `]`. In a block list, `lead` also precedes the first item. */
   readonly head: string
   readonly lead: string
   readonly tail: string
@@ -22,7 +22,7 @@ interface List {
 /** Tags may be listed without brackets. */
 const plainTags = /^: +[\p{L}\p{N}_/-]+(?:, *[\p{L}\p{N}_/-]+)*$/u
 
-/** `value` begins with the colon. Null if it is a mapping or a text of several lines. */
+/** `value` begins with the colon. Null for a mapping, a text of several lines, a link, or a value with a YAML anchor, tag or alias. */
 function listOf(value: string, key = ''): List | null {
   const yaml = `name${value}`
   const kind = typedKindOf(key)
@@ -52,7 +52,7 @@ function listOf(value: string, key = ''): List | null {
   if (read.kind === 'list') {
     const [, head, lead] = /^(:[ \t]*(?:#.*)?)([\r\n]+ *- +)/.exec(body) ?? []
     if (head === undefined || lead === undefined) return null
-    // An item takes its comments along.
+    // An item takes its comments along, and a bare dash below it, which therefore counts as no item.
     const sources = body.slice(head.length + lead.length).split(lead)
     const items = read.items.filter((item) => yaml[item.from - 1] !== '-')
     const names = items.map((item, at) => nameOf(item) || (sources[at] ?? ''))
@@ -76,6 +76,7 @@ export function namesIn(value: string): readonly string[] | undefined {
   return listOf(value)?.names
 }
 
+/** From `: [a, b]`, `: [a, b, c]` and `: [b]` it gives `: [b, c]`, never a conflict. Null if the values cannot merge as lists. */
 export function mergeLists(values: Three<string>, key: string): MergedText | null {
   const [base, committed, ours] = mapThree(values, (value) => listOf(value, key))
   if (base === null || committed === null || ours === null) return null

@@ -42,6 +42,7 @@ function findBlocksToRetain(
       at = outline.heading[at] as number
     }
   }
+  /** Keeps a segment with its descendants. */
   const retainWithAll = (segment: number) => {
     if (retained.has(segment)) return
     for (let at = segment; at < (outline.end[segment] as number); at++) retained.add(at)
@@ -65,6 +66,7 @@ function findBlocksToRetain(
       !blocks.some((block) => block[deleter]?.from === end)
     if (!isReplaced) retained.add(label)
   }
+  /** Keeps the outermost parent that was deleted whole with the segment, and its label and headings. */
   const retainWhole = (segment: number) => {
     let root = segment
     for (let at = segment; at >= 0 && areDeleted(at, outline.end[at] as number); ) {
@@ -86,8 +88,8 @@ function findBlocksToRetain(
     const isChanged =
       before !== after && comparisonKey(tokensOf(before)) !== comparisonKey(tokensOf(after))
     if (isElsewhere(block, edited)) {
-      // A heading that moved past a line is too little reason to keep the line beside its rewritten form.
-      // Nor is a moved line kept if the other side has all its words in another line.
+      // If the deleter still has the line's words, it rewrote the line, and keeping it would say the same twice. That takes all
+      // the words if the editor moved the line, and half of them if the line only came under another heading or parent.
       if (isChanged || keptShareOf(before) < (edited.isMoved ? 1 : 0.5)) retainWithAll(block.from)
     } else if (isChanged) retainWhole(block.from)
   }
@@ -106,7 +108,7 @@ function findBlocksToRetain(
   return [...retained].map((segment) => blockOf[segment] as number)
 }
 
-/** A line of prose that is a paragraph by itself, and not the first one. */
+/** A sentence that begins a paragraph, other than the first. Right above a list it names that list, as a date does. */
 function isLabel(version: TextVersion, at: number): boolean {
   return at > 0 && version.segments[at]?.form === 'sentence' && isBreakBefore(version, at)
 }
@@ -133,6 +135,7 @@ function movesOf(
 ): (block: Block, became: Became) => boolean {
   const base = versions.base.segments
   const segments = versions[side].segments
+  // `isStill`: the side has this base segment in the same role. In `baseOf`, -2 is a new segment or role, as -1 means "nothing above".
   const isStill = new Uint8Array(base.length)
   const baseOf = new Int32Array(segments.length).fill(-2)
   for (const { from, to, [side]: became } of blocks) {

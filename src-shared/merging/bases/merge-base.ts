@@ -1,5 +1,6 @@
 /**
- * Merges the YAML of a `base` fence by key, at any depth.
+ * Merges the YAML of a `base` fence or file by key, at any depth. Such a base defines views of notes; the variables named `base` are
+ * the common ancestor, as elsewhere. A part is a key with its value, or an item of a list (see yaml-parts.ts).
  *
  * Invariant: the result is valid YAML without repeated keys. It holds both sides' changes, except where a conflict is listed, and
  * a key or item that neither side changed keeps its lines.
@@ -30,7 +31,7 @@ export const mergedDepthMax = 12
 
 type Versions = Three<Part | undefined>
 
-/** `isAmbiguous`: there is a conflict, but only the enclosing part's lines can stand in for each other in a review. */
+/** `isAmbiguous`: a conflict cannot be reviewed by swapping single parts, so the whole enclosing part or fence is listed. */
 type Merged = Pick<MergedLines, 'lines' | 'conflicts'> & { readonly isAmbiguous?: boolean }
 
 /** Keys that are removed with their last entry, so that removing one says nothing about another side's additions. */
@@ -122,6 +123,7 @@ function mergeCollections(
       names.push(pickChangedOrKept(mapThree(parts, (part) => part && nameOf(part))) ?? '')
   }
   lines.push(...mergeRemarks(mapThree(versions, ({ tail }) => tail)))
+  // A side's lines at another indentation would not fit into the result.
   const isMoved = versions.slice(1).some((each) => each.parts.length > 0 && each.indent !== indent)
   const repeats = (all: readonly string[]) => new Set(all).size < all.length
   const sharesName = repeats(names) && !versions.some(({ parts }) => repeats(parts.map(nameOf)))
@@ -153,7 +155,7 @@ function asConflict(parts: Versions, lines: readonly string[]): Merged {
   return { lines, conflicts: [{ sides, merged: [0, lines.length] }] }
 }
 
-/** The later value wins. A side that changed only quotes or spaces yields. */
+/** Our value wins, as the later one. A side that changed only quotes or spaces yields. */
 function mergeScalars(parts: Versions): Merged {
   const values = mapThree(parts, (part) => `${part?.key} ${dataOf(part)}`)
   const remarks = mapThree(

@@ -50,11 +50,15 @@ function withDeleted<Id>(base: readonly Id[], side: readonly Id[], moved: Readon
   return [...first, ...side.flatMap((id) => [id, ...(deleted.get(id) ?? [])])]
 }
 
-/** The ids of all versions, each once. Both sides' moves apply; at one place, and for one id, the committed side comes first. */
+/**
+ * The ids of all versions, each once, deleted ones too. Both sides' moves apply; if both moved an id, the committed move wins. At one
+ * place the committed ids come first. From `a b c`, `c a b` and `a b x c` it gives `c a b x`.
+ */
 export function orderOf<Id>([base, committed, ours]: Three<readonly Id[]>): readonly Id[] {
   const movedThere = findMoved(base, committed)
   const movedHere = findMoved(base, ours)
   const stays = (id: Id) => movedThere.has(id) || !movedHere.has(id)
+  // The committed order is the frame. What only ours added or moved goes in as `followers` of the unmoved id before it.
   const fixed = withDeleted(base, committed, movedThere).filter(stays)
   const isFixed = new Set(fixed)
   const isOld = new Set(base)
