@@ -69,7 +69,7 @@ test.concurrent('the office: a PC that meets only the laptop, beside two older r
     await append(office, id, `At the office on ${day}.`)
     await isCarried(office, id, laptop)
     await atHome()
-    await shows(third, id, `At the office on ${day}.`)
+    for (const each of [second, third]) await shows(each, id, `At the office on ${day}.`)
     await append(second, id, `At home on ${day}.`)
     expected += `At the office on ${day}.\nAt home on ${day}.\n`
     await shows(laptop, id, expected)
