@@ -12,6 +12,8 @@ import { mapThree, pickChanged, type Three } from './three.ts'
 interface Entry extends Span {
   /** The text before the colon, or the whole line if it has no key. Line breaks are appended to make a repeated one unique. */
   readonly key: string
+  /** Of the key as it is written. */
+  readonly keyLength: number
   readonly text: string
 }
 
@@ -84,9 +86,10 @@ function entriesOf(lines: readonly string[], start: number): readonly Entry[] {
       entries[entries.length - 1] = { ...last, to, text: last.text + line }
     } else {
       let key = field?.colon ? yaml.slice(from, field.colon - 1) : line
+      const keyLength = key.length
       while (keys.has(key)) key += '\n'
       keys.add(key)
-      entries.push({ key, text: line, from: start + from, to })
+      entries.push({ key, keyLength, text: line, from: start + from, to })
       valueEnd = field?.value.to ?? 0
     }
     from += line.length
@@ -95,7 +98,7 @@ function entriesOf(lines: readonly string[], start: number): readonly Entry[] {
 }
 
 /** The value as written, from the colon on. Empty for a comment. */
-const sourceOf = ({ key, text }: Entry) => text.slice(key.length)
+const sourceOf = ({ keyLength, text }: Entry) => text.slice(keyLength)
 
 /** The share of their items, or of their lines, that two values have in common. Equal values get 2, to beat any share. */
 function overlapOf(one: Entry, other: Entry): number {
