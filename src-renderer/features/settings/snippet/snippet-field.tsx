@@ -23,6 +23,7 @@ export function SnippetField() {
         onChange={(next) => snippet.merge({ isOn: next })}
       />
       <textarea
+        translate="no"
         className="appearance-field"
         aria-label={t('CSS snippet')}
         aria-describedby={id}
