@@ -114,7 +114,10 @@ const jobs: Readonly<Record<string, Job>> = {
     await expect(page.getByText('All notes are on all 3 devices.')).toBeVisible()
     await hands.press(button(page, 'Device list'))
     await hands.press(button(page, /Laptop/))
-    await expect(page.getByRole('dialog')).toBeVisible()
+    const card = page.locator('[data-device]', { hasText: 'Laptop' })
+    await expect(card).toBeFocused()
+    await hands.press(card.getByRole('button', { name: 'Sync details…' }))
+    await expect(page.getByRole('dialog')).toContainText('Commit index')
   },
   '6 remove a machine that is lost': async (page, hands, device) => {
     await device.addDevice('ThinkPad')
