@@ -13,6 +13,7 @@ import './styles/tokens.css'
 import './styles/accents.css'
 import './styles/base.css'
 import './styles/touch.css'
+import type { CommandId } from '../src-shared/ipc/commands.ts'
 import { App } from './app/app.tsx'
 import { createServices } from './app/create-services.ts'
 import { createFeatures } from './app/features.ts'
@@ -71,7 +72,7 @@ export async function startWindow(
     features.flatMap((feature) => feature.commands ?? []),
     {
       notices,
-      leftOut: { phone: notOnPhone, browser: notInBrowser, desktop: undefined }[bridge.shell],
+      leftOut: commandsLeftOut(bridge),
       missing: (needs) => missingReason(needs, services),
       wrongKind: (command) => wrongKindReason(command, services.workspace),
       isNoteComing: () => isNoteComing(services),
@@ -138,6 +139,11 @@ export async function startWindow(
   )
   if (bridge.shell === 'desktop') void showWindow(services)
   void listAnswered(services).then(loadWhenIdle)
+}
+
+function commandsLeftOut({ shell, collections }: WindowBridge): ReadonlySet<CommandId> | undefined {
+  if (shell === 'phone') return notOnPhone
+  return collections === undefined ? notInBrowser : undefined
 }
 
 /** The shell shows the window earlier if it has a question, and the user may type as soon as that is answered. */
