@@ -13,7 +13,6 @@ import './styles/tokens.css'
 import './styles/accents.css'
 import './styles/base.css'
 import './styles/touch.css'
-import type { CommandId } from '../src-shared/ipc/commands.ts'
 import { App } from './app/app.tsx'
 import { createServices } from './app/create-services.ts'
 import { createFeatures } from './app/features.ts'
@@ -141,7 +140,7 @@ export async function startWindow(
   void listAnswered(services).then(loadWhenIdle)
 }
 
-function commandsLeftOut({ shell, collections }: WindowBridge): ReadonlySet<CommandId> | undefined {
+function commandsLeftOut({ shell, collections }: WindowBridge): typeof notOnPhone | undefined {
   if (shell === 'phone') return notOnPhone
   return collections === undefined ? notInBrowser : undefined
 }
