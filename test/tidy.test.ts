@@ -239,7 +239,7 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: [],
   },
-  'src-shared/merging/bases/yaml-parts.ts': {
+  'src-shared/merging/view-specs/yaml-parts.ts': {
     modules: ['src-shared/markdown'],
     packages: ['yaml'],
   },

@@ -9,11 +9,11 @@ import { orderAdditions, orderVersions } from './order-additions.ts'
 import { levelOf } from './segments.ts'
 import { isTicked, itemComparisonKey } from './tokens.ts'
 
-/** `areVersions`: the lists hold conflicting versions, which must not be interleaved. */
+/** `hasRivalVersions`: the lists conflict, so they must not be interleaved. */
 export function combineAdditions(
   committed: readonly Addition[],
   ours: readonly Addition[],
-  areVersions: boolean,
+  hasRivalVersions: boolean,
 ): readonly Fragment[] {
   const names = new Map<string, number>()
   const items = itemsFor(names, committed)
@@ -23,7 +23,7 @@ export function combineAdditions(
     pairsIfContained(ours, committed)?.map(([at, other]): Pair => [other, at]) ??
     match(items, ourItems)
   const reordered = findReordered(items, ourItems, pairs)
-  const order = areVersions ? orderVersions : orderAdditions
+  const order = hasRivalVersions ? orderVersions : orderAdditions
   const found: Fragment[] = []
   let at = 0
   let ourAt = 0

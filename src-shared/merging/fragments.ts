@@ -179,7 +179,7 @@ function fitting(versions: TextVersions, last: Fragment, next: Fragment, space: 
   const start = other.from
   const segments = [versions[one.side].segments[end], versions[other.side].segments[start]]
   const lineEnd =
-    isBeforeOldEnd(versions[one.side], end) || isBeforeOldEnd(versions[other.side], start)
+    isBeforeCrlf(versions[one.side], end) || isBeforeCrlf(versions[other.side], start)
       ? '\r\n'
       : '\n'
   // Without a blank line, text next to a table would be parsed as a row.
@@ -192,7 +192,7 @@ function fitting(versions: TextVersions, last: Fragment, next: Fragment, space: 
 }
 
 /** Whether CRLF follows the segment. */
-function isBeforeOldEnd({ text, segments }: TextVersion, at: number): boolean {
+function isBeforeCrlf({ text, segments }: TextVersion, at: number): boolean {
   return text.startsWith('\r\n', segments[at]?.to)
 }
 

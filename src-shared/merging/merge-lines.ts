@@ -64,20 +64,20 @@ function settle(given: TextVersions): readonly Stretch[] {
   }
   for (let at = 0; at <= blocks.length; at++) {
     const current = committed[at]?.filter((addition) => !outdated.has(addition)) ?? []
-    point.isShortened ||= current.length < (committed[at]?.length ?? 0)
+    point.hasDroppedFields ||= current.length < (committed[at]?.length ?? 0)
     for (const addition of current) point.committed.push({ ...addition, position: 2 * at })
     for (const addition of ours[at] ?? []) point.ours.push({ ...addition, position: 2 * at })
     const block = blocks[at]
     const result = results[at]
     // New paragraphs and sections stand before or after both versions of a conflict, never between them.
     const hasNew = current.length + (ours[at]?.length ?? 0) > 0
-    if (point.areVersions && hasNew && !isContested(block, result)) {
+    if (point.hasRivalVersions && hasNew && !isContested(block, result)) {
       const next = cutOffNew(point, 2 * at, isHeading(versions.base, blocks[at - 1]?.from ?? -1))
       if (next !== null) endPoint(next)
     }
     if (block === undefined || result === undefined || isMoved(block)) continue
     if (result.kind === 'versions' && !isContested(blocks[at - 1], results[at - 1])) {
-      const leaves = point.areVersions && beginsStructure(versions.base, block.from)
+      const leaves = point.hasRivalVersions && beginsStructure(versions.base, block.from)
       if (leaves || hasBreakAfterNew(point)) endPoint(newPoint())
     }
     const rival = rivalTo(point, block)
@@ -88,13 +88,13 @@ function settle(given: TextVersions): readonly Stretch[] {
           point[side].push({ ...addition, position: 2 * at + 1 })
       }
       point.blocks.push(block)
-      point.areVersions = true
+      point.hasRivalVersions = true
     } else if (result.kind === 'stands') {
       endPoint(newPoint(), result)
     } else if (block.committed === null && block.ours === null) {
       point.blocks.push(block)
       // If both sides renamed a heading, the results are two versions of it, even at different levels.
-      point.areVersions ||= isHeading(versions.base, block.from)
+      point.hasRivalVersions ||= isHeading(versions.base, block.from)
     }
   }
   points.push(point)

@@ -25,7 +25,7 @@ import { type Outline, outlineOf } from './outline.ts'
 import { mergePlain } from './plain/merge-plain.ts'
 import { withProperties } from './properties.ts'
 import { withRepeatingTasks } from './repeating/merge-repeating.ts'
-import { withBases, withLists, withTables } from './structures/by-structure.ts'
+import { withLists, withTables, withViewSpecs } from './structures/by-structure.ts'
 import { areAllDifferent, mapThree, pickChanged, type Three } from './three.ts'
 
 type GetOutline = (text: string) => Outline
@@ -100,7 +100,7 @@ function mergeChecked(versions: Three<Outline>, outline: GetOutline): MergedText
   const byLists = (rest: Three<string>) => withLists(mapThree(rest, outline), byLines)
   const byTables = (rest: Three<string>) => withTables(mapThree(rest, outline), byLists)
   const mergeAndCheck = (sides: Three<Outline>) => {
-    const merged = withBases(sides, byTables)
+    const merged = withViewSpecs(sides, byTables)
     return { merged, faults: faultsIn(outline(merged.text), sides) }
   }
   const { merged, faults } = mergeAndCheck(versions)

@@ -21,7 +21,7 @@ export interface Outline {
   readonly tables: readonly Structure[]
   readonly lists: readonly Structure[]
   /** Closed `base` fences, with the fences. */
-  readonly bases: readonly Structure[]
+  readonly viewSpecs: readonly Structure[]
   /** Blocks of code, formulas and comments, with their fences. */
   readonly fenced: readonly Span[]
   /** Code blocks without a closing fence. */
@@ -29,7 +29,7 @@ export interface Outline {
 }
 
 const fencedNames = new Set(['FencedCode', 'CalloutFence', 'MathBlock', 'PercentCommentBlock'])
-const baseFence = /^(?:`+|~+)[ \t]*base\s/i
+const viewSpecFence = /^(?:`+|~+)[ \t]*base\s/i
 
 export function outlineOf(text: string): Outline {
   const blocks: Span[] = []
@@ -37,7 +37,7 @@ export function outlineOf(text: string): Outline {
   const unclosed: Span[] = []
   const tables: Structure[] = []
   const lists: Structure[] = []
-  const bases: Structure[] = []
+  const viewSpecs: Structure[] = []
   let starts: { from: number; depth: number }[] = []
   let depth = 0
   let listDepth = 0
@@ -49,8 +49,8 @@ export function outlineOf(text: string): Outline {
       if (name === 'Table') tables.push(structureOf(text, node, []))
       if (fencedNames.has(name)) fenced.push({ from, to })
       if (fencedNames.has(name) && isUnclosedFence(node.node)) unclosed.push({ from, to })
-      else if (name === 'FencedCode' && baseFence.test(text.slice(from, to)))
-        bases.push(structureOf(text, node, []))
+      else if (name === 'FencedCode' && viewSpecFence.test(text.slice(from, to)))
+        viewSpecs.push(structureOf(text, node, []))
       if (name === 'ListItem') starts.push({ from, depth: listDepth - 1 })
       if (name === 'Table' || name === 'FencedCode' || name === 'CalloutFence') return false
       if (isList(name)) listDepth++
@@ -64,7 +64,7 @@ export function outlineOf(text: string): Outline {
       starts = []
     },
   })
-  return { text, blocks, tables, lists, bases, fenced, unclosed }
+  return { text, blocks, tables, lists, viewSpecs, fenced, unclosed }
 }
 
 export function lineStart(text: string, position: number): number {

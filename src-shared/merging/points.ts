@@ -16,13 +16,13 @@ export interface Point {
   /** Blocks that both sides replaced, or that are kept in two versions. */
   readonly blocks: Block[]
   /** The sides have rival versions of a block here, so their additions are not interleaved. */
-  areVersions: boolean
+  hasRivalVersions: boolean
   /** Committed front matter lines were dropped here, because ours gave their key another value. That is always a conflict. */
-  isShortened: boolean
+  hasDroppedFields: boolean
 }
 
 export function newPoint(): Point {
-  return { committed: [], ours: [], blocks: [], areVersions: false, isShortened: false }
+  return { committed: [], ours: [], blocks: [], hasRivalVersions: false, hasDroppedFields: false }
 }
 
 /**
@@ -75,7 +75,7 @@ export function rivalTo(point: Point, { committed, ours }: Block): Side | null {
 }
 
 export function stretchAt(versions: TextVersions, point: Point): Stretch {
-  const fragments = combineAdditions(point.committed, point.ours, point.areVersions)
+  const fragments = combineAdditions(point.committed, point.ours, point.hasRivalVersions)
   return { fragments, conflict: conflictAt(versions, point, fragments) }
 }
 
@@ -89,7 +89,7 @@ function conflictAt(
   const isShared = point.blocks.length > 0 || versions.base.segments.length === 0
   const areAllOf = (side: Side) => fragments.every((fragment) => fragment[side] !== null)
   const isMixed = hasMovedConflict || (isShared && !areAllOf('committed') && !areAllOf('ours'))
-  if (!isMixed && !point.isShortened) return null
+  if (!isMixed && !point.hasDroppedFields) return null
   const within = (side: Side) => {
     const ranges = point[side].flatMap((addition) =>
       addition.fragments.flatMap((fragment) => fragment[side] ?? []),

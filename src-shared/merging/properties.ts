@@ -98,13 +98,13 @@ function entriesOf(lines: readonly string[], start: number): readonly Entry[] {
 }
 
 /** The value as written, from the colon on. Empty for a comment. */
-const sourceOf = ({ keyLength, text }: Entry) => text.slice(keyLength)
+const valueTextOf = ({ keyLength, text }: Entry) => text.slice(keyLength)
 
 /** The share of their items, or of their lines, that two values have in common. Equal values get 2, to beat any share. */
 function overlapOf(one: Entry, other: Entry): number {
-  if (sourceOf(one) === sourceOf(other)) return sourceOf(one) === '' ? 0 : 2
+  if (valueTextOf(one) === valueTextOf(other)) return valueTextOf(one) === '' ? 0 : 2
   const [items, others] = [one, other].map((entry) => {
-    const value = sourceOf(entry)
+    const value = valueTextOf(entry)
     return (
       namesIn(value) ??
       linesOf(value)
@@ -132,7 +132,7 @@ const renamedPairsMax = 2_500
 function sideOf(base: readonly Entry[], side: readonly Entry[], rival: readonly Entry[]): Side {
   const without = (all: readonly Entry[], others: readonly Entry[]) => {
     const keys = new Set(others.map(({ key }) => key))
-    return all.filter((entry) => !keys.has(entry.key) && sourceOf(entry) !== '')
+    return all.filter((entry) => !keys.has(entry.key) && valueTextOf(entry) !== '')
   }
   const gone = without(base, side)
   const added = without(side, base)
@@ -194,7 +194,7 @@ function mergeEntry(entries: Three<Entry | undefined>): { text: string; isConfli
   if (committed === undefined || ours === undefined)
     return { text: texts[1] + texts[2], isConflict: false }
   const keys = mapThree(entries, (each) => each?.key ?? ours.key)
-  const values = mapThree(entries, (each) => (each === undefined ? ':\n' : sourceOf(each)))
+  const values = mapThree(entries, (each) => (each === undefined ? ':\n' : valueTextOf(each)))
   const isOneSided =
     committed.text === ours.text || (base !== undefined && new Set(values).size < 3)
   const value = isOneSided

@@ -43,7 +43,7 @@ function findBlocksToRetain(
     }
   }
   /** Keeps a segment with its descendants. */
-  const retainWithAll = (segment: number) => {
+  const retainSubtree = (segment: number) => {
     if (retained.has(segment)) return
     for (let at = segment; at < (outline.end[segment] as number); at++) retained.add(at)
   }
@@ -67,13 +67,13 @@ function findBlocksToRetain(
     if (!isReplaced) retained.add(label)
   }
   /** Keeps the outermost parent that was deleted whole with the segment, and its label and headings. */
-  const retainWhole = (segment: number) => {
+  const retainWithContext = (segment: number) => {
     let root = segment
     for (let at = segment; at >= 0 && areDeleted(at, outline.end[at] as number); ) {
       root = at
       at = (base[at] as Segment).head
     }
-    retainWithAll(root)
+    retainSubtree(root)
     retainLabel(root)
     retainHeadings(outline.heading[root] as number)
   }
@@ -90,12 +90,12 @@ function findBlocksToRetain(
     if (isElsewhere(block, edited)) {
       // If the deleter still has the line's words, it rewrote the line, and keeping it would say the same twice. That takes all
       // the words if the editor moved the line, and half of them if the line only came under another heading or parent.
-      if (isChanged || keptShareOf(before) < (edited.isMoved ? 1 : 0.5)) retainWithAll(block.from)
-    } else if (isChanged) retainWhole(block.from)
+      if (isChanged || keptShareOf(before) < (edited.isMoved ? 1 : 0.5)) retainSubtree(block.from)
+    } else if (isChanged) retainWithContext(block.from)
   }
   const newSegments = newSegmentsOf(versions[editor], editor, blocks, isElsewhere)
   for (const { head, above, newLevel, isItem } of newSegments) {
-    if (head >= 0 && areDeleted(head, outline.end[head] as number)) retainWhole(head)
+    if (head >= 0 && areDeleted(head, outline.end[head] as number)) retainWithContext(head)
     else if (above >= 0 && isDeleted(above)) {
       if (isItem) retainLabel(above)
       let heading = levelOf(base[above] as Segment) > 0 ? above : (outline.heading[above] as number)
@@ -135,8 +135,8 @@ function movesOf(
 ): (block: Block, became: Became) => boolean {
   const base = versions.base.segments
   const segments = versions[side].segments
-  // `isStill`: the side has this base segment in the same role. In `baseOf`, -2 is a new segment or role, as -1 means "nothing above".
-  const isStill = new Uint8Array(base.length)
+  // `keepsRole`: the side has this base segment in the same role. In `baseOf`, -2 is a new segment or role, as -1 means "nothing above".
+  const keepsRole = new Uint8Array(base.length)
   const baseOf = new Int32Array(segments.length).fill(-2)
   for (const { from, to, [side]: became } of blocks) {
     if (became === null) continue
@@ -144,7 +144,7 @@ function movesOf(
       const old = Math.min(from + at - became.from, to - 1)
       if (roleOf(base[old]) !== roleOf(segments[at])) continue
       baseOf[at] = old
-      isStill[old] = 1
+      keepsRole[old] = 1
     }
   }
   const above = leadsOf(base)
@@ -160,7 +160,7 @@ function movesOf(
     const lead = aboveNow[became.from] as number
     const now = lead < 0 ? lead : (baseOf[lead] as number)
     if (now === before) return false
-    return became.isMoved || (now !== -2 && (before < 0 || isStill[before] === 1))
+    return became.isMoved || (now !== -2 && (before < 0 || keepsRole[before] === 1))
   }
 }
 

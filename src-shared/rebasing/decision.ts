@@ -5,12 +5,12 @@ import { drawingStartLengthMax, isDrawing, layoutOf } from '../drawings/layout.t
 import type { Edit } from '../markdown/edits.ts'
 import { frontMatterLengthMax, frontMatterOf } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
-import { fenceLengthMax } from '../merging/bases/merge-base.ts'
-import { parseYaml } from '../merging/bases/yaml-parts.ts'
 import { lineStart, outlineOf, type Structure } from '../merging/outline.ts'
 import { stateOf } from '../merging/repeating/line-state.ts'
 import { occurrencesIn } from '../merging/repeating/occurrences.ts'
 import { wordsIn } from '../merging/tokens.ts'
+import { fenceLengthMax } from '../merging/view-specs/merge-view-spec.ts'
+import { parseYaml } from '../merging/view-specs/yaml-parts.ts'
 import { type Changes, splice } from '../notes/replicated/splice.ts'
 import { mayRepeat } from '../tasks/fields.ts'
 import { editsOf, interleave, mixEdits, overlaps, type TwoChanges } from './edit-pairs.ts'
@@ -148,7 +148,8 @@ function garblesFence(changes: Texted): boolean {
   })
   if (!isShared) return false
   // A fence elsewhere in the note may have been invalid all along.
-  const brokenIn = (whole: string) => outlineOf(whole).bases.filter((each) => !mergesByKey(each))
+  const brokenIn = (whole: string) =>
+    outlineOf(whole).viewSpecs.filter((each) => !mergesByKey(each))
   const before = brokenIn(text).filter((each) => !touches(ours, each) && !touches(theirs, each))
   const isValid = (whole: string) => brokenIn(whole).length <= before.length
   if (!isValid(splice(text, ours)) || !isValid(splice(text, theirs))) return false

@@ -2,7 +2,7 @@
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { isFields, isSameValue } from '../../../src-shared/base/json.ts'
 import { readCanvas, textOf } from '../../../src-shared/canvas/canvas.ts'
-import { parseYaml } from '../../../src-shared/merging/bases/yaml-parts.ts'
+import { parseYaml } from '../../../src-shared/merging/view-specs/yaml-parts.ts'
 import { countWords } from '../../logic/matching/words.ts'
 import type { ChosenBase, SeenText } from './merge-base.ts'
 

@@ -6,8 +6,8 @@ import { readCanvas, textOf } from '../../../src-shared/canvas/canvas.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { parseDrawing } from '../../../src-shared/drawings/stored.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
-import { parseYaml } from '../../../src-shared/merging/bases/yaml-parts.ts'
-import { linesOfBase } from '../../../src-shared/merging/data-notes/readable.ts'
+import { linesOfViewSpec } from '../../../src-shared/merging/data-notes/readable.ts'
+import { parseYaml } from '../../../src-shared/merging/view-specs/yaml-parts.ts'
 import { isVersion } from './resemblance.ts'
 import { surplus, type WordCounts, wordsOf } from './words.ts'
 
@@ -61,7 +61,7 @@ function elementsOf(text: string): readonly { readonly id: string }[] | null {
 }
 
 function baseOf(text: string): Readonly<Record<string, unknown>> {
-  const data = parseYaml(linesOfBase(text))?.data
+  const data = parseYaml(linesOfViewSpec(text))?.data
   return isFields(data) ? data : {}
 }
 

@@ -11,7 +11,7 @@ export type Segments = Readonly<Record<keyof MergeConflict, readonly Segment[]>>
 
 export function comparedSegments(merged: Outline, versions: Three<Outline>): Segments {
   // A view merges by key, and one of its lines cannot be chosen without the others.
-  const segmentsIn = ({ text, bases }: Outline) => outside(segmentsOf(text), bases)
+  const segmentsIn = ({ text, viewSpecs }: Outline) => outside(segmentsOf(text), viewSpecs)
   const [base, committed, ours] = mapThree(versions, segmentsIn)
   return { base, committed, ours, merged: segmentsIn(merged) }
 }

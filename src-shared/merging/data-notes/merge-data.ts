@@ -3,8 +3,8 @@ import type { DataKind } from '../../base/data-kind.ts'
 import { withLossesListed } from '../check/losses.ts'
 import type { MergedText } from '../merged-text.ts'
 import type { Three } from '../three.ts'
-import { mergeBaseFile } from './merge-base-file.ts'
 import { type MergeProse, mergeCanvasFile } from './merge-canvas.ts'
+import { mergeViewSpecFile } from './merge-view-spec-file.ts'
 import { isReadableData } from './readable.ts'
 import { salvage } from './salvage.ts'
 
@@ -21,7 +21,7 @@ export function mergeData(
     return keepReadable(kind, texts, isOursReadable)
   if (!isOursReadable) return mergeProse(texts)
   if (kind === 'canvas') return mergeCanvasFile(texts, mergeProse)
-  return withLossesListed(texts, mergeBaseFile(texts))
+  return withLossesListed(texts, mergeViewSpecFile(texts))
 }
 
 function keepReadable(

@@ -8,7 +8,7 @@ import type { Span } from '../../markdown/span.ts'
 import { sha256Hex } from '../../notes/replicated/sha256.ts'
 import { itemKeyOf, locateItems, withinBraces, wordKeys } from './located-items.ts'
 import { cardGap } from './merge-canvas.ts'
-import { linesOfBase } from './readable.ts'
+import { linesOfViewSpec } from './readable.ts'
 
 interface Salvaged {
   readonly text: string
@@ -23,7 +23,7 @@ export function salvage(
   readable: string,
   damaged: string,
 ): Salvaged | null {
-  const passagesOf = kind === 'canvas' ? passagesOfCanvas : linesOfBase
+  const passagesOf = kind === 'canvas' ? passagesOfCanvas : linesOfViewSpec
   const known = new Set([base, readable].flatMap((text) => passagesOf(text)))
   const passages = passagesOf(damaged)
   const isCutOff = (passage: string): boolean =>

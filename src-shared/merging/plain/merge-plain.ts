@@ -31,7 +31,7 @@ export function mergePlain(versions: Three<Outline>): string | null {
     const lines = wholeLines(old.text, structure)
     return haveBothSides(editsAt(lines, edits).filter((edit) => !onlyBorders(lines, edit)))
   }
-  if ([...old.tables, ...old.bases, ...nested].some(isShared)) return null
+  if ([...old.tables, ...old.viewSpecs, ...nested].some(isShared)) return null
   const byList = old.lists.map((list) => editsAt(wholeLines(old.text, list), edits))
   if (byList.some((group) => addSameLine(group, Infinity))) return null
   // Outside a list, additions that begin differently stay whole, whatever lines they share.

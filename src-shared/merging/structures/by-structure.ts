@@ -4,11 +4,11 @@
  */
 import { lineBreakOf } from '../../base/line-break.ts'
 import type { Span } from '../../markdown/span.ts'
-import { fenceLengthMax, mergeBase } from '../bases/merge-base.ts'
 import { joinConflicts, type MergeConflict, type MergedText } from '../merged-text.ts'
 import { type Outline, prefixAt, type Structure } from '../outline.ts'
 import { applyReplacements, inOriginals, type Replacement } from '../replacements.ts'
 import { mapThree, pickChanged, type Three } from '../three.ts'
+import { fenceLengthMax, mergeViewSpec } from '../view-specs/merge-view-spec.ts'
 import { counterpartsOf, crossingsIn } from './counterparts.ts'
 import { nameOf } from './list-readings.ts'
 import { isWrittenAs, type List, listOf } from './list-text.ts'
@@ -24,17 +24,18 @@ interface Merged extends MergedLines {
 }
 
 /** Of all fences that one merge parses, in UTF-16 units. The others merge by lines. */
-export const basesLengthMax = 3 * fenceLengthMax
+export const viewSpecsLengthMax = 3 * fenceLengthMax
 
-export function withBases(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
+export function withViewSpecs(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
   const texts = mapThree(outlines, ({ text }) => text)
-  const all = counterpartsOf(outlines, 'bases')
+  const all = counterpartsOf(outlines, 'viewSpecs')
   let length = 0
   const merged = all.flatMap((versions, at) => {
     if (!versions.every(({ isRegular }) => isRegular)) return []
     let result = oneSided(versions)
     if (result === null) length += Math.max(...versions.map(({ from, to }) => to - from))
-    if (length <= basesLengthMax) result ??= mergeBase(mapThree(versions, ({ lines }) => lines))
+    if (length <= viewSpecsLengthMax)
+      result ??= mergeViewSpec(mapThree(versions, ({ lines }) => lines))
     return result === null ? [] : { ...result, versions, placeholder: `| ${nameFor('base', at)} |` }
   })
   return withPlaceholders(texts, merged, mergeRest)

@@ -16,7 +16,7 @@ interface Known {
 
 export function counterpartsOf(
   outlines: Three<Outline>,
-  kind: 'bases' | 'tables' | 'lists',
+  kind: 'viewSpecs' | 'tables' | 'lists',
 ): readonly Three<Structure>[] {
   const [base, committed, ours] = mapThree(outlines, (outline) =>
     outline[kind].map((structure) => {

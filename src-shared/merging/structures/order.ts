@@ -55,11 +55,11 @@ function withDeleted<Id>(base: readonly Id[], side: readonly Id[], moved: Readon
  * place the committed ids come first. From `a b c`, `c a b` and `a b x c` it gives `c a b x`.
  */
 export function orderOf<Id>([base, committed, ours]: Three<readonly Id[]>): readonly Id[] {
-  const movedThere = findMoved(base, committed)
-  const movedHere = findMoved(base, ours)
-  const stays = (id: Id) => movedThere.has(id) || !movedHere.has(id)
+  const movedByCommitted = findMoved(base, committed)
+  const movedByOurs = findMoved(base, ours)
+  const stays = (id: Id) => movedByCommitted.has(id) || !movedByOurs.has(id)
   // The committed order is the frame. What only ours added or moved goes in as `followers` of the unmoved id before it.
-  const fixed = withDeleted(base, committed, movedThere).filter(stays)
+  const fixed = withDeleted(base, committed, movedByCommitted).filter(stays)
   const isFixed = new Set(fixed)
   const isOld = new Set(base)
   const isOurs = new Set(ours)
@@ -68,14 +68,14 @@ export function orderOf<Id>([base, committed, ours]: Three<readonly Id[]>): read
   const followers = new Map<Id, Id[]>()
   for (const id of ours) {
     if (!isFixed.has(id)) run.push(id)
-    else if (!movedThere.has(id)) {
+    else if (!movedByCommitted.has(id)) {
       run = []
       followers.set(id, run)
     }
   }
   const runs: (readonly Id[])[] = []
   for (const id of fixed) {
-    if ((isOld.has(id) || isOurs.has(id)) && !movedThere.has(id)) {
+    if ((isOld.has(id) || isOurs.has(id)) && !movedByCommitted.has(id)) {
       runs.push(waiting)
       waiting = followers.get(id) ?? []
     }

@@ -1,7 +1,7 @@
 /** Canvases and bases that are edited both in Quire and in the folder. */
 import { beforeEach, describe, expect, test } from 'vitest'
 import { correctedWordsMax } from '../../../src-main/features/mirror/data-note-base.ts'
-import { parseYaml } from '../../../src-shared/merging/bases/yaml-parts.ts'
+import { parseYaml } from '../../../src-shared/merging/view-specs/yaml-parts.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 

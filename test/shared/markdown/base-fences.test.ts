@@ -28,7 +28,7 @@ test('the fences and their YAML are those that a parse finds', () => {
   const holds = (blocks: string[], end: string): void => {
     const text = `${blocks.join('\n\nMore\n\n')}\n`.replaceAll('\n', end)
     expect(baseFencesIn(text).map(({ yaml }) => yaml.split(end).slice(0, -1))).toEqual(
-      outlineOf(text).bases.map(({ lines }) => lines.slice(1, -1)),
+      outlineOf(text).viewSpecs.map(({ lines }) => lines.slice(1, -1)),
     )
   }
   fc.assert(fc.property(fc.array(block, { maxLength: 4 }), fc.constantFrom('\n', '\r\n'), holds), {

@@ -17,7 +17,10 @@ import {
 } from '../../../../src-shared/canvas/canvas.ts'
 import { fileKey, type NamedFile, sourceOf } from '../../../../src-shared/files/file.ts'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
-import { isReadableData, linesOfBase } from '../../../../src-shared/merging/data-notes/readable.ts'
+import {
+  isReadableData,
+  linesOfViewSpec,
+} from '../../../../src-shared/merging/data-notes/readable.ts'
 import { toStoredFields } from '../../../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
 import { inOrder } from '../../../../src-shared/notes/replicated/field-map.ts'
@@ -60,7 +63,7 @@ const viewNameLine = /^(?:- )?name: /
 /** Whether nobody has written anything in this canvas or base. All new ones are alike, so such a text does not tell which one it is. */
 export function isDefaultData(kind: DataKind, text: string): boolean {
   if (kind === 'canvas') return readCanvas(text)?.nodes.length === 0
-  const lines = linesOfBase(text).map((line) => line.trim())
+  const lines = linesOfViewSpec(text).map((line) => line.trim())
   const others = lines.filter((line) => !defaultBaseLine.test(line))
   return others.length <= 1 && others.every((line) => viewNameLine.test(line))
 }

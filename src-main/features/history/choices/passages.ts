@@ -39,7 +39,7 @@ export function isInEmbeddedBase(whole: SplitText, range: Span): boolean {
   if (!baseRangeCache.has(whole))
     baseRangeCache.set(
       whole,
-      /base\s/i.test(whole.text) ? outlineOf(whole.text).bases.filter(mergesByKey) : [],
+      /base\s/i.test(whole.text) ? outlineOf(whole.text).viewSpecs.filter(mergesByKey) : [],
     )
   return (
     baseRangeCache.get(whole)?.some(({ from, to }) => from <= range.from && range.to <= to) === true

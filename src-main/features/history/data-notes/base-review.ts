@@ -5,7 +5,7 @@
 
 import type { ConflictChoice, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
-import { isReadableData } from '../../../../src-shared/merging/data-notes/readable.ts'
+import { isReadableViewSpec } from '../../../../src-shared/merging/data-notes/readable.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
@@ -65,6 +65,6 @@ export function withBaseChoices(
   })
   const edited = applyEdits(text, typed)
   const chosen = applyEdits(result, sides)
-  if (!isReadableData('base', edited) || !isReadableData('base', chosen)) return null
+  if (!isReadableViewSpec(edited) || !isReadableViewSpec(chosen)) return null
   return merge(result, edited, chosen, 'base').text
 }

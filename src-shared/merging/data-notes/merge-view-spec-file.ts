@@ -1,22 +1,22 @@
-/** Merges a whole base like a `base` fence, and keeps its byte order mark and line ends. */
+/** Merges a `.base` file like a `base` fence, and keeps its byte order mark and line ends. */
 import type { Span } from '../../markdown/span.ts'
-import { mergeBase } from '../bases/merge-base.ts'
-import { inBlockStyle } from '../bases/yaml-parts.ts'
 import type { MergedText } from '../merged-text.ts'
 import type { LineConflict, LineRange } from '../structures/merged-lines.ts'
 import { mapThree, pickChanged, pickChangedOrKept, type Three } from '../three.ts'
-import { isReadableData, linesOfBase } from './readable.ts'
+import { mergeViewSpec } from '../view-specs/merge-view-spec.ts'
+import { inBlockStyle } from '../view-specs/yaml-parts.ts'
+import { isReadableViewSpec, linesOfViewSpec } from './readable.ts'
 
 const allLines: LineRange = [0, Number.POSITIVE_INFINITY]
 const wholeFile: LineConflict = { sides: [allLines, allLines, allLines], merged: allLines }
 
 /** Both sides must be readable. */
-export function mergeBaseFile([base, committed, ours]: Three<string>): MergedText {
-  const texts: Three<string> = [isReadableData('base', base) ? base : '', committed, ours]
-  const lines = mapThree(texts, linesOfBase)
+export function mergeViewSpecFile([base, committed, ours]: Three<string>): MergedText {
+  const texts: Three<string> = [isReadableViewSpec(base) ? base : '', committed, ours]
+  const lines = mapThree(texts, linesOfViewSpec)
   const blocks = mapThree(lines, inBlockStyle)
   const fences = mapThree(blocks, (each) => ['', ...each, ''])
-  const merged = mergeBase(fences, Number.POSITIVE_INFINITY)
+  const merged = mergeViewSpec(fences, Number.POSITIVE_INFINITY)
   if (merged === null) return withConflicts(texts, ours, [wholeFile])
   const isRestyled = blocks.some((each, side) => each !== lines[side])
   const isWhole = merged.isAmbiguous || (isRestyled && merged.conflicts.length > 0)

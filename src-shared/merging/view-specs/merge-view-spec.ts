@@ -1,6 +1,6 @@
 /**
- * Merges the YAML of a `base` fence or file by key, at any depth. Such a base defines views of notes; the variables named `base` are
- * the common ancestor, as elsewhere. A part is a key with its value, or an item of a list (see yaml-parts.ts).
+ * Merges a view spec, the YAML of a `base` fence or a `.base` file, by key and at any depth. A part is a key with its value, or an item
+ * of a list (see yaml-parts.ts).
  *
  * Invariant: the result is valid YAML without repeated keys. It holds both sides' changes, except where a conflict is listed, and
  * a key or item that neither side changed keeps its lines.
@@ -48,7 +48,7 @@ const containers = new Set([
 ])
 
 /** The lines include the fences. Null if a version is too long, or no valid mapping. */
-export function mergeBase(
+export function mergeViewSpec(
   fences: Three<readonly string[]>,
   lengthMax = fenceLengthMax,
 ): MergedLines | null {

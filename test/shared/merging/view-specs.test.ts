@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { remerge } from '../../../src-main/features/history/remerge.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
-import {
-  fenceLengthMax,
-  mergeBase,
-  mergedDepthMax,
-} from '../../../src-shared/merging/bases/merge-base.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
-import { basesLengthMax } from '../../../src-shared/merging/structures/by-structure.ts'
+import { viewSpecsLengthMax } from '../../../src-shared/merging/structures/by-structure.ts'
+import {
+  fenceLengthMax,
+  mergedDepthMax,
+  mergeViewSpec,
+} from '../../../src-shared/merging/view-specs/merge-view-spec.ts'
 
 const fence = (yaml: string) => `\`\`\`base\n${yaml}\n\`\`\``
 const layouts: Record<string, (yaml: string) => string> = {
@@ -256,18 +256,18 @@ describe('limits', () => {
 
   test('a fence merges by key up to fenceLengthMax', () => {
     const merged = (length: number) =>
-      mergeBase(three((value) => padded(length, value).split('\n')))
+      mergeViewSpec(three((value) => padded(length, value).split('\n')))
     expect(merged(fenceLengthMax)).not.toBeNull()
     expect(merged(fenceLengthMax + 1)).toBeNull()
   })
 
-  test('the fences of a note merge by key up to basesLengthMax', () => {
+  test('the fences of a note merge by key up to viewSpecsLengthMax', () => {
     const merged = (extra: number) => {
       const note = (value: number) =>
         ['a', 'b', 'c', 'd']
           .map(
             (name) =>
-              `# ${name}\n${padded(basesLengthMax / 4 + (name === 'd' ? extra : 0), value, name)}\n`,
+              `# ${name}\n${padded(viewSpecsLengthMax / 4 + (name === 'd' ? extra : 0), value, name)}\n`,
           )
           .join('')
       return merge(...three(note)).text
