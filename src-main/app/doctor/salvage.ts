@@ -6,8 +6,8 @@ import { salvageFiles } from '../../core/attachments/salvage-files.ts'
 import { pendingUnder } from '../../core/data-dir/pending-edits.ts'
 import { type ExportedNote, exportedNote } from '../../core/note-files/export-paths.ts'
 import { salvageOldDirectory } from '../../features/upgrade/old-directory.ts'
-import { draftOf } from '../../logic/edits/draft.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
+import { withPendingCommands } from '../../logic/edits/shown-note.ts'
 import { loadedNote, type NotesState } from '../../logic/replicated/state.ts'
 import { isFirstRelease } from '../../network/identity/identity.ts'
 import { contentIn, isSoundIn } from '../../storage/contents/content-file.ts'
@@ -27,10 +27,10 @@ export interface Salvaged {
 export async function salvageNotes(disk: Disk): Promise<Salvaged> {
   const isOld = await isFirstRelease(disk).catch(() => false)
   const { state, pending } = await (isOld ? readOld(disk) : readableNotes(disk))
-  const drafts = pending.flatMap(
-    (each) => draftOf(loadedNote(state, each.noteId) ?? null, each) ?? [],
+  const shownNotes = pending.flatMap(
+    (each) => withPendingCommands(loadedNote(state, each.noteId) ?? null, each) ?? [],
   )
-  const dataNotes = [...state.notes.values(), ...drafts].filter(
+  const dataNotes = [...state.notes.values(), ...shownNotes].filter(
     ({ fields }) => dataKindOf(fields) !== null,
   )
   // The table keeps a converted file until its note is committed.

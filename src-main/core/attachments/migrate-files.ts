@@ -24,7 +24,7 @@ import {
 } from '../../../src-shared/files/links.ts'
 import { originalPathOf, type Replacement } from '../../../src-shared/files/replacing.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
-import type { NoteDraft } from '../../logic/edits/draft.ts'
+import type { ShownNote } from '../../logic/edits/shown-note.ts'
 import { MirrorTwins } from '../../logic/matching/mirror-twins.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import { filesLinkedFrom } from '../note-files/export-files.ts'
@@ -36,7 +36,7 @@ import { isFormerData } from './data-notes/file-versions.ts'
 import { FormerPaths, shownFiles } from './former-paths.ts'
 
 /** Rewrites a note's links to files that got a different name in the new group. */
-export type Relink = (note: Pick<NoteDraft, 'text' | 'origin' | 'fields'>) => string
+export type Relink = (note: Pick<ShownNote, 'text' | 'origin' | 'fields'>) => string
 
 /** The result of migrating the canvases and bases, which happens before the other files. */
 export interface MigratedData {

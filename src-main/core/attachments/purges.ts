@@ -22,7 +22,7 @@ import {
 import { isCanvas } from '../../../src-shared/files/media.ts'
 import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
-import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
 import { textAfterParcels } from '../../logic/edits/parcels/parcel-list.ts'
 import { createStatusReader } from '../../logic/edits/parcels/slots.ts'
 import { hasTextEdits } from '../../logic/edits/queue.ts'
@@ -134,15 +134,15 @@ export class Purges {
   *#pendingTexts(): Iterable<PendingText> {
     const { pending, state } = this.#ports
     for (const document of pending()) {
-      const draft = hasTextEdits(document.pending) ? draftOfDocument(document) : null
-      if (draft === null || draft.purged) continue
+      const shown = hasTextEdits(document.pending) ? shownNoteOf(document) : null
+      if (shown === null || shown.purged) continue
       const known = [
         // The whole text of a purged note is about to become a new note.
         state().purged.has(document.noteId) ? '' : document.pending.baseText,
         textAfterCommittedParcels(document, state().notes.get(document.noteId)),
       ]
-      const kind = dataKindOf(draft.fields)
-      yield { kind, home: homeOfNote(draft.origin), text: document.text, known }
+      const kind = dataKindOf(shown.fields)
+      yield { kind, home: homeOfNote(shown.origin), text: document.text, known }
     }
   }
 

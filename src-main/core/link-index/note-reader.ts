@@ -7,7 +7,7 @@ import { noTextNames, type TextNames, textNamesOf } from '../../../src-shared/li
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { displayTitleOf } from '../../../src-shared/notes/title.ts'
-import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { TextFacts } from '../derived/derive-text.ts'
 import type { DerivedCache } from '../derived/derived-cache.ts'
@@ -91,10 +91,10 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
 }
 
 export function readDocument(document: Document): ReadNote | null {
-  const draft = draftOfDocument(document)
-  if (draft === null || draft.purged) return null
+  const shown = shownNoteOf(document)
+  if (shown === null || shown.purged) return null
   // Versions never repeat; they are negated so that none equals a revision.
-  return readNote(document.noteId, draft, document.text, -1 - document.version)
+  return readNote(document.noteId, shown, document.text, -1 - document.version)
 }
 
 type NoteInfo = Pick<

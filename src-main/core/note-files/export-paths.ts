@@ -24,8 +24,8 @@ import { type FieldMap, withField } from '../../../src-shared/notes/replicated/f
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { foldName } from '../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
-import { draftOf } from '../../logic/edits/draft.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
+import { withPendingCommands } from '../../logic/edits/shown-note.ts'
 import type { Lineage } from './copies/lineage.ts'
 import { checkNotePath } from './markdown-file.ts'
 
@@ -66,9 +66,9 @@ export function chosenNote(
   note: Note | null,
   pending: PendingNote | null,
 ): (ExportedNote & { readonly trashed: boolean }) | null {
-  const draft = draftOf(note, pending)
-  if (draft === null || draft.purged) return null
-  const { text: body, purged: _purged, fields, ...metadata } = draft
+  const shown = withPendingCommands(note, pending)
+  if (shown === null || shown.purged) return null
+  const { text: body, purged: _purged, fields, ...metadata } = shown
   // Only committed text has a revision.
   const rev = note !== null && note.body === body ? note.rev : 0
   return {

@@ -13,7 +13,7 @@ import {
   settingsOf,
 } from '../../../src-shared/notes/fields.ts'
 import { displayTitleOf } from '../../../src-shared/notes/title.ts'
-import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
 import type { MetadataEdit } from '../../logic/edits/metadata-edits.ts'
 import { editedTags } from '../../logic/replicated/apply.ts'
 import { readDocument } from '../link-index/note-reader.ts'
@@ -39,8 +39,8 @@ export function contentOf(note: NoteMetadata, text: string): Content {
 
 /** The content with the pending edits, or null if the note is purged. */
 export function contentIn(document: Document): Content | null {
-  const draft = draftOfDocument(document)
-  return draft === null || draft.purged ? null : contentOf(draft, document.text)
+  const shown = shownNoteOf(document)
+  return shown === null || shown.purged ? null : contentOf(shown, document.text)
 }
 
 /**

@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { BackupContents, Restored } from '../../../src-shared/ipc/backups.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
 import type { Wait } from '../../core/requests/wait.ts'
-import { draftOfDocument } from '../../logic/edits/document.ts'
+import { shownNoteOf } from '../../logic/edits/document.ts'
 import { freeze } from '../../logic/replicated/state.ts'
 import { type Refusal, refusalOf } from './advice.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
@@ -106,9 +106,9 @@ function sourceOf(member: BackupParts): BackupSource {
   )
   const isTrashed = new Map(counted.map((note) => [note.id, note.trashed]))
   for (const document of documents.withPending()) {
-    const draft = draftOfDocument(document)
-    if (draft !== null && dataKindOf(draft.fields) === null)
-      isTrashed.set(document.noteId, draft.trashed)
+    const shown = shownNoteOf(document)
+    if (shown !== null && dataKindOf(shown.fields) === null)
+      isTrashed.set(document.noteId, shown.trashed)
   }
   const trashed = [...isTrashed.values()].filter(Boolean).length
   return {

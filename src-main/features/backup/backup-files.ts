@@ -31,7 +31,7 @@ import {
 import { shownFiles } from '../../core/attachments/former-paths.ts'
 import { placeholderMetadata } from '../../core/attachments/migrate-files.ts'
 import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
-import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
+import { type ShownNote, withPendingCommands } from '../../logic/edits/shown-note.ts'
 import { headerBytes } from '../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory } from '../../storage/history-files/note-history.ts'
 import { beginning, walkFrames } from '../../storage/history-files/walk.ts'
@@ -40,7 +40,7 @@ import type { OpenedBackup } from './read.ts'
 import { type SavedFile, splitPendingFiles } from './saved-copies.ts'
 
 /** A canvas or a base as a note. An attachment has the id that its conversion would give it. */
-export interface BackedUpData extends NoteDraft {
+export interface BackedUpData extends ShownNote {
   readonly id: NoteId
   readonly file: FileRecord
 }
@@ -81,7 +81,7 @@ export class BackupFiles {
   }
 
   /** What the note shows, as far as it was backed up. */
-  linkedFrom({ text, origin, fields }: NoteDraft): {
+  linkedFrom({ text, origin, fields }: ShownNote): {
     readonly attachments: readonly FileRecord[]
     readonly data: readonly BackedUpData[]
   } {
@@ -127,19 +127,19 @@ export class BackupFiles {
   async #readNotes(): Promise<void> {
     const { state, pending, note } = this.#backup
     const edits = new Map(pending.map((each) => [each.noteId, each]))
-    const drafts: (NoteDraft & { readonly id: NoteId })[] = []
+    const shownNotes: (ShownNote & { readonly id: NoteId })[] = []
     for (const id of new Set([...state.notes.keys(), ...edits.keys()])) {
       const held = state.notes.get(id)
       if (held !== undefined && dataKindOf(held.fields) === null) continue
-      const draft = draftOf(await note(id), edits.get(id) ?? null)
-      if (draft !== null && !draft.purged) drafts.push({ ...draft, id })
+      const shown = withPendingCommands(await note(id), edits.get(id) ?? null)
+      if (shown !== null && !shown.purged) shownNotes.push({ ...shown, id })
     }
-    const files = DataFiles.from(drafts)
-    for (const draft of drafts) {
-      const file = files.of(draft.id)
+    const files = DataFiles.from(shownNotes)
+    for (const shown of shownNotes) {
+      const file = files.of(shown.id)
       if (file === null) continue
-      if (!draft.trashed || !this.has(fileKey(file))) this.#records.set(fileKey(file), file)
-      await this.#add({ ...draft, file })
+      if (!shown.trashed || !this.has(fileKey(file))) this.#records.set(fileKey(file), file)
+      await this.#add({ ...shown, file })
     }
   }
 

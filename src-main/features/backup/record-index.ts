@@ -1,7 +1,7 @@
 /** The index of a backup: a second copy of its manifest, and the offset and hash of each record, so that only damaged records are lost. */
 import { join } from 'node:path'
 import { z } from 'zod'
-import type { NoteDraft } from '../../logic/edits/draft.ts'
+import type { ShownNote } from '../../logic/edits/shown-note.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import type { Cipher } from './age.ts'
 import { count, hash, type Manifest, manifestSchema, readChecked } from './manifest.ts'
@@ -31,7 +31,7 @@ export interface RecordIndex {
   readonly records: readonly IndexEntry[]
 }
 
-export function contentHashOf(note: Omit<NoteDraft, 'purged'>): string {
+export function contentHashOf(note: Omit<ShownNote, 'purged'>): string {
   const { title, text, tags, fields, trashed } = note
   return sha256(JSON.stringify([title, text, tags, Object.entries(fields).sort(), trashed]))
 }

@@ -25,8 +25,8 @@ import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
-import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
 import { backupField, shortHash } from '../../logic/edits/restorations/records.ts'
+import { type ShownNote, withPendingCommands } from '../../logic/edits/shown-note.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { History } from '../../storage/history-files/history.ts'
 import { type BackedUpData, BackupFiles } from './backup-files.ts'
@@ -82,16 +82,16 @@ export async function restoreNotes(
   const wanted = new Set(requested)
   // In the order of the data, so that each part of it is read and decrypted once.
   const ids = [...held].filter((id) => wanted.has(id) && !files.data.has(id))
-  const draftFor = async (id: NoteId) =>
-    draftOf(await backup.note(id), pending.get(id) ?? null) as NoteDraft
+  const shownNoteFor = async (id: NoteId) =>
+    withPendingCommands(await backup.note(id), pending.get(id) ?? null) as ShownNote
   const linked = new Map<string, NamedFile>()
   const data = new Set(requested.flatMap((id) => files.data.get(id) ?? []))
-  const addLinked = (draft: NoteDraft): void => {
-    const shown = files.linkedFrom(draft)
-    for (const file of shown.attachments) linked.set(addressOf(file), file)
-    for (const each of shown.data) data.add(each)
+  const addLinked = (shown: ShownNote): void => {
+    const used = files.linkedFrom(shown)
+    for (const file of used.attachments) linked.set(addressOf(file), file)
+    for (const each of used.data) data.add(each)
   }
-  for (const id of ids) addLinked(await draftFor(id))
+  for (const id of ids) addLinked(await shownNoteFor(id))
   // Also visits those that it adds: a canvas may show another.
   for (const each of data) {
     addLinked(each)
@@ -127,12 +127,12 @@ export async function restoreNotes(
   }
   await batch.inBatch(async () => {
     for (const from of ids) {
-      const draft = await draftFor(from)
+      const shown = await shownNoteFor(from)
       const member = await parts()
-      const text = await withFilesRestored(restoring, member, draft)
+      const text = await withFilesRestored(restoring, member, shown)
       const id = restoring.presentId(from)
       const writes = member === first ? batch : member.writes()
-      now.set(from, await restoreNote(member, writes, id, { ...draft, text }, hasDetails(from)))
+      now.set(from, await restoreNote(member, writes, id, { ...shown, text }, hasDetails(from)))
     }
   })
   const restored = [...wanted].flatMap((from) => {
@@ -204,10 +204,10 @@ async function restoreNote(
   member: RestoreParts,
   writes: Writes,
   id: NoteId,
-  draft: NoteDraft,
+  shown: ShownNote,
   hasDetails: boolean,
 ): Promise<NoteId> {
-  const { title, text: body, tags, fields, origin, createdAt } = draft
+  const { title, text: body, tags, fields, origin, createdAt } = shown
   if (member.view.summary(id) === null) {
     const marked = withField(fields, { field: backupField, value: shortHash(body) })
     const note = { title, body, tags, fields: marked, origin, createdAt }
@@ -238,10 +238,10 @@ export async function notesIn(
   for (const each of pending) {
     const { noteId: id } = each
     const note = state.notes.get(id)
-    const draft = draftOf(note !== undefined && isLoaded(note) ? note : null, each)
-    if (draft === null || dataKindOf(draft.fields) !== null) continue
-    const { updatedAt, trashed, text } = draft
-    notes.set(id, { id, title: headOf({ ...draft, body: text }).title, updatedAt, trashed })
+    const shown = withPendingCommands(note !== undefined && isLoaded(note) ? note : null, each)
+    if (shown === null || dataKindOf(shown.fields) !== null) continue
+    const { updatedAt, trashed, text } = shown
+    notes.set(id, { id, title: headOf({ ...shown, body: text }).title, updatedAt, trashed })
   }
   const data = withDataNotes ? (await BackupFiles.read(backup)).data.values() : []
   for (const { id, file, updatedAt, trashed, fields } of data) {
@@ -254,15 +254,15 @@ export async function notesIn(
 async function withFilesRestored(
   { backup, files: all, damaged, arrived }: Restoring,
   member: RestoreParts,
-  draft: NoteDraft,
+  shown: ShownNote,
 ): Promise<string> {
   const { attachments, identity } = member
   const { state } = backup
-  const shown = all.linkedFrom(draft)
-  const files = shown.attachments.filter(({ hash }) => !damaged.has(hash)).map(toNamedFile)
+  const used = all.linkedFrom(shown)
+  const files = used.attachments.filter(({ hash }) => !damaged.has(hash)).map(toNamedFile)
   // The backup's state lacks the files that were only saved on its device.
-  const unsynced = shown.attachments.filter((file) => !state.files.has(fileKey(file)))
-  const records = [...shown.data.map(({ file }) => file).filter(isDataFile), ...unsynced]
+  const unsynced = used.attachments.filter((file) => !state.files.has(fileKey(file)))
+  const records = [...used.data.map(({ file }) => file).filter(isDataFile), ...unsynced]
   const data = async (): Promise<MigratedData> => ({ records, arrived, isDone: () => false })
   const stored: string[] = []
   try {
@@ -272,7 +272,7 @@ async function withFilesRestored(
       stored.push(hash)
     }
     const from = { clusterId: identity.clusterId, state, pendingFiles: files }
-    return (await migrateFiles(from, member, { index: 0, notes: [] }, data))(draft)
+    return (await migrateFiles(from, member, { index: 0, notes: [] }, data))(shown)
   } finally {
     for (const hash of stored) attachments.unpin(hash)
   }

@@ -7,9 +7,9 @@ import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { pendingCreation } from '../../logic/edits/creation.ts'
-import { draftOf, type NoteDraft } from '../../logic/edits/draft.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { withCommands } from '../../logic/edits/queue.ts'
+import { type ShownNote, withPendingCommands } from '../../logic/edits/shown-note.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import { headerBytes } from '../../storage/history-files/frames.ts'
 import { beginning, walkFrames } from '../../storage/history-files/walk.ts'
@@ -62,10 +62,10 @@ export async function salvage(entries: readonly IndexEntry[], read: ReadData): P
     }
     const commands = commandsOf(id, await recordAt(history), state)
     const edits = await recordAt(pending)
-    const draft = draftFrom(id, commands, edits?.kind === 'pending' ? edits.pending : null)
-    if (draft === null) report('note')
-    if (draft === null || draft.purged) continue
-    rebuilt.push(creationOf(id, commands === null ? withGuessedKind(draft, name) : draft))
+    const shown = replayedNote(id, commands, edits?.kind === 'pending' ? edits.pending : null)
+    if (shown === null) report('note')
+    if (shown === null || shown.purged) continue
+    rebuilt.push(creationOf(id, commands === null ? withGuessedKind(shown, name) : shown))
     if (commands === null) report('details')
     if (lost.has(pending)) report('edits')
     report('history')
@@ -82,38 +82,38 @@ function commandsOf(
   if (history?.kind !== 'history' || !history.isComplete) return null
   const { frames } = walkFrames(beginning, history.bytes.subarray(headerBytes))
   const commands = frames.flatMap((frame) => (frame.kind === 'step' ? [frame.command] : []))
-  const draft = draftFrom(id, commands, null)
-  return draft !== null && contentHashOf(draft) === lost.contentHash ? commands : null
+  const shown = replayedNote(id, commands, null)
+  return shown !== null && contentHashOf(shown) === lost.contentHash ? commands : null
 }
 
 /** Pending edits carry the text that they are based on, but nothing else of the note. */
-function draftFrom(
+function replayedNote(
   noteId: NoteId,
   commands: readonly NoteCommand[] | null,
   pending: PendingNote | null,
-): NoteDraft | null {
-  const edited = draftOf(null, pending)
+): ShownNote | null {
+  const edited = withPendingCommands(null, pending)
   if (commands === null) return edited
   const replay = (all: readonly NoteCommand[], text: string | null) =>
-    draftOf(null, { noteId, base: 0, baseText: '', sentCount: 0, commands: all }, text)
+    withPendingCommands(null, { noteId, base: 0, baseText: '', sentCount: 0, commands: all }, text)
   if (pending === null || edited === null) return replay(commands, null)
-  const draft = replay([...commands, ...pending.commands], edited.text)
-  return draft && { ...draft, text: edited.text }
+  const shown = replay([...commands, ...pending.commands], edited.text)
+  return shown && { ...shown, text: edited.text }
 }
 
 /** The field that marks a canvas is lost with the other details, but its text is unmistakable. */
-function withGuessedKind(draft: NoteDraft, title: string): NoteDraft {
-  if (!readCanvas(draft.text)?.nodes.length) return draft
-  const fields = withField(draft.fields, { field: dataKindField, value: 'canvas' })
-  return { ...draft, title: draft.title ?? (title || null), fields }
+function withGuessedKind(shown: ShownNote, title: string): ShownNote {
+  if (!readCanvas(shown.text)?.nodes.length) return shown
+  const fields = withField(shown.fields, { field: dataKindField, value: 'canvas' })
+  return { ...shown, title: shown.title ?? (title || null), fields }
 }
 
 /** The note comes back like one that was written offline. The restore gives the commands their device. */
-function creationOf(noteId: NoteId, draft: NoteDraft): PendingNote {
-  const { title, text: body, tags, fields, origin, createdAt, updatedAt: at } = draft
+function creationOf(noteId: NoteId, shown: ShownNote): PendingNote {
+  const { title, text: body, tags, fields, origin, createdAt, updatedAt: at } = shown
   const head = { noteId, client: '0', seq: 1, at }
   const content = { title, body, tags, fields, origin, createdAt }
   const creation = pendingCreation({ kind: 'note.create', ...head, ...content })
-  const trashing = draft.trashed ? [{ kind: 'note.trash', ...head } as const] : []
+  const trashing = shown.trashed ? [{ kind: 'note.trash', ...head } as const] : []
   return withCommands(creation, [...creation.commands, ...trashing], 1)
 }

@@ -5,8 +5,8 @@ import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { type EvictedNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
-import { draftOf } from '../../logic/edits/draft.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
+import { withPendingCommands } from '../../logic/edits/shown-note.ts'
 import {
   noteFingerprint,
   seriesFingerprint,
@@ -133,8 +133,8 @@ export async function writeBackup(
 
 async function* recordsOf(source: BackupSource, tally: Tally): AsyncGenerator<Labeled> {
   for (const pending of source.pending) {
-    const draft = draftOf(null, pending)
-    const title = draft === null ? '' : headOf({ ...draft, body: draft.text }).title
+    const shown = withPendingCommands(null, pending)
+    const title = shown === null ? '' : headOf({ ...shown, body: shown.text }).title
     yield [
       { kind: 'pending', pending },
       { id: pending.noteId, title },

@@ -159,8 +159,8 @@ export class FileApi {
         return read === null ? '' : asMarkdown(read.dataKind, read.text)
       }
       const document = member.documents.get(id)
-      const draft = document && markdownOfDocument(document)
-      const note = { id, home: homeIn(member, id), draft, text }
+      const pendingText = document && markdownOfDocument(document)
+      const note = { id, home: homeIn(member, id), pendingText, text }
       thumbnails.push(await thumbnailOf(member.attachments, note))
     }
     return thumbnails

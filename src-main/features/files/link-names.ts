@@ -11,7 +11,7 @@ import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
-import { draftOfDocument } from '../../logic/edits/document.ts'
+import { shownNoteOf } from '../../logic/edits/document.ts'
 
 interface Parts {
   readonly attachments: Attachments
@@ -26,8 +26,8 @@ export function homeIn({ attachments, documents, machine }: Parts, id: LinkOrigi
   const file = path === null ? null : attachments.at(path)
   if (file !== null) return homeOf(file.source, file.path)
   const document = documents.get(id)
-  const draft = document === undefined ? null : draftOfDocument(document)
-  return homeOfNote((draft ?? machine.state.notes.get(id))?.origin ?? null)
+  const shown = document === undefined ? null : shownNoteOf(document)
+  return homeOfNote((shown ?? machine.state.notes.get(id))?.origin ?? null)
 }
 
 /** What stands between a wiki link's brackets. Null: no such link finds the file from there. */

@@ -17,7 +17,7 @@ export interface PicturedNote {
   readonly id: NoteId
   readonly home: LinkHome
   /** Its text if it is being edited, which may not be committed yet. */
-  readonly draft: string | undefined
+  readonly pendingText: string | undefined
   /** Called only if the note has a picture. */
   text(): Promise<string>
 }
@@ -25,12 +25,15 @@ export interface PicturedNote {
 /** The pictures that the note links to, that are on this device and that it does not show as icons. Of a long text only the start is read. */
 export async function thumbnailOf(
   attachments: Attachments,
-  { id, home, draft, text }: PicturedNote,
+  { id, home, pendingText, text }: PicturedNote,
 ): Promise<Thumbnail | null> {
-  const inDraft = attachments.names.filesUsedBy(draft?.slice(0, eagerScanLengthMax) ?? '', home)
-  const isWhole = draft !== undefined && draft.length <= eagerScanLengthMax
+  const inPendingText = attachments.names.filesUsedBy(
+    pendingText?.slice(0, eagerScanLengthMax) ?? '',
+    home,
+  )
+  const isWhole = pendingText !== undefined && pendingText.length <= eagerScanLengthMax
   const pictures = [
-    ...new Set([...inDraft, ...(isWhole ? [] : attachments.links.filesOf(id))]),
+    ...new Set([...inPendingText, ...(isWhole ? [] : attachments.links.filesOf(id))]),
   ].filter(
     (each) =>
       mediaKindOf(each.type) === 'picture' &&
@@ -39,7 +42,7 @@ export async function thumbnailOf(
       attachments.info(each).isHere,
   )
   if (pictures.length === 0) return null
-  const icons = iconsIn((draft ?? (await text())).slice(0, eagerScanLengthMax), (link) =>
+  const icons = iconsIn((pendingText ?? (await text())).slice(0, eagerScanLengthMax), (link) =>
     attachments.names.resolve(link, home),
   )
   const [first, ...others] = pictures

@@ -7,7 +7,7 @@ import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import { markdownOfDocument } from '../../core/notes/writes/replacements.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
-import { draftOfDocument } from '../../logic/edits/document.ts'
+import { shownNoteOf } from '../../logic/edits/document.ts'
 import { authoredCommands } from '../../logic/edits/parcels/handover.ts'
 
 export interface BadgeParts {
@@ -40,6 +40,6 @@ export function badgeOf(parts: BadgeParts, id: NoteId, shared: number | null): G
 function filesOf({ documents, attachments }: BadgeParts, id: NoteId): readonly FileRecord[] {
   const document = documents.pending(id)
   if (document === null) return attachments.links.filesOf(id)
-  const home = homeOfNote(draftOfDocument(document)?.origin ?? null)
+  const home = homeOfNote(shownNoteOf(document)?.origin ?? null)
   return [...attachments.names.filesUsedBy(markdownOfDocument(document), home)]
 }

@@ -13,7 +13,7 @@ import { versionOfText } from '../../core/attachments/data-notes/file-versions.t
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
-import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
 import { openDocument } from '../../logic/edits/opening.ts'
 import { receive, sealQueue } from '../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../logic/edits/parcels/parcel.ts'
@@ -118,7 +118,7 @@ export async function moveParcels(
 
 /** The id that the host has given to a canvas or a base, if the new group had another one under its own. */
 function separateIdOf(document: Document, { machine }: MovingGuest): NoteId | undefined {
-  const { origin = null, createdAt = '' } = draftOfDocument(document) ?? {}
+  const { origin = null, createdAt = '' } = shownNoteOf(document) ?? {}
   const isInGroup = (id: NoteId): boolean =>
     machine.state.notes.has(id) || machine.state.purged.has(id)
   return origin === null ? undefined : separateIdsOf({ origin, createdAt }, isInGroup).given.at(-1)
@@ -139,7 +139,7 @@ async function moveDataNote(document: Document, file: DataFile, to: MovingGuest)
     await intake.attach(file, text) // a guest cannot replace an attachment
     return true
   }
-  const { origin = null, createdAt = '' } = draftOfDocument(document) ?? {}
+  const { origin = null, createdAt = '' } = shownNoteOf(document) ?? {}
   const first = { hash: origin?.imported.text ?? '', text: async () => null }
   // The host has brought the base along.
   const base = { ...versionOfText(pending.baseText), isShared: pending.base > 0 }
@@ -163,10 +163,10 @@ function renumber({ start, parcels }: ParcelList, noteId: NoteId, lastSeq: numbe
 
 /** The note was deleted permanently, or was left behind because it was blank. What the user wrote in it becomes a new note. */
 async function recreate(document: Document, rest: ParcelList, to: MovingGuest): Promise<void> {
-  const draft = draftOfDocument(document)
+  const shown = shownNoteOf(document)
   const { text: body } = document
   if (body !== '' && !rest.parcels.some(({ command }) => writesText(command))) return
-  const { title = null, tags = [], fields = {}, origin = null, trashed = false } = draft ?? {}
+  const { title = null, tags = [], fields = {}, origin = null, trashed = false } = shown ?? {}
   const at = rest.parcels.at(-1)?.command.at ?? ''
   await to.documents.migrate(document.noteId, { title, body, tags, fields, origin, at }, trashed)
 }

@@ -9,7 +9,7 @@ import type { Documents } from '../../core/notes/documents/documents.ts'
 import { withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
-import { draftOfDocument } from '../../logic/edits/document.ts'
+import { shownNoteOf } from '../../logic/edits/document.ts'
 import { type ForgetRequest, forgetRequestsIn } from '../../logic/edits/forget-requests.ts'
 import { requestedStart } from './forgotten-versions.ts'
 import type { HistoryView } from './history-view.ts'
@@ -84,7 +84,7 @@ export class Forgetter {
 /** Leaves a newer request in the same field alone. */
 function removalOf({ field, value }: ForgetRequest): Edit {
   return (document, at) =>
-    draftOfDocument(document)?.fields[field] === value
+    shownNoteOf(document)?.fields[field] === value
       ? withMetadataEdits(document, [{ kind: 'set', field, value: null }], at)
       : ok(document)
 }

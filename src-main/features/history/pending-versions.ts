@@ -10,7 +10,7 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { removedTextOf, splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { type Document, draftOfDocument } from '../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
 import { forgetRequestsIn } from '../../logic/edits/forget-requests.ts'
 import type { Carried } from '../../logic/edits/parcels/parcel.ts'
 import { unpackParcels } from '../../logic/edits/parcels/parcel-list.ts'
@@ -44,10 +44,10 @@ export async function withPendingVersions(
   document: Document,
   ports: PendingPorts,
 ): Promise<NoteHistory | null> {
-  const draft = draftOfDocument(document)
-  if (draft === null || draft.purged) return null
+  const shown = shownNoteOf(document)
+  if (shown === null || shown.purged) return null
   const { note, pending } = document
-  const below = committedPart(committed, note, { id: document.noteId, fields: draft.fields })
+  const below = committedPart(committed, note, { id: document.noteId, fields: shown.fields })
   const { body } = below.note
   const known = knownSteps.get(pending)
   const steps = known?.body === body ? known.steps : await stepsOf(document, body, ports)
@@ -59,7 +59,7 @@ export async function withPendingVersions(
 /** Leaves out the versions whose deletion is pending. A note without a `document` has no pending commands. */
 export function withoutForgotten(history: NoteHistory, document?: Document): NoteHistory {
   const { note, committedRev = note.rev } = history
-  const { fields } = (document && draftOfDocument(document)) ?? note
+  const { fields } = (document && shownNoteOf(document)) ?? note
   const starts = forgetRequestsIn(fields).map((request) => requestedStart(history, request))
   const rev = Math.max(oldestForgottenTo(note, document), ...starts)
   if (rev === oldestRetainedRev(note)) return { ...history, committedRev }
@@ -142,7 +142,7 @@ async function* carriedEdits(
   offload: Offload,
 ): AsyncIterable<PendingEdit> {
   const { parcels } = carried
-  const kind = dataKindOf(draftOfDocument(document)?.fields)
+  const kind = dataKindOf(shownNoteOf(document)?.fields)
   const last = parcels.findLastIndex(({ command }) => raisesRev(command))
   let text = document.pending.baseText
   let run = { end: 0, base: '', theirs: '' }

@@ -23,13 +23,13 @@ import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
 import type { EditSource } from '../../../src-shared/rebasing/decision.ts'
-import { draftOf, type NoteDraft } from './draft.ts'
 import type { EarlierMerge } from './earlier-merge.ts'
 import { outlineOfQueue } from './long-queues.ts'
 import type { Replay } from './parcels/parcel.ts'
 import type { BaseChange, PendingNote } from './pending.ts'
 import { nextSeq } from './queue.ts'
 import { type Rewrite, rewritesIn } from './rewrites/records.ts'
+import { type ShownNote, withPendingCommands } from './shown-note.ts'
 import type { OpenVersion } from './versions.ts'
 
 export interface Document {
@@ -107,12 +107,12 @@ export function nextHeader(document: Document): {
   return { noteId, client, seq: nextSeq(pending, note?.seqs[client]?.seq ?? 0) }
 }
 
-export function draftOfDocument(document: Document): NoteDraft | null {
-  return draftOf(document.note, document.pending, document.text)
+export function shownNoteOf(document: Document): ShownNote | null {
+  return withPendingCommands(document.note, document.pending, document.text)
 }
 
 export function dataKindOfDocument(document: Document): DataKind | null {
-  return dataKindOf((document.note ?? draftOfDocument(document))?.fields)
+  return dataKindOf((document.note ?? shownNoteOf(document))?.fields)
 }
 
 export function rewritesOf({ note, pending }: Document): readonly Rewrite[] {

@@ -10,16 +10,16 @@ import type { Note, Origin } from '../../../src-shared/notes/replicated/note.ts'
 import { editedTags } from '../replicated/apply.ts'
 import {
   type Document,
-  draftOfDocument,
   type EditError,
   isPurged,
   nextHeader,
   reject,
+  shownNoteOf,
 } from './document.ts'
-import type { NoteDraft } from './draft.ts'
 import { addCommand, textOf, withCommands } from './queue.ts'
 import { unreviewedOf } from './resolving.ts'
 import { restorationRecord } from './restorations/records.ts'
+import type { ShownNote } from './shown-note.ts'
 
 type Dates = Pick<DateNote, 'createdAt' | 'updatedAt'>
 
@@ -42,14 +42,14 @@ export function applyMetadataEdit(
   edit: MetadataEdit,
   at: string,
 ): Outcome<Document, EditError> {
-  const draft = draftOfDocument(document)
-  if (draft === null || isPurged(document)) return reject('the note was deleted')
-  if (changesNothing(draft, edit, document.note)) return ok(document)
-  const command = commandFor(document, edit, { at, title: draft.title })
+  const shown = shownNoteOf(document)
+  if (shown === null || isPurged(document)) return reject('the note was deleted')
+  if (changesNothing(shown, edit, document.note)) return ok(document)
+  const command = commandFor(document, edit, { at, title: shown.title })
   const error =
     validateCommand(command) ?? validateSetting(command) ?? validateForget(document, command)
   if (error !== null) return reject(error)
-  if (edit.kind === 'tags' && exceedsTagLimit(draft, edit)) {
+  if (edit.kind === 'tags' && exceedsTagLimit(shown, edit)) {
     return reject(`a note holds at most ${tagsMax} tags`)
   }
   const { pending } = document
@@ -75,25 +75,25 @@ function validateForget(document: Document, command: NoteCommand): string | null
   return typeof patch === 'string' ? patch : null
 }
 
-function changesNothing(draft: NoteDraft, edit: MetadataEdit, note: Note | null): boolean {
+function changesNothing(shown: ShownNote, edit: MetadataEdit, note: Note | null): boolean {
   switch (edit.kind) {
     case 'title':
-      return draft.title === edit.title
+      return shown.title === edit.title
     case 'set':
-      return withField(draft.fields, edit) === draft.fields
+      return withField(shown.fields, edit) === shown.fields
     case 'origin':
-      return JSON.stringify(draft.origin) === JSON.stringify(edit.origin)
+      return JSON.stringify(shown.origin) === JSON.stringify(edit.origin)
     case 'dates':
       return (
-        (edit.createdAt ?? draft.createdAt) === draft.createdAt &&
-        (edit.updatedAt ?? draft.updatedAt) === draft.updatedAt
+        (edit.createdAt ?? shown.createdAt) === shown.createdAt &&
+        (edit.updatedAt ?? shown.updatedAt) === shown.updatedAt
       )
     case 'trash':
-      return draft.trashed
+      return shown.trashed
     case 'restore':
-      return !draft.trashed
+      return !shown.trashed
     case 'tags':
-      return editedTags(draft.tags, edit).join('\n') === draft.tags.join('\n')
+      return editedTags(shown.tags, edit).join('\n') === shown.tags.join('\n')
     case 'forget':
       return note !== null && edit.before <= oldestRetainedRev(note)
     case 'purge':
@@ -102,11 +102,11 @@ function changesNothing(draft: NoteDraft, edit: MetadataEdit, note: Note | null)
 }
 
 function exceedsTagLimit(
-  draft: NoteDraft,
+  shown: ShownNote,
   edit: Pick<Extract<MetadataEdit, { kind: 'tags' }>, 'add' | 'remove'>,
 ) {
-  const tags = editedTags(draft.tags, edit)
-  return tags.length > tagsMax && tags.length > draft.tags.length
+  const tags = editedTags(shown.tags, edit)
+  return tags.length > tagsMax && tags.length > shown.tags.length
 }
 
 function commandFor(
@@ -141,6 +141,6 @@ function commandFor(
 
 /** The edit that records that the next one restores `text` [D7]. It goes first, so that no device gets the text without it. */
 export function restorationMark(document: Document, text: string, at: string): MetadataEdit {
-  const fields = draftOfDocument(document)?.fields ?? {}
+  const fields = shownNoteOf(document)?.fields ?? {}
   return { kind: 'set', ...restorationRecord(fields, document.client, text, at) }
 }

@@ -6,12 +6,12 @@
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
-import { type Document, draftOfDocument, isPurged, nextHeader } from './document.ts'
-import type { NoteDraft } from './draft.ts'
+import { type Document, isPurged, nextHeader, shownNoteOf } from './document.ts'
 import { usesNames } from './preconditions.ts'
 import { withCommands } from './queue.ts'
+import type { ShownNote } from './shown-note.ts'
 
-type Named = Pick<NoteDraft, 'fields' | 'tags'>
+type Named = Pick<ShownNote, 'fields' | 'tags'>
 
 /** The note's notebook, or its tags. */
 export function namesOf({ fields, tags }: Named, what: NameChange['what']): readonly string[] {
@@ -53,8 +53,8 @@ function withMove(
   { what, from, to }: NameChange,
   marks: Pick<NoteCommand, 'at' | 'renameId'>,
 ): Document {
-  const draft = isPurged(document) ? null : draftOfDocument(document)
-  if (draft === null || !namesOf(draft, what).includes(from)) return document
+  const shown = isPurged(document) ? null : shownNoteOf(document)
+  if (shown === null || !namesOf(shown, what).includes(from)) return document
   const header = { ...nextHeader(document), ...marks, replaces: from }
   const move: NoteCommand =
     what === 'tag'

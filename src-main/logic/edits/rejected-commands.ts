@@ -19,7 +19,7 @@ import {
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
 import { pendingCreation } from './creation.ts'
-import { type Document, draftOfDocument, isPurging, withSteps } from './document.ts'
+import { type Document, isPurging, shownNoteOf, withSteps } from './document.ts'
 import { repeatsRescue } from './parcels/rescue-marks.ts'
 import type { PendingNote } from './pending.ts'
 import { usesNames } from './preconditions.ts'
@@ -143,11 +143,11 @@ export function rescueText(document: Document, id?: NoteId): PendingNote {
   const edit = pending.commands.find((c) => c.kind === 'note.change' || c.kind === 'note.create')
   const { seq, at } = edit ?? { seq: 0, at: '' }
   const noteId = id ?? sha256Hex(toUtf8(`rescued ${from} ${client} ${seq} ${at}`)).slice(0, 32)
-  const draft = draftOfDocument(document)
-  const isFromFile = edit?.kind === 'note.create' && draft !== null && draft.origin !== null
-  const notebook = draft?.fields.notebook
+  const shown = shownNoteOf(document)
+  const isFromFile = edit?.kind === 'note.create' && shown !== null && shown.origin !== null
+  const notebook = shown?.fields.notebook
   const keptFields: FieldMap = {
-    ...dataKindIn(draft?.fields ?? {}),
+    ...dataKindIn(shown?.fields ?? {}),
     ...(notebook !== undefined && { notebook }),
   }
   const create: CreateNote = {
@@ -156,12 +156,12 @@ export function rescueText(document: Document, id?: NoteId): PendingNote {
     client,
     seq: 1,
     at,
-    title: draft?.title ?? null,
+    title: shown?.title ?? null,
     body: text,
-    tags: (draft?.tags ?? []).slice(0, tagsMax),
+    tags: (shown?.tags ?? []).slice(0, tagsMax),
     // An import may have chosen an id that another device has purged. The new note keeps the origin, so that the file still matches it.
-    fields: isFromFile ? draft.fields : keptFields,
-    origin: isFromFile ? draft.origin : null,
+    fields: isFromFile ? shown.fields : keptFields,
+    origin: isFromFile ? shown.origin : null,
   }
   const seen = usesNames(create) ? namesSeenBy(document) : 0
   return pendingCreation(seen === 0 ? create : { ...create, seen })

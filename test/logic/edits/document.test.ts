@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest'
-import {
-  type Document,
-  draftOfDocument,
-  inFlightMax,
-} from '../../../src-main/logic/edits/document.ts'
+import { type Document, inFlightMax, shownNoteOf } from '../../../src-main/logic/edits/document.ts'
 import { applyMetadataEdit } from '../../../src-main/logic/edits/metadata-edits.ts'
 import { createDocument } from '../../../src-main/logic/edits/opening.ts'
 import { markSent, resend, takeProposals } from '../../../src-main/logic/edits/sending.ts'
@@ -84,7 +80,7 @@ test('no-op metadata edits create no command, and a superseded one is replaced',
     .editMetadata({ kind: 'tags', add: ['x'], remove: [] })
     .editMetadata({ kind: 'tags', add: ['x'], remove: [] })
   expect(desk.pending.commands.length).toBe(2)
-  expect(draftOfDocument(desk.document)).toMatchObject({ title: 'B', tags: ['x'] })
+  expect(shownNoteOf(desk.document)).toMatchObject({ title: 'B', tags: ['x'] })
 })
 
 test('a new note’s creation absorbs typing until it is sent', () => {
@@ -101,7 +97,7 @@ test('a new note’s creation absorbs typing until it is sent', () => {
 test('a note deleted before its creation was sent leaves nothing behind', () => {
   const desk = Desk.create(new Log(), one, 'x').editMetadata({ kind: 'purge' })
   expect(desk.pending.commands).toEqual([])
-  expect(draftOfDocument(desk.document)).toBe(null)
+  expect(shownNoteOf(desk.document)).toBe(null)
   const typed = push(desk.document, desk.document.version, [], at)
   expect(typed).toMatchObject({ ok: false, error: { kind: 'refused' } })
 })

@@ -1,7 +1,7 @@
 /** The queue of pending commands: which are combined, which are not, and which a purge may drop. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { draftOfDocument } from '../../../src-main/logic/edits/document.ts'
+import { shownNoteOf } from '../../../src-main/logic/edits/document.ts'
 import { mapBoth } from '../../../src-main/logic/edits/mapping.ts'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import {
@@ -45,14 +45,14 @@ test('tags added one after another are all kept', () => {
   desk
     .editMetadata({ kind: 'tags', add: ['x'], remove: [] })
     .editMetadata({ kind: 'tags', add: ['y'], remove: [] })
-  expect(draftOfDocument(desk.document)?.tags).toEqual(['x', 'y'])
+  expect(shownNoteOf(desk.document)?.tags).toEqual(['x', 'y'])
   desk.settle()
   expect(log.note.tags).toEqual(['x', 'y'])
 })
 
 test('an unsent creation absorbs later metadata edits', () => {
   const desk = Desk.create(new Log(), one, 'x')
-  expect(draftOfDocument(desk.document)).toEqual({
+  expect(shownNoteOf(desk.document)).toEqual({
     title: null,
     text: 'x',
     tags: [],
@@ -65,7 +65,7 @@ test('an unsent creation absorbs later metadata edits', () => {
   })
   desk.editMetadata({ kind: 'title', title: 'T' })
   expect(desk.pending.commands.map(({ kind }) => kind)).toEqual(['note.create', 'note.title'])
-  expect(draftOfDocument(desk.document)).toMatchObject({ title: 'T', text: 'x' })
+  expect(shownNoteOf(desk.document)).toMatchObject({ title: 'T', text: 'x' })
 })
 
 test('setting a field again replaces its unsent earlier value', () => {

@@ -6,7 +6,7 @@ import { longMerges } from '../../../src-main/core/notes/documents/long-merges.t
 import { ProposalGate } from '../../../src-main/core/notes/documents/proposal-gate.ts'
 import { Proposer } from '../../../src-main/core/notes/documents/proposer.ts'
 import { Writes } from '../../../src-main/core/notes/writes/writes.ts'
-import { draftOfDocument } from '../../../src-main/logic/edits/document.ts'
+import { shownNoteOf } from '../../../src-main/logic/edits/document.ts'
 import { isTombstoned } from '../../../src-main/logic/replicated/members/table.ts'
 import { loadedNote, type NotesState } from '../../../src-main/logic/replicated/state.ts'
 import { noOffload, type Offload } from '../../../src-main/logic/scheduling/offload.ts'
@@ -206,7 +206,7 @@ export class Device {
   textOf(noteId: string): string | null {
     const document = this.documents.pending(noteId)
     if (document === null) return loadedNote(this.state, noteId)?.body ?? null
-    return draftOfDocument(document)?.purged === false ? document.text : null
+    return shownNoteOf(document)?.purged === false ? document.text : null
   }
 
   /** Opens the note in the window, unless it is open. */

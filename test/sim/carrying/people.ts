@@ -3,7 +3,7 @@
  * Only devices without a leader write here, because live typing is mapped by characters.
  */
 
-import { draftOfDocument } from '../../../src-main/logic/edits/document.ts'
+import { shownNoteOf } from '../../../src-main/logic/edits/document.ts'
 import { loadedNote, type NotesState } from '../../../src-main/logic/replicated/state.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
@@ -52,8 +52,8 @@ export class People {
 
   /** What is wrong with the two notes as this device shows them. */
   faultsOn(device: Device, { trustsTags } = { trustsTags: true }): string[] {
-    const draft = device.documents.pending(shoppingId)
-    const shopping = draft === null ? loadedNote(device.state, shoppingId) : draftOfDocument(draft)
+    const edited = device.documents.pending(shoppingId)
+    const shopping = edited === null ? loadedNote(device.state, shoppingId) : shownNoteOf(edited)
     const tags = trustsTags ? shopping?.tags : []
     const faults = this.#faults(device.textOf(plansId), device.textOf(shoppingId), tags)
     return faults.map((fault) => `${fault} on ${device.id}`)
@@ -101,7 +101,7 @@ export class People {
     const item = this.#dice.pick(this.#items.filter(({ isDeleted }) => !isDeleted).slice(0, 2))
     if (document === null || item === undefined) return
     const { text } = document
-    const { tags } = draftOfDocument(document)
+    const { tags } = shownNoteOf(document)
     if (!text.includes(item.line)) {
       if (item.witnesses.length > 0) this.counts.equalChanges++
       item.witnesses.push(`${item.deletion.slice(3)}-${item.witnesses.length}`)

@@ -1,9 +1,5 @@
 import { advance } from '../../../src-main/logic/edits/advance.ts'
-import {
-  type Document,
-  draftOfDocument,
-  noneOffline,
-} from '../../../src-main/logic/edits/document.ts'
+import { type Document, noneOffline, shownNoteOf } from '../../../src-main/logic/edits/document.ts'
 import { applyMetadataEdit } from '../../../src-main/logic/edits/metadata-edits.ts'
 import { createDocument, openDocument } from '../../../src-main/logic/edits/opening.ts'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
@@ -106,7 +102,7 @@ export class Device {
   }
 
   visibleTags(noteId: string): readonly string[] {
-    return draftOfDocument(this.document(noteId))?.tags ?? []
+    return shownNoteOf(this.document(noteId))?.tags ?? []
   }
 
   tag(noteId: string, add: readonly string[], remove: readonly string[]): void {

@@ -1,6 +1,6 @@
 /** When the outbox drops commands, and what a start shows afterwards. */
 import { expect, test } from 'vitest'
-import { draftOfDocument } from '../../../src-main/logic/edits/document.ts'
+import { shownNoteOf } from '../../../src-main/logic/edits/document.ts'
 import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { Desk, deskWithNote, FakeLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
@@ -54,7 +54,7 @@ test('the next edit of the note keeps the recorded commit position', async () =>
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
   const document = (await restarted(desk, log)).documents.get(id)
   expect(document?.pending.commands).toMatchObject([{ kind: 'note.change', seq: 2 }])
-  expect(document && draftOfDocument(document)).toMatchObject({
+  expect(document && shownNoteOf(document)).toMatchObject({
     title: 'Title',
     tags: ['tag'],
     text: 'one two',

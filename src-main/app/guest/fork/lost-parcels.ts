@@ -12,7 +12,7 @@ import {
 } from '../../../core/notes/diverged/merge-metadata.ts'
 import { type NoteSide, newCommands, Stamps } from '../../../core/notes/diverged/note-side.ts'
 import { metadataCommands } from '../../../core/notes/diverged/repeated-commands.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import { sealQueue } from '../../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../../logic/edits/parcels/parcel.ts'
 import { appendParcels, filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
@@ -101,11 +101,11 @@ function lackingPending({ pending }: Document, sides: Sides, stamps: Stamps): Pa
 function relinking(document: Document, { parcels }: ParcelList, relink: Relink): ParcelList {
   const { noteId, client, text } = document
   const last = parcels.at(-1)
-  const draft = draftOfDocument(document)
-  if (last === undefined || draft === null) return none
-  const relinked = relink(draft)
+  const shown = shownNoteOf(document)
+  if (last === undefined || shown === null) return none
+  const relinked = relink(shown)
   if (relinked === text) return none
-  const header = { noteId, client, seq: 0, at: draft.updatedAt }
+  const header = { noteId, client, seq: 0, at: shown.updatedAt }
   const command: NoteCommand = {
     kind: 'note.change',
     ...header,

@@ -13,7 +13,7 @@ import { type NoteNames, type NotePath, namesOf } from '../../../../src-shared/l
 import { type EvictedNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
-import { draftOfDocument } from '../../../logic/edits/document.ts'
+import { shownNoteOf } from '../../../logic/edits/document.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
 import { fileStemOf } from '../../note-files/export-paths.ts'
@@ -114,10 +114,10 @@ export class DataFiles implements NoteObserver {
     const note = this.#ports.state().notes.get(id)
     if (note !== undefined && dataKindOf(note.fields) === null) return
     const document = this.#ports.documents.pending(id)
-    const draft = document && draftOfDocument(document)
-    if (draft !== null && dataKindOf(draft.fields) !== null && !draft.purged)
-      this.#set(id, draft, draft.text)
-    else if (note === undefined || draft?.purged) this.purged(id)
+    const shown = document && shownNoteOf(document)
+    if (shown !== null && dataKindOf(shown.fields) !== null && !shown.purged)
+      this.#set(id, shown, shown.text)
+    else if (note === undefined || shown?.purged) this.purged(id)
     else if (isLoaded(note)) this.#set(id, note, note.body)
   }
 

@@ -18,7 +18,7 @@ import type { NoteCommand } from '../../../../src-shared/notes/replicated/comman
 import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
-import { draftOfDocument } from '../../../logic/edits/document.ts'
+import { shownNoteOf } from '../../../logic/edits/document.ts'
 import { encodeCommand, inFormat2 } from '../../../logic/replicated/command-codec.ts'
 import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { pushUnchecked } from '../../notes/writes/based-edit.ts'
@@ -56,7 +56,7 @@ export class DataWriter {
   /** The note's metadata, including pending edits. It is empty if there is no such note. */
   metadataOf(id: NoteId): Pick<Note, 'fields' | 'origin' | 'createdAt'> {
     const document = this.#ports.documents.pending(id)
-    const note = document === null ? this.#ports.state().notes.get(id) : draftOfDocument(document)
+    const note = document === null ? this.#ports.state().notes.get(id) : shownNoteOf(document)
     return note ?? { fields: {}, origin: null, createdAt: '' }
   }
 

@@ -6,7 +6,7 @@ import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { longTextLength } from '../../../logic/edits/advance.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import {
   addHolder,
   canCarry,
@@ -208,7 +208,7 @@ export class CarriedNotes {
     }
     const known = this.#notes.find(id)
     if (known !== null)
-      left = filterUnmarked(left, draftOfDocument(known.document)?.fields[rescuedField])
+      left = filterUnmarked(left, shownNoteOf(known.document)?.fields[rescuedField])
     // The rescue note records the unsealed edits too. Otherwise another holder's rescue would be assumed to contain them.
     const edits = [...left, ...unsealed]
     const isNeeded = unapplied === null || edits.length > 0

@@ -13,7 +13,7 @@ import type { NoteCommand } from '../../../../src-shared/notes/replicated/comman
 import type { Carried } from '../../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { markSent, resend, takeProposals } from '../../../logic/edits/sending.ts'
-import { pendingEditCount } from '../../../logic/edits/trash-draft.ts'
+import { pendingEditCount } from '../../../logic/edits/trash-records.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { TransientFailure } from '../../../storage/disk/disk.ts'
 import { isTransient } from '../../../storage/disk/durable.ts'

@@ -7,19 +7,19 @@ export class AgeOrder {
   #sorted: { state: NotesState; index: number; ages: readonly Age[] } | null = null;
 
   /**
-   * The notes that follow `cursor` in the state at `index`, in order. `drafts` are the notes with pending edits, which take the
+   * The notes that follow `cursor` in the state at `index`, in order. `edited` are the notes with pending edits, which take the
    * place of their applied ones.
    */
   *after(
     cursor: Age | null,
     state: NotesState,
     index: number,
-    drafts: readonly Age[],
+    edited: readonly Age[],
   ): Iterable<Age> {
     const follows = (age: Age) => cursor === null || byAge(cursor, age) < 0
     const ages = this.#agesOf(state, index)
-    const pending = new Set(drafts.map(({ id }) => id))
-    const waiting = drafts.filter(follows).sort((a, b) => byAge(b, a))
+    const pending = new Set(edited.map(({ id }) => id))
+    const waiting = edited.filter(follows).sort((a, b) => byAge(b, a))
     for (let at = firstWhere(ages, follows); at < ages.length; at++) {
       const age = ages[at] as Age
       while (waiting.length > 0 && byAge(waiting.at(-1) as Age, age) < 0) yield waiting.pop() as Age

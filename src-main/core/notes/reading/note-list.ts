@@ -60,7 +60,7 @@ export interface NoteDetail {
   readonly summary: NoteSummary
   /** Exactly the text at `summary.rev`. */
   readonly body: string
-  /** What the screen shows while edits are pending here; null when none are. */
+  /** What the screen shows while edits are pending here; null when none are. The API sends it under this name. */
   readonly draft: string | null
   readonly pending: number
   /** The attachments that the text on the screen links to. */

@@ -1,6 +1,5 @@
 /**
- * Lists, summarizes and searches the notes as this device shows them: the applied state with the pending commands on top. A draft
- * here is a note with its pending commands applied.
+ * Lists, summarizes and searches the notes as this device shows them: the applied state with the pending commands on top.
  */
 
 import type { Clock } from '../../../../src-shared/base/clock.ts'
@@ -34,14 +33,10 @@ import { hasTag, isInNotebook, tagsOf, tagUnion } from '../../../../src-shared/n
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { headOf } from '../../../../src-shared/notes/title.ts'
 import { hasCarriedConflicts } from '../../../logic/edits/carried-conflicts.ts'
-import {
-  type Document,
-  dataKindOfDocument,
-  draftOfDocument,
-} from '../../../logic/edits/document.ts'
-import type { NoteDraft } from '../../../logic/edits/draft.ts'
+import { type Document, dataKindOfDocument, shownNoteOf } from '../../../logic/edits/document.ts'
 import { unreviewedOf } from '../../../logic/edits/resolving.ts'
-import { isDraftEditedInTrash, pendingEditCount } from '../../../logic/edits/trash-draft.ts'
+import type { ShownNote } from '../../../logic/edits/shown-note.ts'
+import { isShownAsEditedInTrash, pendingEditCount } from '../../../logic/edits/trash-records.ts'
 import { loadedNote, type NotesState } from '../../../logic/replicated/state.ts'
 import {
   durabilityOf,
@@ -71,8 +66,8 @@ export interface NotesViewPorts {
   readonly failed: (error: unknown) => void
   /** Whether a member has the files that the note shows; null: it shows none. */
   readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
-  /** Those of the members that hold the files that the draft shows. */
-  readonly withFilesOf: (draft: NoteDraft, members: DeviceId[]) => DeviceId[]
+  /** Those of the members that hold the files that the note shows. */
+  readonly withFilesOf: (shown: ShownNote, members: DeviceId[]) => DeviceId[]
   /** The `#tags` in the note's text, as far as the link index knows them. */
   readonly inlineTags: (note: NoteId) => readonly string[]
 }
@@ -142,7 +137,7 @@ export class NotesView {
     const summary =
       document === null
         ? note && this.#noteSummary(note, group)
-        : this.#draftSummary(document, group)
+        : this.#pendingSummary(document, group)
     const inlineTags = this.#ports.inlineTags(id)
     return summary === null || inlineTags.length === 0 ? summary : { ...summary, inlineTags }
   }
@@ -151,8 +146,8 @@ export class NotesView {
   metadata(id: NoteId): NoteMetadata | null {
     const document = this.#ports.documents.pending(id)
     if (document === null) return this.#ports.state().notes.get(id) ?? null
-    const draft = draftOfDocument(document)
-    return draft?.purged ? null : draft
+    const shown = shownNoteOf(document)
+    return shown?.purged ? null : shown
   }
 
   /** Null also if there is no such note. */
@@ -248,8 +243,8 @@ export class NotesView {
     const summary = this.summary(id)
     if (summary === null) return null
     const body = loadedNote(this.#ports.state(), id)?.body ?? ''
-    const draft = this.#ports.documents.pending(id)?.text ?? null
-    return { summary, body, draft, pending: summary.pending }
+    const pendingText = this.#ports.documents.pending(id)?.text ?? null
+    return { summary, body, draft: pendingText, pending: summary.pending }
   }
 
   async search(request: SearchRequest): Promise<SearchResult> {
@@ -282,8 +277,8 @@ export class NotesView {
   /** Newest first. */
   *#listKeysAfter(after: Age | null, matches: (key: ListKey) => boolean): Iterable<ListKey> {
     const { state, documents, group } = this.#ports
-    const drafts = [...this.#listKeys(Array.from(documents.withPending(), ({ noteId }) => noteId))]
-    for (const { id } of this.#byAge.after(after, state(), group().applied, drafts)) {
+    const pending = [...this.#listKeys(Array.from(documents.withPending(), ({ noteId }) => noteId))]
+    for (const { id } of this.#byAge.after(after, state(), group().applied, pending)) {
       yield* [...this.#listKeys([id])].filter(matches)
     }
   }
@@ -309,8 +304,8 @@ export class NotesView {
   /** The note's own tags, and those of the `tags` property in its front matter. */
   #tags(id: NoteId, own: readonly string[]): readonly string[] {
     if (this.dataKind(id) !== null) return own
-    const draft = this.#ports.documents.pending(id)?.text
-    if (draft !== undefined) return tagUnion(own, propertyTagsOf(draft).map(copyString))
+    const pendingText = this.#ports.documents.pending(id)?.text
+    if (pendingText !== undefined) return tagUnion(own, propertyTagsOf(pendingText).map(copyString))
     const note = this.#ports.state().notes.get(id)
     if (note === undefined) return own
     if (!isLoaded(note)) return tagUnion(own, note.body.propertyTags)
@@ -320,12 +315,12 @@ export class NotesView {
     return tagUnion(own, tags)
   }
 
-  #draftSummary(document: Document, group: NotesGroup): NoteSummary | null {
-    const draft = draftOfDocument(document)
-    if (draft === null || draft.purged) return null
+  #pendingSummary(document: Document, group: NotesGroup): NoteSummary | null {
+    const shown = shownNoteOf(document)
+    if (shown === null || shown.purged) return null
     const { noteId: id, note, pending: queue, text } = document
-    const head = headOf({ ...draft, body: text })
-    const { title, tags, trashed, fields, createdAt, updatedAt } = draft
+    const head = headOf({ ...shown, body: text })
+    const { title, tags, trashed, fields, createdAt, updatedAt } = shown
     const pending = pendingEditCount(queue)
     const index = note?.index ?? 0
     const { documents } = this.#ports
@@ -333,18 +328,18 @@ export class NotesView {
     const isYoung = group.debounced !== undefined && !documents.isWaiting(id, group.debounced)
     const waiting = isYoung && note !== null ? 0 : pending
     const durability = this.#durability(id, { index, pending: waiting, isUnsaved }, group)
-    const carriedBy = this.#ports.withFilesOf(draft, carriersOf(queue, group.members))
+    const carriedBy = this.#ports.withFilesOf(shown, carriersOf(queue, group.members))
     return {
       id,
       ...head,
       titleDerived: title === null,
       ...dataKindIn(fields),
-      ...(draft.origin?.path ? { hasFileName: true } : {}),
+      ...(shown.origin?.path ? { hasFileName: true } : {}),
       rev: note?.rev ?? 0,
       index,
       tags: this.#tags(id, tags),
       trashed,
-      ...(isDraftEditedInTrash(document, draft) && { editedInTrash: true }),
+      ...(isShownAsEditedInTrash(document, shown) && { editedInTrash: true }),
       ...fieldsWithDefaults(fields),
       createdAt: note?.createdAt ?? createdAt,
       updatedAt,

@@ -4,7 +4,7 @@ import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { validateTag } from '../../../../src-shared/notes/replicated/command-check.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import { changesIn, withMoves } from '../../../logic/edits/moves.ts'
 import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
 import { unsealedOf } from '../../../logic/edits/queue.ts'
@@ -105,8 +105,8 @@ export class BulkRenames {
     if (!this.isRenaming) return false
     if (!unsealedOf(document.pending).some((each) => usesNames(each) && !isMove(each))) return false
     if (!this.log.isOpen) return true
-    const draft = draftOfDocument(document)
-    return draft !== null && this.#unsent.some((job) => changesIn(draft, job).length > 0)
+    const shown = shownNoteOf(document)
+    return shown !== null && this.#unsent.some((job) => changesIn(shown, job).length > 0)
   }
 
   get #unsent(): readonly RenameEntry[] {
@@ -188,8 +188,8 @@ export class BulkRenames {
       covered.set(note.id, changesIn(note, change))
     }
     for (const document of this.#ports.documents.withPending()) {
-      const draft = draftOfDocument(document)
-      covered.set(document.noteId, draft === null || draft.purged ? [] : changesIn(draft, change))
+      const shown = shownNoteOf(document)
+      covered.set(document.noteId, shown === null || shown.purged ? [] : changesIn(shown, change))
     }
     return new Map([...covered].filter(([, changes]) => changes.length > 0))
   }

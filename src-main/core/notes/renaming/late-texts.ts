@@ -10,11 +10,7 @@ import {
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import type { NameChange, Rename } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
-import {
-  type Document,
-  dataKindOfDocument,
-  draftOfDocument,
-} from '../../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument, shownNoteOf } from '../../../logic/edits/document.ts'
 import type { Edit } from '../writes/planned-edit.ts'
 import { lineEdits } from '../writes/replacements.ts'
 import { isStepMade, withRewrites } from '../writes/rewrites.ts'
@@ -141,10 +137,10 @@ export class LateTexts {
 
 function retagEdit(rename: Rename): Edit {
   return (document, at) => {
-    const draft = draftOfDocument(document)
-    if (draft === null || draft.purged) return ok(document)
-    const kind = dataKindOf(draft.fields)
-    const inMarkdown = editsFor(asMarkdown(kind, document.text), rename, !draft.trashed)
+    const shown = shownNoteOf(document)
+    if (shown === null || shown.purged) return ok(document)
+    const kind = dataKindOf(shown.fields)
+    const inMarkdown = editsFor(asMarkdown(kind, document.text), rename, !shown.trashed)
     const edits = sourceEdits(kind, document.text, inMarkdown)
     // The rename's own pass over the texts may not have reached this note yet. `step` is recorded in a field of the note, so that
     // the pass does not rename the result again. If it is recorded already, passing it would skip these edits.

@@ -6,7 +6,7 @@ import type { TagsEdit } from '../../../../src-shared/ipc/contract.ts'
 import { noTrashRecord, trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { settingsOf } from '../../../../src-shared/notes/fields.ts'
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import { applyMetadataEdit, type MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { type ApiError, noSuchNote } from '../../requests/errors.ts'
 import { validationMessage } from '../../requests/validation-message.ts'
@@ -23,7 +23,7 @@ export function withMetadataEdits(
   for (const edit of edits) {
     const result = applyMetadataEdit(next, edit, at)
     if (!result.ok)
-      return fail(draftOfDocument(next) === null ? noSuchNote : doesNotFit(result.error.reason))
+      return fail(shownNoteOf(next) === null ? noSuchNote : doesNotFit(result.error.reason))
     next = result.value
   }
   return ok(next)
@@ -31,7 +31,7 @@ export function withMetadataEdits(
 
 /** `after` with the edit time of `before`, for changes that organize a note without changing its content. */
 export function keepDate(before: Document, after: Edited, at: string): Edited {
-  const updatedAt = draftOfDocument(before)?.updatedAt
+  const updatedAt = shownNoteOf(before)?.updatedAt
   if (!after.ok || updatedAt === undefined) return after
   return withMetadataEdits(after.value, [{ kind: 'dates', updatedAt }], at)
 }
@@ -45,10 +45,10 @@ export function withTrashRecord(
   edit: MetadataEdit,
   isAlone: boolean,
 ): readonly MetadataEdit[] {
-  const draft = draftOfDocument(document)
-  if (edit.kind === 'restore' && draft?.trashed) return [settingEdit(noTrashRecord), edit]
-  if (edit.kind !== 'trash' || draft === null || draft.trashed) return [edit]
-  const seen = { title: draft.title, text: document.text }
+  const shown = shownNoteOf(document)
+  if (edit.kind === 'restore' && shown?.trashed) return [settingEdit(noTrashRecord), edit]
+  if (edit.kind !== 'trash' || shown === null || shown.trashed) return [edit]
+  const seen = { title: shown.title, text: document.text }
   return [settingEdit(isAlone ? noTrashRecord : trashRecordOf(seen)), edit]
 }
 
@@ -57,7 +57,7 @@ export function metadataEditsOf(document: Document, request: EditNote): readonly
   if (request.title !== undefined) edits.push({ kind: 'title', title: request.title })
   edits.push(...settingsOf(request).map(settingEdit))
   if (request.tags !== undefined) {
-    const before = () => draftOfDocument(document)?.tags ?? []
+    const before = () => shownNoteOf(document)?.tags ?? []
     const edit = 'add' in request.tags ? request.tags : tagsEditBetween(before(), request.tags)
     edits.push({ kind: 'tags', ...edit })
   }

@@ -5,7 +5,7 @@
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import { hasStep, recordRewrites, stepRecord } from '../../../logic/edits/rewrites/records.ts'
 import { keepDate, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
@@ -40,7 +40,7 @@ export function withRewrites(
 }
 
 export function isStepMade(document: Document, step: string): boolean {
-  return hasStep(draftOfDocument(document)?.fields ?? {}, document.client, step)
+  return hasStep(shownNoteOf(document)?.fields ?? {}, document.client, step)
 }
 
 export function withRecords(
@@ -48,6 +48,6 @@ export function withRecords(
   records: readonly (readonly [before: string, after: string])[],
   at: string,
 ): Edited {
-  const setting = recordRewrites(draftOfDocument(document)?.fields ?? {}, document.client, records)
+  const setting = recordRewrites(shownNoteOf(document)?.fields ?? {}, document.client, records)
   return withMetadataEdits(document, [settingEdit(setting)], at)
 }

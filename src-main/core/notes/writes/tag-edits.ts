@@ -10,12 +10,8 @@ import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { foldName, hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
-import {
-  type Document,
-  dataKindOfDocument,
-  draftOfDocument,
-} from '../../../logic/edits/document.ts'
-import type { NoteDraft } from '../../../logic/edits/draft.ts'
+import { type Document, dataKindOfDocument, shownNoteOf } from '../../../logic/edits/document.ts'
+import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import {
   metadataEditsOf,
   settingEdit,
@@ -36,7 +32,7 @@ export function withNoteEdit(
   if (request.tags === undefined || request.keepsText || dataKindOfDocument(document) !== null) {
     return withMetadataEdits(document, metadataEditsOf(seen, request), at)
   }
-  const before = () => tagUnion(draftOfDocument(seen)?.tags ?? [], propertyTagsOf(seen.text))
+  const before = () => tagUnion(shownNoteOf(seen)?.tags ?? [], propertyTagsOf(seen.text))
   const { add, remove } =
     'add' in request.tags ? request.tags : tagsEditBetween(before(), request.tags)
   // A tag that takes another's place in the set takes its place in the text.
@@ -48,11 +44,11 @@ export function withNoteEdit(
   const edited = withTextEdits(document, tagsPropertyEdits(document.text, renameTag, add), at)
   if (!edited.ok) return edited
   const edits = metadataEditsOf(seen, { ...request, tags: { add, remove } })
-  const draft = draftOfDocument(document)
-  if (!request.isPatch || draft === null || edited.value.text === document.text) {
+  const shown = shownNoteOf(document)
+  if (!request.isPatch || shown === null || edited.value.text === document.text) {
     return withMetadataEdits(edited.value, edits, at)
   }
-  const staying = patchedTags(draft).filter((tag) => !hasName(remove, tag))
+  const staying = patchedTags(shown).filter((tag) => !hasName(remove, tag))
   const record = settingEdit(patchedTagsRecord([...staying, ...add]))
   return withMetadataEdits(edited.value, [record, ...edits], at)
 }
@@ -74,7 +70,7 @@ export function droppedTags(before: Document, after: Document): readonly string[
     return []
   const was = propertyTagsOf(before.text)
   const is = propertyTagsOf(after.text)
-  const own = draftOfDocument(after)?.tags ?? []
+  const own = shownNoteOf(after)?.tags ?? []
   return own.filter((tag) => hasName(was, tag) && !hasName(is, tag))
 }
 
@@ -85,11 +81,11 @@ export function withoutDroppedTags(
   keepsPatchedTags = false,
 ): Document {
   const dropped = droppedTags(before, after)
-  const draft = dropped.length === 0 ? null : draftOfDocument(after)
-  if (draft === null) return after
-  const kept = keepsPatchedTags ? patchedTags(draft) : []
+  const shown = dropped.length === 0 ? null : shownNoteOf(after)
+  if (shown === null) return after
+  const kept = keepsPatchedTags ? patchedTags(shown) : []
   const remove = dropped.filter((tag) => !kept.includes(tag))
-  const dates = { kind: 'dates', updatedAt: draft.updatedAt } as const
+  const dates = { kind: 'dates', updatedAt: shown.updatedAt } as const
   const untagged = withMetadataEdits(after, [{ kind: 'tags', add: [], remove }, dates], at)
   return untagged.ok ? untagged.value : after
 }
@@ -107,7 +103,7 @@ function hashOf(tag: string): string {
 }
 
 /** Those of the note's own tags that a PATCH added. */
-function patchedTags({ tags, fields }: NoteDraft): readonly string[] {
+function patchedTags({ tags, fields }: ShownNote): readonly string[] {
   const recorded = fields[patchedTagsField]
   if (typeof recorded !== 'string') return []
   const hashes = recorded.split(' ')

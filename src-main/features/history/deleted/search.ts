@@ -17,7 +17,7 @@ import { type DeletedQuery, readDeletedQuery } from '../../../../src-shared/note
 import { type HeldNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
-import { draftOfDocument, isPurged } from '../../../logic/edits/document.ts'
+import { isPurged, shownNoteOf } from '../../../logic/edits/document.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import { historyWith, type NoteHistory } from '../../../storage/history-files/note-history.ts'
@@ -77,17 +77,17 @@ export class DeletedSearch {
     }
     this.#includesPending = option?.pending === true
     const uncommitted = this.#includesPending ? [...ports.documents.pendingCreations()] : []
-    const drafts = uncommitted.flatMap((document) => {
-      const draft = draftOfDocument(document)
-      return draft === null || ports.notes().has(document.noteId)
+    const shownNotes = uncommitted.flatMap((document) => {
+      const shown = shownNoteOf(document)
+      return shown === null || ports.notes().has(document.noteId)
         ? []
-        : { ...draft, id: document.noteId }
+        : { ...shown, id: document.noteId }
     })
     // A note that was never edited has no deleted text. The latest edits are searched first.
     const edited = [...ports.notes().values()].filter(
       ({ id, rev }) => rev > 1 || ports.documents.get(id) !== undefined,
     )
-    this.#ids = [...drafts, ...edited]
+    this.#ids = [...shownNotes, ...edited]
       .filter(({ fields }) => isIncluded(dataKindOf(fields), option))
       .sort((a, b) => Number(a.updatedAt < b.updatedAt) - Number(a.updatedAt > b.updatedAt))
       .map(({ id }) => id)

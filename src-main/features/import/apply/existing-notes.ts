@@ -18,7 +18,7 @@ import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import type { NoteStore } from '../../../storage/store/note-store.ts'
@@ -93,7 +93,7 @@ export function* knownNotes({ view, documents, machine }: ImportParts): Steps<Kn
     if (summary === null || summary.trashed || summary.dataKind !== undefined) continue
     const { title, notebook, createdAt } = summary
     const document = documents.get(id)
-    const note = document === undefined ? machine.state.notes.get(id) : draftOfDocument(document)
+    const note = document === undefined ? machine.state.notes.get(id) : shownNoteOf(document)
     const { fields = {}, origin = null } = note ?? {}
     const names = nameFieldsIn(fields)
     notes.push({ id, title, body: '', notebook, createdAt, origin, names, fields })

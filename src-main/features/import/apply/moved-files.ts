@@ -6,7 +6,7 @@ import { FileNames, linksIn } from '../../../../src-shared/files/links.ts'
 import { isDataFile } from '../../../core/attachments/data-notes/data-files.ts'
 import { namesPerCommand } from '../../../core/attachments/naming-ports.ts'
 import { homeOfNote } from '../../../core/notes/note-home.ts'
-import { draftOfDocument } from '../../../logic/edits/document.ts'
+import { shownNoteOf } from '../../../logic/edits/document.ts'
 import { type ImportParts, textOf } from './existing-notes.ts'
 
 const noWait = { ms: 0 }
@@ -71,7 +71,7 @@ async function neededKeys(member: ImportParts, keys: ReadonlySet<string>): Promi
   for (const { id } of view.all().filter(({ id }) => mayLink(id))) {
     const links = linksIn((await textOf(member, id)) ?? '')
     const document = documents.get(id)
-    const note = document === undefined ? machine.state.notes.get(id) : draftOfDocument(document)
+    const note = document === undefined ? machine.state.notes.get(id) : shownNoteOf(document)
     const home = homeOfNote(note?.origin ?? null)
     for (const link of links) {
       const file = before.find(link, home)

@@ -25,7 +25,7 @@ import { withMetadataEdits } from '../../../core/notes/writes/metadata-edit.ts'
 import type { Edit } from '../../../core/notes/writes/planned-edit.ts'
 import { notSaved } from '../../../core/notes/writes/write-errors.ts'
 import type { ApiError, Result } from '../../../core/requests/errors.ts'
-import { draftOfDocument } from '../../../logic/edits/document.ts'
+import { shownNoteOf } from '../../../logic/edits/document.ts'
 import type { RenamedThings } from './file-plan.ts'
 import { type OnProgress, type PlannedRepair, type PlanPorts, planRename } from './rename-plan.ts'
 import { withRepair } from './text-edits.ts'
@@ -257,7 +257,7 @@ export class RenameRunner {
         this.#ports.write(
           id,
           (document, at) => {
-            const updatedAt = keepsDate ? draftOfDocument(document)?.updatedAt : undefined
+            const updatedAt = keepsDate ? shownNoteOf(document)?.updatedAt : undefined
             return withMetadataEdits(
               document,
               updatedAt === undefined ? edits : [...edits, { kind: 'dates', updatedAt }],

@@ -3,11 +3,11 @@ import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { MergedFrom } from '../../../../src-shared/notes/replicated/command.ts'
 import type { ConflictRecord, Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { type Changes, replacing } from '../../../../src-shared/notes/replicated/splice.ts'
-import type { NoteDraft } from '../../../logic/edits/draft.ts'
 import type { AuthorOf } from '../../../logic/edits/parcels/authors.ts'
 import { withoutParcels } from '../../../logic/edits/parcels/unsealing.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { resolvedConflictOf } from '../../../logic/edits/resolving.ts'
+import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import { spliceAll } from '../../../logic/edits/text.ts'
 import { type Author, Authors } from '../../../storage/history-files/authors.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
@@ -26,7 +26,7 @@ export interface LocalVersion {
 }
 
 export interface LocalNote {
-  /** Oldest first. The last one has the draft's text. */
+  /** Oldest first. The last one has the shown note's text. */
   readonly versions: readonly LocalVersion[]
   /** The versions before this revision wait for their deletion. */
   readonly keptRev: number
@@ -39,14 +39,14 @@ export interface LocalSources {
   readonly frames: readonly HistoryFrame[]
   readonly pending: PendingNote | null
   /** The note as this device shows it. The last version must have its text. */
-  readonly draft: NoteDraft
+  readonly shown: ShownNote
   readonly authorOf?: AuthorOf
   /** Adds the device's name to an author. Returns null for this device, under any of its ids. */
   nameAuthor(author: Author): Required<Author> | null
 }
 
 export function localNote(sources: LocalSources): LocalNote {
-  const { note, frames, pending, draft, nameAuthor, authorOf } = sources
+  const { note, frames, pending, shown, nameAuthor, authorOf } = sources
   const applied = frames.filter((frame) => frame.kind === 'step')
   const unsent = pending === null ? [] : withoutParcels(pending).commands
   const resolved = new Set(unsent.map(resolvedConflictOf))
@@ -68,7 +68,7 @@ export function localNote(sources: LocalSources): LocalNote {
   if (isCreation) rev = 1
   const start = isCreation ? first.body : (pending?.baseText ?? note?.body ?? '')
   const creator = isCreation ? pending?.carried?.parcels[0]?.command.client : undefined
-  const startAt = isCreation ? first.at : (note?.updatedAt ?? draft.createdAt)
+  const startAt = isCreation ? first.at : (note?.updatedAt ?? shown.createdAt)
   addVersion(start, startAt, creator === undefined ? null : nameAuthor({ deviceId: creator }))
   const authors = new Authors()
   for (const { command } of applied) authors.of(command)
@@ -80,7 +80,7 @@ export function localNote(sources: LocalSources): LocalNote {
   }
   text = textOfVersions(versions)
   rev++
-  addVersion(draft.text, draft.updatedAt)
+  addVersion(shown.text, shown.updatedAt)
   return {
     versions,
     keptRev: Math.max(0, ...unsent.map((each) => (each.kind === 'note.forget' ? each.before : 0))),

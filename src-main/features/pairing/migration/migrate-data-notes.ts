@@ -34,29 +34,29 @@ import type { MigratedNote, Migration, Sides } from './migration.ts'
 export class DataMigration {
   readonly #sides: Sides
   readonly #isRelated: boolean
-  readonly #drafts: ReadonlyMap<NoteId, MigratedNote>
+  readonly #migratedNotes: ReadonlyMap<NoteId, MigratedNote>
   readonly #files: DataFiles
   readonly #intake: DataIntake
   readonly #sources: VersionSources
   /** The file in the new group for each old address, so that links can be repaired. */
   readonly #arrived = new Map<string, NamedFile>()
-  /** Replaces a note in the ordinary migration: by a renamed draft, or by null to skip it. */
+  /** Replaces a note in the ordinary migration: by a renamed copy, or by null to skip it. */
   readonly #overrides = new Map<NoteId, MigratedNote | null>()
   /** The notes whose id the group has given to another note, by their new ids. */
   readonly separated = new Map<NoteId, MigratedNote>()
 
-  constructor(sides: Migration, drafts: readonly MigratedNote[]) {
+  constructor(sides: Migration, migratedNotes: readonly MigratedNote[]) {
     const { from, to, known } = sides
     // After a common past, what the new group has deleted stays deleted.
     const { isRelated } = sides.split
     this.#sides = sides
     this.#isRelated = isRelated
-    this.#drafts = new Map(drafts.map((draft) => [draft.id, draft]))
-    this.#files = DataFiles.from(drafts)
+    this.#migratedNotes = new Map(migratedNotes.map((migrated) => [migrated.id, migrated]))
+    this.#files = DataFiles.from(migratedNotes)
     this.#intake = new DataIntake(to, {
       history: async (id) => (await known.side(id))?.history ?? null,
       files: from.state.files,
-      hasNote: (id) => this.#drafts.has(id) || (isRelated && from.state.purged.has(id)),
+      hasNote: (id) => this.#migratedNotes.has(id) || (isRelated && from.state.purged.has(id)),
       hasName: (key) => this.#files.at(key) !== null || isNamed(from.state.files.get(key)),
       mayShareCreation: (id) => isRelated || wasMigrated(to, id),
       revives: !isRelated,
@@ -90,15 +90,15 @@ export class DataMigration {
   }
 
   /** The notes that still need the ordinary migration after `run`. */
-  filterRemaining(drafts: Iterable<MigratedNote>): MigratedNote[] {
-    return [...drafts].flatMap((draft) =>
-      this.#overrides.has(draft.id) ? (this.#overrides.get(draft.id) ?? []) : draft,
+  filterRemaining(migratedNotes: Iterable<MigratedNote>): MigratedNote[] {
+    return [...migratedNotes].flatMap((migrated) =>
+      this.#overrides.has(migrated.id) ? (this.#overrides.get(migrated.id) ?? []) : migrated,
     )
   }
 
   #incomingOf(file: DataFile): IncomingFile {
     const { from } = this.#sides
-    const { id, text, origin, createdAt } = this.#drafts.get(file.note) as MigratedNote
+    const { id, text, origin, createdAt } = this.#migratedNotes.get(file.note) as MigratedNote
     const versions = async () => {
       const note = loadedNote(from.state, id)
       const history = note === undefined ? null : historyOf(note, await from.frames(id))
@@ -110,24 +110,24 @@ export class DataMigration {
   /** `isShared`: the group has this note under its id. */
   async #migrateNote(file: DataFile, isShared: boolean): Promise<void> {
     const { to } = this.#sides
-    const draft = this.#drafts.get(file.note) as MigratedNote
-    const { id } = draft
+    const migrated = this.#migratedNotes.get(file.note) as MigratedNote
+    const { id } = migrated
     if (this.#isRelated && to.machine.state.purged.has(id)) return
-    if (isShared && this.#hasSameStart(draft)) {
+    if (isShared && this.#hasSameStart(migrated)) {
       // The group, or an attempt before a crash, may have given it another name.
       if (!this.#isRelated)
         this.#arrived.set(addressOf(file), to.attachments.dataFiles.of(id) ?? file)
       return
     }
-    if (this.#isDeletedInGroup(file, draft)) return void this.#overrides.set(id, null)
+    if (this.#isDeletedInGroup(file, migrated)) return void this.#overrides.set(id, null)
     const incoming = this.#incomingOf(file)
     const arrived = await this.#intake.migrate(incoming)
-    if (arrived === null) return this.#place(incoming, draft)
+    if (arrived === null) return this.#place(incoming, migrated)
     this.#overrides.set(id, null)
     this.#arrived.set(addressOf(file), arrived)
     const into = to.attachments.at(addressOf(arrived))?.note
-    const fields = toStoredFields({ ...fieldsWithDefaults(draft.fields), notebook: null })
-    if (into !== undefined) await addMissingMetadata(to, { ...draft, id: into, fields })
+    const fields = toStoredFields({ ...fieldsWithDefaults(migrated.fields), notebook: null })
+    if (into !== undefined) await addMissingMetadata(to, { ...migrated, id: into, fields })
   }
 
   /** Two groups that each convert one file get the same id, but the same first version only if neither had changed the file. */
@@ -144,10 +144,10 @@ export class DataMigration {
     return isGone && record?.hash === file.hash && isMarked(fields, record)
   }
 
-  #place(incoming: IncomingFile, draft: MigratedNote): void {
-    const { id, note, file } = this.#intake.place(incoming, draft.id, draft)
-    if (id !== draft.id) this.separated.set(id, note)
-    this.#overrides.set(draft.id, id === draft.id ? note : null)
+  #place(incoming: IncomingFile, migrated: MigratedNote): void {
+    const { id, note, file } = this.#intake.place(incoming, migrated.id, migrated)
+    if (id !== migrated.id) this.separated.set(id, note)
+    this.#overrides.set(migrated.id, id === migrated.id ? note : null)
     this.#arrived.set(addressOf(incoming.file), file)
   }
 
@@ -156,7 +156,7 @@ export class DataMigration {
     const record = this.#sides.from.state.files.get(fileKey(named))
     const isCommitted = record?.hash === named.hash && record.state !== 'purged'
     const file = isCommitted ? record : { ...named, ...placeholderMetadata }
-    const note = this.#drafts.get(this.#files.at(fileKey(file))?.note ?? '')
+    const note = this.#migratedNotes.get(this.#files.at(fileKey(file))?.note ?? '')
     // The old group was converting the file, and its note already has this content.
     if (note !== undefined && isMarked(note.fields, file)) return true
     const { machine, attachments } = this.#sides.to

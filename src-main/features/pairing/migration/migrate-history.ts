@@ -50,16 +50,16 @@ export function revivedId({ to }: Sides, id: NoteId): NoteId {
  */
 export async function migrateWhole(
   sides: Sides,
-  draft: MigratedNote,
-  id = draft.id,
+  migrated: MigratedNote,
+  id = migrated.id,
 ): Promise<boolean> {
   const { from, to } = sides
   const isPurged = to.machine.state.purged.has(id)
   const noteId = isPurged ? revivedId(sides, id) : id
   if (isPurged && to.documents.isIdTaken(noteId)) return true // An attempt before a crash has migrated it.
-  const { local } = await readLocal(from, draft)
+  const { local } = await readLocal(from, migrated)
   if (to.documents.isIdTaken(noteId)) return false
-  const pending = replayWhole({ noteId, client: to.selfId }, local, draft)
+  const pending = replayWhole({ noteId, client: to.selfId }, local, migrated)
   if (pending !== null) await to.documents.enqueue(pending)
   return pending !== null
 }
@@ -70,12 +70,12 @@ export async function migrateWhole(
  */
 export async function migrateDiverged(
   migration: Migration,
-  draft: MigratedNote,
+  migrated: MigratedNote,
   isOlder: boolean,
 ): Promise<boolean> {
   const { from, to, known, split } = migration
-  const { id } = draft
-  const { local, mine } = await readLocal(from, draft)
+  const { id } = migrated
+  const { local, mine } = await readLocal(from, migrated)
   const theirs = await known.side(id)
   await to.texts.load(id)
   const note = loadedNote(to.machine.state, id)
@@ -85,27 +85,27 @@ export async function migrateDiverged(
   const sharedRev = split.isRelated && mine ? lastSharedRev(mine.history, history, shared) : 0
   const descended =
     commonVersion(local.versions, history) ?? versionAtRev(local.versions, sharedRev)
-  const mayShareFile = isFromFile(draft) && !isOlder
+  const mayShareFile = isFromFile(migrated) && !isOlder
   const common = descended ?? (mayShareFile ? commonFirstVersion(local.versions, history) : null)
   if (common === null) return false
   // Without a common version, the notes were created independently from one file. The exception is a canvas or a base that related
   // groups have each converted from their shared attachment: it counts as one note, which either may have deleted.
   const isIndependent =
-    descended === null && !(split.isRelated && dataKindOf(draft.fields) !== null)
+    descended === null && !(split.isRelated && dataKindOf(migrated.fields) !== null)
   // In an unrelated group, the creation of their note stands for an unknown part of our commands.
   const since = split.isRelated || isIndependent ? shared : migration.parentIndex
   // Trashing our own note must not trash theirs.
-  const commands = mergedMetadata(migration, draft, { mine, theirs, since }).filter(
+  const commands = mergedMetadata(migration, migrated, { mine, theirs, since }).filter(
     ({ kind }) => !isIndependent || kind !== 'note.trash',
   )
   const versions = isOlder ? local.versions.slice(0, common.count) : local.versions
   const target = { noteId: id, client: to.selfId }
-  const header = { ...target, seq: 0, at: draft.updatedAt }
-  const ours = { text: isOlder ? common.text : draft.text, trashed: draft.trashed, commands }
+  const header = { ...target, seq: 0, at: migrated.updatedAt }
+  const ours = { text: isOlder ? common.text : migrated.text, trashed: migrated.trashed, commands }
   // Had this device known that their independent note is in Trash, it would have made a new note of the file.
   const restoring = restoringEdited(ours, note, isIndependent ? null : common.text, header)
   // The merge needs the records of both groups' restorations.
-  const withRecords = { ...note, fields: { ...note.fields, ...restorationFields(draft.fields) } }
+  const withRecords = { ...note, fields: { ...note.fields, ...restorationFields(migrated.fields) } }
   const group = { note: withRecords, history, common }
   const pending = replaySince(target, versions, group, [...commands, ...restoring])
   if (pending !== null && pending.commands.length > 0) await to.documents.enqueue(pending)
@@ -132,7 +132,7 @@ interface Diverged {
 
 function mergedMetadata(
   { from, to, split }: Migration,
-  draft: MigratedNote,
+  migrated: MigratedNote,
   { mine, theirs, since }: Diverged,
 ): readonly NoteCommand[] {
   const { seqs, conflicts } = theirs.note
@@ -144,14 +144,14 @@ function mergedMetadata(
     (each) => isTraced || isSeqFree(each) || each.at > (seqs[each.client]?.at ?? ''),
   )
   const had = new Set(theirs.steps.map(({ command }) => deduplicationKey(command)))
-  const queue = from.pending.get(draft.id)
+  const queue = from.pending.get(migrated.id)
   const unsent = (queue && Number.isFinite(since) ? authoredCommands(queue) : []).filter(
     (each) => isSeqFree(each) && !had.has(deduplicationKey(each)),
   )
   const isOpenThere = (conflictIndex: number): boolean =>
     conflictIndex <= theirSince && conflicts.some(({ index }) => index === conflictIndex)
   const commands = [...applied, ...unsent].flatMap((each) => metadataCommands(each, isOpenThere))
-  const ours = { note: draft, commands }
+  const ours = { note: migrated, commands }
   const group = {
     note: theirs.note,
     commands: newCommands(theirs, mine, theirSince),
@@ -159,13 +159,13 @@ function mergedMetadata(
   }
   const repeated = repeatedChanges(ours, group, mine && detailsAt(mine, since))
   if (mine === null || mine.knowsAllAfter(since) || !isTraced || !split.isRelated) return repeated
-  const header = { noteId: draft.id, client: to.selfId, seq: 0, at: draft.updatedAt }
+  const header = { noteId: migrated.id, client: to.selfId, seq: 0, at: migrated.updatedAt }
   return [...untracedChanges(ours, group, header), ...repeated]
 }
 
 async function readLocal(
   from: LastState,
-  draft: MigratedNote,
+  migrated: MigratedNote,
 ): Promise<{ readonly local: LocalNote; readonly mine: NoteSide | null }> {
   const { state, selfId } = from
   const localName = state.members.get(selfId)?.name
@@ -174,10 +174,10 @@ async function readLocal(
     state.members.get(id)?.name ?? (isPhoneId(id) ? 'Phone' : undefined)
   const nameAuthor = ({ deviceId, deviceName = nameOf(deviceId) }: Author) =>
     deviceName === undefined || deviceName === localName ? null : { deviceId, deviceName }
-  const note = loadedNote(state, draft.id) ?? null
-  const frames = note === null ? [] : await from.frames(draft.id)
-  const pending = from.pending.get(draft.id) ?? null
+  const note = loadedNote(state, migrated.id) ?? null
+  const frames = note === null ? [] : await from.frames(migrated.id)
+  const pending = from.pending.get(migrated.id) ?? null
   const authorOf = authorIn(state.members)
-  const local = localNote({ note, frames, pending, draft, nameAuthor, authorOf })
+  const local = localNote({ note, frames, pending, shown: migrated, nameAuthor, authorOf })
   return { local, mine: note && sideOf(note, frames) }
 }

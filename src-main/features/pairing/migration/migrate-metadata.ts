@@ -3,7 +3,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { keysOf, tagKey } from '../../../core/notes/diverged/details.ts'
-import { draftOfDocument } from '../../../logic/edits/document.ts'
+import { shownNoteOf } from '../../../logic/edits/document.ts'
 import { applyMetadataEdit, type MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { authorField, broughtField } from '../../../storage/history-files/authors.ts'
@@ -25,7 +25,7 @@ export async function addMissingMetadata(
   const changed = new Set(theirs.flatMap(keysOf))
   await to.texts.load(id)
   const open = to.documents.find(id)
-  const known = open === null ? null : draftOfDocument(open.document)
+  const known = open === null ? null : shownNoteOf(open.document)
   if (open === null || known === null) return
   // Two imports of one file may differ by the top folder of a zip. A notebook that only reflects that path is not the user's choice.
   const isUnmoved =

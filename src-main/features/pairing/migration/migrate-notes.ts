@@ -10,10 +10,10 @@ import { isFormerData } from '../../../core/attachments/data-notes/file-versions
 import { migrateFiles, type Relink } from '../../../core/attachments/migrate-files.ts'
 import type { Ancestor } from '../../../core/data-dir/parent-file.ts'
 import { textAt } from '../../../core/notes/writes/based-edit.ts'
-import { type Document, draftOfDocument } from '../../../logic/edits/document.ts'
-import { draftOf } from '../../../logic/edits/draft.ts'
+import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { revAfter } from '../../../logic/edits/queue.ts'
+import { withPendingCommands } from '../../../logic/edits/shown-note.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf, type OldGroup } from './last-state.ts'
@@ -28,9 +28,9 @@ import { findSplit } from './split.ts'
 /** Whether the membership has a note with a title or text. Empty notes do not count, and neither do canvases and bases. */
 export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'documents'>): boolean {
   const isWritten = (document: Document): boolean => {
-    const draft = draftOfDocument(document)
-    if (draft === null || draft.purged || dataKindOf(draft.fields) !== null) return false
-    return draft.title !== null || draft.text !== ''
+    const migrated = shownNoteOf(document)
+    if (migrated === null || migrated.purged || dataKindOf(migrated.fields) !== null) return false
+    return migrated.title !== null || migrated.text !== ''
   }
   for (const { id, title, body, fields } of machine.state.notes.values()) {
     if (dataKindOf(fields) !== null) continue
@@ -67,21 +67,21 @@ export async function migrateNotes(
   )
   const parentIndex = ancestors.from[0]?.index ?? Number.POSITIVE_INFINITY
   const migration = { from, to, split, parentIndex, known: new KnownToGroup(to) }
-  const all = [...draftsOf(from)]
-  const drafts = all.filter(({ purged }) => !purged)
-  const notes = drafts
+  const all = [...shownNotesOf(from)]
+  const migratedNotes = all.filter(({ purged }) => !purged)
+  const notes = migratedNotes
     .filter(({ id }) => !isContained(migration, id) || from.pending.has(id))
     .map(({ id, text, origin, fields }) => ({ id, body: text, origin, ...dataKindIn(fields) }))
   const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
-  const data = new DataMigration(migration, drafts)
+  const data = new DataMigration(migration, migratedNotes)
   const relink = await migrateFiles(from, to, { ...split, notes, newNotes }, (files) =>
     data.run(files),
   )
   const remaining = data.filterRemaining(all)
-  const migrations = remaining.map((draft) => migrateNote(migration, draft, relink))
-  for (const [id, draft] of data.separated) {
-    const created = migrateAsNew(migration, { ...draft, text: relink(draft) }, id)
-    migrations.push(created.then(() => addMissingMetadata(to, { ...draft, id })))
+  const migrations = remaining.map((migrated) => migrateNote(migration, migrated, relink))
+  for (const [id, migrated] of data.separated) {
+    const created = migrateAsNew(migration, { ...migrated, text: relink(migrated) }, id)
+    migrations.push(created.then(() => addMissingMetadata(to, { ...migrated, id })))
   }
   const purging = all.filter(({ id, purged }) => purged && !isContained(migration, id))
   if (split.isRelated) migrations.push(migratePurges(migration, purging))
@@ -104,36 +104,39 @@ function isContained({ from, to, split }: Migration, id: NoteId): boolean {
 
 async function migrateNote(
   migration: Migration,
-  draft: MigratedNote,
+  migrated: MigratedNote,
   relink: Relink,
 ): Promise<void> {
   const { from, to, split } = migration
-  const { id } = draft
+  const { id } = migrated
   const tombstone = split.isRelated ? to.machine.state.purged.get(id) : undefined
   const verdict = tombstone && (await judgeDeleted(migration, tombstone))
   const hasCommitted = isContained(migration, id) || verdict === 'unchanged'
-  const relinked = hasCommitted ? draft : { ...draft, text: relink(draft) }
+  const relinked = hasCommitted ? migrated : { ...migrated, text: relink(migrated) }
   // Other devices may bring the same parcels to a related group. They stay parcels, so that they are applied once.
   const isCarried = !from.state.notes.has(id) && from.pending.get(id)?.carried !== undefined
-  if (hasCommitted || (isCarried && split.isRelated && relinked.text === draft.text)) {
-    const amend = (adopted: PendingNote) => keptOutOfTrash(migration, draft, adopted)
-    return migrateUnsent(migration, draft, await historyFor(migration, id), amend)
+  if (hasCommitted || (isCarried && split.isRelated && relinked.text === migrated.text)) {
+    const amend = (adopted: PendingNote) => keptOutOfTrash(migration, migrated, adopted)
+    return migrateUnsent(migration, migrated, await historyFor(migration, id), amend)
   }
-  if (draft.purged || isBlank(from, draft)) return
-  if (to.machine.state.notes.has(id)) return mergeNote(migration, draft, relinked)
+  if (migrated.purged || isBlank(from, migrated)) return
+  if (to.machine.state.notes.has(id)) return mergeNote(migration, migrated, relinked)
   if (!wasMigrated(to, id))
-    await migrateAsNew(migration, { ...relinked, trashed: draft.trashed || verdict === 'in-doubt' })
-  await addMissingMetadata(to, draft)
+    await migrateAsNew(migration, {
+      ...relinked,
+      trashed: migrated.trashed || verdict === 'in-doubt',
+    })
+  await addMissingMetadata(to, migrated)
 }
 
 /** Both groups have the note. Without a common version both texts are kept. What only our creation has set is added. */
 async function mergeNote(
   migration: Migration,
-  draft: MigratedNote,
+  migrated: MigratedNote,
   relinked: MigratedNote,
 ): Promise<void> {
   const { from, to, split, known } = migration
-  const { id, text } = draft
+  const { id, text } = migrated
   const hasCommonPast = split.isRelated && from.state.notes.has(id)
   const isSameText = (await to.texts.note(id))?.body === text
   // After a common past, an edit that gives an older text is a deliberate return to it.
@@ -141,7 +144,7 @@ async function mergeNote(
   const isMerged = wasMigrated(to, id) || (await migrateDiverged(migration, relinked, isOlder))
   if (isMerged && hasCommonPast) return
   if (!isMerged && !isSameText && !isOlder) await migrateAsNew(migration, relinked)
-  await addMissingMetadata(to, draft, await known.commands(id))
+  await addMissingMetadata(to, migrated, await known.commands(id))
 }
 
 /** Whether the note has no title and never had a text. A note that was emptied has versions to keep. */
@@ -152,13 +155,13 @@ function isBlank({ state, pending }: LastState, { id, title, text }: MigratedNot
 }
 
 /** Migrates a note without a known common version. If the group has its id, the lines of both texts are kept. */
-async function migrateAsNew(sides: Sides, draft: MigratedNote, id = draft.id): Promise<void> {
-  const { title, text: body, tags, origin, createdAt: at, trashed } = draft
+async function migrateAsNew(sides: Sides, migrated: MigratedNote, id = migrated.id): Promise<void> {
+  const { title, text: body, tags, origin, createdAt: at, trashed } = migrated
   const { documents, machine, texts } = sides.to
-  if (!machine.state.notes.has(id) && (await migrateWhole(sides, draft, id))) return
+  if (!machine.state.notes.has(id) && (await migrateWhole(sides, migrated, id))) return
   await texts.load(id)
   // The text of a purged note gets another id, which `addMissingMetadata` does not know.
-  const fields = machine.state.purged.has(id) ? draft.fields : dataKindIn(draft.fields)
+  const fields = machine.state.purged.has(id) ? migrated.fields : dataKindIn(migrated.fields)
   await documents.migrate(id, { title, body, tags, fields, origin, at }, trashed)
 }
 
@@ -186,31 +189,33 @@ export async function migratePending(from: LastState, to: NewGroup): Promise<voi
   await to.attachments.naming.pendingTrash.add(from.pendingFiles.filter(isFormerData))
   await to.attachments.naming.replacements.adopt(from.replacements)
   await to.attachments.naming.changes.adopt(from.fileChanges)
-  await Promise.all([...draftsOf(from)].map((draft) => migrateUnsent({ from, to }, draft)))
+  await Promise.all(
+    [...shownNotesOf(from)].map((migrated) => migrateUnsent({ from, to }, migrated)),
+  )
 }
 
 /** Migrates a note's unsent edits from the old membership. `history`: see `historyFor`. */
 async function migrateUnsent(
   sides: Sides,
-  draft: MigratedNote,
+  migrated: MigratedNote,
   history: readonly NoteCommand[] = [],
   amend?: (adopted: PendingNote) => PendingNote,
 ): Promise<void> {
   const { from, to } = sides
-  const { id, purged } = draft
+  const { id, purged } = migrated
   const queue = from.pending.get(id)
   if (queue === undefined) return
   await to.texts.load(id)
   if (wasMigrated(to, id)) return
   if ((await to.documents.adopt(queue, { before: from.selfId, history }, amend)) || purged) return
-  await migrateAsNew(sides, draft)
-  await addMissingMetadata(to, draft)
+  await migrateAsNew(sides, migrated)
+  await addMissingMetadata(to, migrated)
 }
 
 /** Every note with its pending edits applied, including those in Trash and those whose purge is pending. */
-function* draftsOf({ state, pending }: LastState) {
+function* shownNotesOf({ state, pending }: LastState) {
   for (const id of new Set([...state.notes.keys(), ...pending.keys()])) {
-    const draft = draftOf(loadedNote(state, id) ?? null, pending.get(id) ?? null)
-    if (draft !== null) yield { id, ...draft }
+    const migrated = withPendingCommands(loadedNote(state, id) ?? null, pending.get(id) ?? null)
+    if (migrated !== null) yield { id, ...migrated }
   }
 }

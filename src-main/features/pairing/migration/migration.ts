@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import type { NoteDraft } from '../../../logic/edits/draft.ts'
+import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import type { KnownToGroup } from './known-to-group.ts'
 import type { LastState } from './last-state.ts'
 import type { NewGroup } from './new-group.ts'
@@ -18,4 +18,4 @@ export interface Migration extends Sides {
   readonly known: KnownToGroup
 }
 
-export type MigratedNote = NoteDraft & { readonly id: NoteId }
+export type MigratedNote = ShownNote & { readonly id: NoteId }

@@ -11,10 +11,10 @@ import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { isIdle } from '../../../../src-shared/notes/replicated/splice.ts'
-import type { NoteDraft } from '../../../logic/edits/draft.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { withCommands } from '../../../logic/edits/queue.ts'
+import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import { authorField, authorValue, broughtField } from '../../../storage/history-files/authors.ts'
 import { type NoteHistory, textAt } from '../../../storage/history-files/note-history.ts'
 import {
@@ -81,10 +81,10 @@ export function versionAtRev(local: readonly LocalVersion[], rev: number): Commo
 export function replayWhole(
   target: Target,
   local: LocalNote,
-  draft: NoteDraft,
+  shown: ShownNote,
 ): PendingNote | null {
   const [first, ...later] = keptVersions(local) as readonly [LocalVersion, ...LocalVersion[]]
-  const { title, tags, createdAt, updatedAt, trashed } = draft
+  const { title, tags, createdAt, updatedAt, trashed } = shown
   const head = { ...target, seq: 0, at: first.at }
   const revs = new Map([[first.rev, 1]])
   const changes = changeCommands(target, later, {
@@ -94,9 +94,9 @@ export function replayWhole(
     at: first.at,
   })
   const value = first.author && authorValue(target.client, first.author)
-  const imported = draft.origin && {
-    ...draft.origin.imported,
-    rev: revs.get(draft.origin.imported.rev) ?? 1,
+  const imported = shown.origin && {
+    ...shown.origin.imported,
+    rev: revs.get(shown.origin.imported.rev) ?? 1,
   }
   const rest: NoteCommand[] = []
   if (trashed) rest.push({ kind: 'note.trash', ...head })
@@ -107,7 +107,7 @@ export function replayWhole(
   if (local.lostTitle !== null) rest.push({ kind: 'note.title', ...head, title, before: null })
   const dates: NoteCommand[] = [{ kind: 'note.dates', ...head, at: updatedAt, updatedAt }]
   const lastAt = local.versions.reduce((last, { at }) => (at > last ? at : last), first.at)
-  const fields = withField(draft.fields, { field: broughtField, value: lastAt })
+  const fields = withField(shown.fields, { field: broughtField, value: lastAt })
   const creation: NoteCommand = {
     kind: 'note.create',
     ...head,
@@ -115,7 +115,7 @@ export function replayWhole(
     body: textOfVersions([first]),
     tags: tags.slice(0, tagsMax),
     fields: withField(fields, { field: authorField, value }),
-    origin: draft.origin && imported && { ...draft.origin, imported },
+    origin: shown.origin && imported && { ...shown.origin, imported },
     createdAt,
     updatedAt,
   }

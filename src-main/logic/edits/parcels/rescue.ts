@@ -12,9 +12,9 @@ import { isIdle, splice } from '../../../../src-shared/notes/replicated/splice.t
 import {
   type Document,
   dataKindOfDocument,
-  draftOfDocument,
   isPurging,
   nextHeader,
+  shownNoteOf,
   withSteps,
 } from '../document.ts'
 import { applyMetadataEdit, type MetadataEdit } from '../metadata-edits.ts'
@@ -124,7 +124,7 @@ export function markRescued(
   at: string,
 ): Document {
   if (edits.length === 0) return document
-  const value = withMarks(draftOfDocument(document)?.fields[rescuedField], edits)
+  const value = withMarks(shownNoteOf(document)?.fields[rescuedField], edits)
   return withEdit(document, { kind: 'set', field: rescuedField, value }, at)
 }
 

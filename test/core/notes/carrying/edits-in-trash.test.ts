@@ -4,9 +4,9 @@ import {
   withMetadataEdits,
   withTrashRecord,
 } from '../../../../src-main/core/notes/writes/metadata-edit.ts'
-import { draftOfDocument } from '../../../../src-main/logic/edits/document.ts'
+import { shownNoteOf } from '../../../../src-main/logic/edits/document.ts'
 import type { MetadataEdit } from '../../../../src-main/logic/edits/metadata-edits.ts'
-import { isDraftEditedInTrash } from '../../../../src-main/logic/edits/trash-draft.ts'
+import { isShownAsEditedInTrash } from '../../../../src-main/logic/edits/trash-records.ts'
 import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
 import { isEditedInTrash, trashedAsField } from '../../../../src-shared/notes/edited-in-trash.ts'
 import type { Device } from '../../../sim/carrying/device.ts'
@@ -30,7 +30,7 @@ function inGroup({ writes }: Device, edit: MetadataEdit) {
 function isReportedOn(device: Device): boolean {
   const document = device.documents.pending(id)
   if (document === null) return isEditedInTrash(loadedNote(device.state, id))
-  return isDraftEditedInTrash(document, draftOfDocument(document))
+  return isShownAsEditedInTrash(document, shownNoteOf(document))
 }
 
 const edits = {

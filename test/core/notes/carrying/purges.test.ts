@@ -320,11 +320,11 @@ test('deleted text leaves the outbox at the next start, if the device stopped to
 
 test('a note that is purged before it was ever sent leaves the outbox [O5]', async () => {
   const { stage, a } = await Stage.withNote(plan)
-  const draft = 'b'.repeat(32)
-  const created = a.documents.create({ ...blank, body: 'Postcard' }, draft)
+  const postcard = 'b'.repeat(32)
+  const created = a.documents.create({ ...blank, body: 'Postcard' }, postcard)
   await a.proposer.saveOnly(created.value)
   expect(await stage.outboxOf(a)).toContain('Postcard')
-  await stage.purge(a, draft)
+  await stage.purge(a, postcard)
   expect(await stage.outboxOf(a)).not.toContain('Postcard')
 })
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { diskRetryMs } from '../../../../src-main/core/notes/documents/disk-retry.ts'
-import { type Document, draftOfDocument } from '../../../../src-main/logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../../../src-main/logic/edits/document.ts'
 import { asLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import { replacing } from '../../../../src-shared/notes/replicated/splice.ts'
 import { Desk, FakeLog, turns } from '../../../app/support/desk.ts'
@@ -23,9 +23,9 @@ function visibleNote(
   id: string,
 ): { readonly text: string; readonly title: string | null } {
   const document = desk.documents.get(id)
-  const draft = document === undefined ? null : draftOfDocument(document)
+  const shown = document === undefined ? null : shownNoteOf(document)
   const note = desk.machine.state.notes.get(id)
-  if (draft !== null) return { text: draft.text, title: draft.title }
+  if (shown !== null) return { text: shown.text, title: shown.title }
   return note === undefined
     ? { text: '', title: null }
     : { text: asLoaded(note).body, title: note.title }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Document, draftOfDocument } from '../../../../src-main/logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../../../src-main/logic/edits/document.ts'
 import type { Changes } from '../../../../src-shared/notes/replicated/splice.ts'
 import { Desk, FakeLog, turns } from '../../../app/support/desk.ts'
 import { value } from '../../../app/support/devices.ts'
@@ -29,7 +29,7 @@ test('with an outbox ahead of the applied state, the note keeps its title and me
   )
   await again.learn(sure)
   expect([...again.documents.pendingCreations()]).toEqual([])
-  expect(draftOfDocument(again.documents.get(id) as Document)).toMatchObject({
+  expect(shownNoteOf(again.documents.get(id) as Document)).toMatchObject({
     title: 'Title',
     tags: ['tag'],
     text: 'one two three',

@@ -7,14 +7,14 @@ const age = fc.record({ id: fc.constantFrom(...'abcdefgh'), updatedAt: fc.consta
 const ages = fc.uniqueArray(age, { selector: ({ id }) => id })
 const stateOf = (notes) => ({ notes: new Map(notes.map((note) => [note.id, note])) })
 
-test('notes follow a cursor newest first, with drafts in place of their applied notes', () => {
+test('notes follow a cursor newest first, with edited notes in place of their applied notes', () => {
   fc.assert(
-    fc.property(ages, ages, fc.option(age), (applied, drafts, cursor) => {
-      const visible = [...stateOf([...applied, ...drafts]).notes.values()]
+    fc.property(ages, ages, fc.option(age), (applied, edited, cursor) => {
+      const visible = [...stateOf([...applied, ...edited]).notes.values()]
       const expected = visible
         .filter((each) => cursor === null || byAge(cursor, each) < 0)
         .sort(byAge)
-      expect([...new AgeOrder().after(cursor, stateOf(applied), 1, drafts)]).toEqual(expected)
+      expect([...new AgeOrder().after(cursor, stateOf(applied), 1, edited)]).toEqual(expected)
     }),
   )
 })

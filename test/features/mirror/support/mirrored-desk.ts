@@ -2,12 +2,12 @@
 
 import { remerge } from '../../../../src-main/features/history/remerge.ts'
 import { MirrorApi } from '../../../../src-main/features/mirror/mirror-api.ts'
-import { draftOf } from '../../../../src-main/logic/edits/draft.ts'
 import {
   isRemoval,
   removedPassages,
   returnedPassages,
 } from '../../../../src-main/logic/edits/removal.ts'
+import { withPendingCommands } from '../../../../src-main/logic/edits/shown-note.ts'
 import { dataNotesFormat } from '../../../../src-main/logic/replicated/format.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
@@ -95,8 +95,11 @@ export class MirroredDesk {
 
   note(id: string) {
     const { machine, documents } = this.desk
-    const draft = draftOf(machine.state.notes.get(id) ?? null, documents.get(id)?.pending ?? null)
-    return draft === null || draft.purged ? null : draft
+    const shown = withPendingCommands(
+      machine.state.notes.get(id) ?? null,
+      documents.get(id)?.pending ?? null,
+    )
+    return shown === null || shown.purged ? null : shown
   }
 
   /** What the review of each listed conflict shows. */

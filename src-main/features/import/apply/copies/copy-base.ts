@@ -10,7 +10,7 @@ import { fingerprintOf, type Lineage } from '../../../../core/note-files/copies/
 import type { NoteTexts } from '../../../../core/note-files/reading/known-note.ts'
 import { type Details, detailsOf, differingKeys } from '../../../../core/notes/diverged/details.ts'
 import { stateAt } from '../../../../core/notes/reading/note-state.ts'
-import { type Document, draftOfDocument } from '../../../../logic/edits/document.ts'
+import { type Document, shownNoteOf } from '../../../../logic/edits/document.ts'
 import type { HistoryFrame } from '../../../../storage/history-files/frames.ts'
 import { historyOf, textAt } from '../../../../storage/history-files/note-history.ts'
 import { findVersion, hasArrived, newsFor, revisionAt, sharedIndex } from './shared-past.ts'
@@ -41,7 +41,7 @@ export async function baseOf(
   const isSynced = copy.index > 0 && Object.keys(copy.unsent).length === 0
   if (isSynced && note?.chain === copy.chain) return 'known'
   // What the phone has received by syncing is in the common history.
-  const marks = marksIn(draftOfDocument(document)?.fields ?? {}).filter(
+  const marks = marksIn(shownNoteOf(document)?.fields ?? {}).filter(
     ({ savedAt }) => !copy.holds.includes(savedAt),
   )
   const [furthest] = marks.filter((mark) => isSameLog(mark, copy)).sort((a, b) => b.index - a.index)

@@ -14,7 +14,7 @@ import { bareLineage, type Lineage } from '../../../../core/note-files/copies/li
 import { detailsIn, type ManifestEntry } from '../../../../core/note-files/manifest.ts'
 import { displayPath, type Reason } from '../../../../core/note-files/reading/report-lines.ts'
 import { settingEdit } from '../../../../core/notes/writes/metadata-edit.ts'
-import { type Document, draftOfDocument, isPurged } from '../../../../logic/edits/document.ts'
+import { type Document, isPurged, shownNoteOf } from '../../../../logic/edits/document.ts'
 import type { Report } from '../import-report.ts'
 import type { KnownFile, KnownFiles } from '../known-files.ts'
 import {
@@ -95,7 +95,7 @@ export class CopyImporter {
   }
 
   async #isTwin(file: CopiedFile, document: Document): Promise<boolean> {
-    const origin = draftOfDocument(document)?.origin
+    const origin = shownNoteOf(document)?.origin
     if (!origin) return false
     const { source, path } = file.entry.origin ?? {}
     if (file.data || (origin.imported.source === source && origin.path === path)) return true
@@ -106,7 +106,7 @@ export class CopyImporter {
   async #merge(file: CopiedFile, document: Document, report: Report): Promise<void> {
     const { source, path, bom, text, hash, entry } = file
     const { noteId: id } = document
-    const note = draftOfDocument(document)
+    const note = shownNoteOf(document)
     if (note === null || dataKindOf(note.fields) !== (file.data?.kind ?? null))
       return report.reject(path, otherKind)
     const copy = copyOf(file, id)

@@ -7,8 +7,8 @@ import type { ManifestEntry } from '../../../../core/note-files/manifest.ts'
 import type { Reason } from '../../../../core/note-files/reading/report-lines.ts'
 import { detailsOf, differingKeys, editsTo } from '../../../../core/notes/diverged/details.ts'
 import { settingEdit } from '../../../../core/notes/writes/metadata-edit.ts'
-import type { NoteDraft } from '../../../../logic/edits/draft.ts'
 import type { MetadataEdit } from '../../../../logic/edits/metadata-edits.ts'
+import type { ShownNote } from '../../../../logic/edits/shown-note.ts'
 import type { Base, Copy } from './copy-base.ts'
 
 export interface CopyMerge {
@@ -23,7 +23,7 @@ export function mergeCopy(
   copy: Copy,
   entry: ManifestEntry,
   base: Base,
-  note: NoteDraft,
+  note: ShownNote,
 ): CopyMerge {
   const { text, details } = copy.shown
   const here = detailsOf(note)

@@ -9,17 +9,17 @@ import {
   trashRecordOf,
 } from '../../../src-shared/notes/edited-in-trash.ts'
 import type { Document } from './document.ts'
-import type { NoteDraft } from './draft.ts'
 import { outlineOfQueue } from './long-queues.ts'
 import type { PendingNote } from './pending.ts'
 import { hasTextEdits, pendingCount, unsealedOf } from './queue.ts'
+import type { ShownNote } from './shown-note.ts'
 
-/** Whether a trashed note has edits that the device which trashed it had not seen. `draft` must be the document's draft. */
-export function isDraftEditedInTrash(document: Document, draft: NoteDraft): boolean {
-  if (!draft.trashed || authorsOf(document).size < 2) return false
+/** Whether a trashed note has edits that the device which trashed it had not seen. `shown` must be the document's shown note. */
+export function isShownAsEditedInTrash(document: Document, shown: ShownNote): boolean {
+  if (!shown.trashed || authorsOf(document).size < 2) return false
   const { note, pending, text } = document
-  const recorded = draft.fields[trashedAsField]
-  if (recorded !== undefined) return recorded !== trashRecordOf({ title: draft.title, text }).value
+  const recorded = shown.fields[trashedAsField]
+  if (recorded !== undefined) return recorded !== trashRecordOf({ title: shown.title, text }).value
   return note?.trashed === true && (hasTextEdits(pending) || endsWithEdit(note))
 }
 

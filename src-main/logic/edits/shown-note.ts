@@ -11,7 +11,7 @@ import { outlineOfQueue } from './long-queues.ts'
 import type { PendingNote } from './pending.ts'
 import { isMove, usesNames } from './preconditions.ts'
 
-export interface NoteDraft {
+export interface ShownNote {
   readonly title: string | null
   readonly text: string
   readonly tags: readonly string[]
@@ -28,38 +28,38 @@ export interface NoteDraft {
  * Null if there is neither a note nor a pending creation. Pass `displayText`, the text with all pending changes, if it is known:
  * computing it is slow for a long note.
  */
-export function draftOf(
+export function withPendingCommands(
   note: Note | null,
   pending: PendingNote | null,
   displayText: string | null = null,
-): NoteDraft | null {
+): ShownNote | null {
   const text = pending?.baseText ?? note?.body ?? ''
-  let draft: NoteDraft | null = note === null ? null : draftFromNote(note, text)
+  let shown: ShownNote | null = note === null ? null : fromCommitted(note, text)
   // The member lost its cache and has not replayed this note yet: show the text from the outbox.
-  if (note === null && pending !== null && pending.base > 0) draft = draftFromOutbox(pending)
+  if (note === null && pending !== null && pending.base > 0) shown = fromOutbox(pending)
   const commands = pending?.commands ?? []
   for (const command of displayText === null ? commands : outlineOfQueue(commands)) {
-    draft = applyToDraft(draft, command, displayText)
-    if (command.kind === 'note.resolve' && draft !== null)
-      draft = withChosenTitle(draft, note, command)
+    shown = withCommand(shown, command, displayText)
+    if (command.kind === 'note.resolve' && shown !== null)
+      shown = withChosenTitle(shown, note, command)
   }
-  return draft
+  return shown
 }
 
 /** The review of a title conflict may bring the overwritten title back. */
-function withChosenTitle(draft: NoteDraft, note: Note | null, choice: ResolveConflict): NoteDraft {
+function withChosenTitle(shown: ShownNote, note: Note | null, choice: ResolveConflict): ShownNote {
   const conflict = note?.conflicts.find(({ index }) => index === choice.receipt)
-  if (conflict?.kind !== 'title' || choice.as !== 'theirs') return draft
-  return { ...draft, title: conflict.lost, updatedAt: choice.at }
+  if (conflict?.kind !== 'title' || choice.as !== 'theirs') return shown
+  return { ...shown, title: conflict.lost, updatedAt: choice.at }
 }
 
 /** Lists the properties instead of spreading `note`, which is slower: this runs several times for each edit. */
-function draftFromNote(note: Note, text: string): NoteDraft {
+function fromCommitted(note: Note, text: string): ShownNote {
   const { title, tags, fields, trashed, origin, createdAt, updatedAt } = note
   return { title, text, tags, fields, trashed, origin, purged: false, createdAt, updatedAt }
 }
 
-function draftFromOutbox({ baseText: text, commands }: PendingNote): NoteDraft {
+function fromOutbox({ baseText: text, commands }: PendingNote): ShownNote {
   const at = commands[0]?.at ?? ''
   // The outbox holds no fields, and a canvas must not be edited or rescued as Markdown.
   const kind = guessDataKind(text)
@@ -76,11 +76,11 @@ function draftFromOutbox({ baseText: text, commands }: PendingNote): NoteDraft {
   }
 }
 
-function applyToDraft(
-  draft: NoteDraft | null,
+function withCommand(
+  shown: ShownNote | null,
   command: NoteCommand,
   displayText: string | null,
-): NoteDraft | null {
+): ShownNote | null {
   if (command.kind === 'note.create') {
     const { title, body: text, tags, fields, origin, at } = command
     const { createdAt = at, updatedAt = at } = command
@@ -96,34 +96,34 @@ function applyToDraft(
       updatedAt,
     }
   }
-  if (draft === null) return null
+  if (shown === null) return null
   const updatedAt = command.at
   switch (command.kind) {
     case 'note.change':
-      return { ...draft, text: displayText ?? splice(draft.text, command.changes), updatedAt }
+      return { ...shown, text: displayText ?? splice(shown.text, command.changes), updatedAt }
     case 'note.title':
-      return { ...draft, title: command.title, updatedAt }
+      return { ...shown, title: command.title, updatedAt }
     case 'note.tags':
       // A rename is no edit of the note, and neither is the no-op that replaces a withdrawn command.
       if (isMove(command) || !usesNames(command))
-        return { ...draft, tags: editedTags(draft.tags, command) }
-      return { ...draft, tags: editedTags(draft.tags, command), updatedAt }
+        return { ...shown, tags: editedTags(shown.tags, command) }
+      return { ...shown, tags: editedTags(shown.tags, command), updatedAt }
     case 'note.resolve':
     case 'note.forget':
-      return draft
+      return shown
     case 'note.origin':
-      return { ...draft, origin: command.origin }
+      return { ...shown, origin: command.origin }
     case 'note.dates': {
-      const { createdAt = draft.createdAt, updatedAt: edited = draft.updatedAt } = command
-      return { ...draft, createdAt, updatedAt: edited }
+      const { createdAt = shown.createdAt, updatedAt: edited = shown.updatedAt } = command
+      return { ...shown, createdAt, updatedAt: edited }
     }
     case 'note.set':
-      return { ...draft, fields: withField(draft.fields, command) }
+      return { ...shown, fields: withField(shown.fields, command) }
     case 'note.trash':
-      return { ...draft, trashed: true }
+      return { ...shown, trashed: true }
     case 'note.restore':
-      return { ...draft, trashed: false }
+      return { ...shown, trashed: false }
     case 'note.purge':
-      return { ...draft, purged: true }
+      return { ...shown, purged: true }
   }
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { draftOf } from '../../../src-main/logic/edits/draft.ts'
+import { withPendingCommands } from '../../../src-main/logic/edits/shown-note.ts'
 import { at, change, command, create, Log, noteId, setting } from '../replicated/commands.ts'
 
-test('without pending commands the draft is the note', () => {
+test('without pending commands the shown note is the committed one', () => {
   const log = new Log()
   log.apply(create({ title: 'T', tags: ['a'] }))
-  expect(draftOf(log.note, null)).toEqual({
+  expect(withPendingCommands(log.note, null)).toEqual({
     title: 'T',
     text: 'hello',
     tags: ['a'],
@@ -29,7 +29,7 @@ test('pending commands show, in their order', () => {
     command('note.trash', { seq: 5 }),
   ]
   const pending = { noteId, base: 1, baseText: 'hello', commands, sentCount: 0 }
-  expect(draftOf(log.note, pending)).toMatchObject({
+  expect(withPendingCommands(log.note, pending)).toMatchObject({
     text: 'hello world',
     tags: ['b'],
     fields: { pinned: true },
@@ -37,17 +37,17 @@ test('pending commands show, in their order', () => {
     purged: false,
   })
   const purging = { ...pending, commands: [...commands, command('note.purge', { seq: 6 })] }
-  expect(draftOf(log.note, purging)?.purged).toBe(true)
+  expect(withPendingCommands(log.note, purging)?.purged).toBe(true)
 })
 
 test('an unsent creation shows as a note, and no note without commands shows nothing', () => {
   const pending = { noteId, base: 0, baseText: '', commands: [create()], sentCount: 0 }
-  expect(draftOf(null, pending)).toMatchObject({ text: 'hello', createdAt: at })
-  expect(draftOf(null, { ...pending, commands: [] })).toBe(null)
-  expect(draftOf(null, null)).toBe(null)
+  expect(withPendingCommands(null, pending)).toMatchObject({ text: 'hello', createdAt: at })
+  expect(withPendingCommands(null, { ...pending, commands: [] })).toBe(null)
+  expect(withPendingCommands(null, null)).toBe(null)
 })
 
 test('edits of a note that is not applied again yet show on their base text', () => {
   const pending = { noteId, base: 1, baseText: 'hello', commands: [change()], sentCount: 1 }
-  expect(draftOf(null, pending)?.text).toBe('hello world')
+  expect(withPendingCommands(null, pending)?.text).toBe('hello world')
 })
