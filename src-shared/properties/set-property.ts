@@ -116,19 +116,19 @@ function applyChange(
   const addsNothing = change.kind === 'remove' || (change.kind === 'items' && !change.add.length)
   if (old === undefined && addsNothing) return ok({ text, undo })
 
-  const draft = new Draft(all, ownName)
-  if (old === undefined) draft.apply([addProperty(all, ownName)])
-  if (change.kind === 'remove') draft.edit(removeProperty)
-  else if (change.kind === 'set') setValue(draft, wantedValue(change, old), change.isText)
+  const editor = new PropertyEditor(all, ownName)
+  if (old === undefined) editor.apply([addProperty(all, ownName)])
+  if (change.kind === 'remove') editor.edit(removeProperty)
+  else if (change.kind === 'set') setValue(editor, wantedValue(change, old), change.isText)
   else {
-    const inverse = changeItems(draft, change)
+    const inverse = changeItems(editor, change)
     if (old !== undefined && old.value.kind !== 'scalar') undo = inverse
   }
-  if (draft.error !== null) return fail(draft.error)
-  if (!keepsOthers(all.source, draft.source, ownName)) return fail('unwritable')
+  if (editor.error !== null) return fail(editor.error)
+  if (!keepsOthers(all.source, editor.source, ownName)) return fail('unwritable')
   // Without its fences, a note whose text begins like front matter would get other properties.
-  const keepsFences = draft.source === '' && frontMatterOf(body) !== null
-  const source = keepsFences ? `---${all.lineEnd}---${all.lineEnd}` : draft.source
+  const keepsFences = editor.source === '' && frontMatterOf(body) !== null
+  const source = keepsFences ? `---${all.lineEnd}---${all.lineEnd}` : editor.source
   return ok({ text: source + body, undo })
 }
 
@@ -138,7 +138,7 @@ function wantedValue({ value, isLocalTime }: SetChange, old: Property | undefine
 }
 
 /** Front matter that is read again after each edit. After an error, edits do nothing. */
-class Draft {
+class PropertyEditor {
   source: string
   error: PropertyError | null = null
   #all: Properties
@@ -194,19 +194,19 @@ function valueIn(property: Property): PropertyValue {
     : text
 }
 
-function setValue(draft: Draft, value: PropertyValue, isText = false): void {
+function setValue(editor: PropertyEditor, value: PropertyValue, isText = false): void {
   if (typeof value === 'object' && value !== null) {
-    setItems(draft, value.filter(Boolean))
+    setItems(editor, value.filter(Boolean))
     return
   }
   const text = String(value ?? '')
-  if (!isText && draft.property !== undefined && valueIn(draft.property) === value) return
-  draft.edit((all, now) =>
+  if (!isText && editor.property !== undefined && valueIn(editor.property) === value) return
+  editor.edit((all, now) =>
     typeof value === 'string'
       ? setText(all, now, text, styleFor(now, text, isText))
       : writeValue(all, now, text),
   )
-  draft.expect(text === '' ? [] : [text])
+  editor.expect(text === '' ? [] : [text])
 }
 
 /** A text stays a text, unless it is a number's own spelling (see `valueIn`). */
@@ -221,34 +221,34 @@ function styleFor(property: Property, text: string, isText: boolean): Style {
   return isNumber && isNumeral(text) && String(Number(text)) !== text ? 'loose' : 'plain'
 }
 
-function setItems(draft: Draft, texts: readonly string[]): void {
-  if (draft.property?.value.kind === 'scalar') draft.edit((all, now) => writeValue(all, now, ''))
-  const style = itemStyle(draft)
+function setItems(editor: PropertyEditor, texts: readonly string[]): void {
+  if (editor.property?.value.kind === 'scalar') editor.edit((all, now) => writeValue(all, now, ''))
+  const style = itemStyle(editor)
   // Items are overwritten rather than all removed, which would lose the list's indentation.
   const wanted = new Set(texts)
-  const spare = draft.items.some(({ text }) => wanted.has(text)) ? 0 : texts.length
-  removeItems(draft, ({ text }, at) => at >= spare && !wanted.has(text))
-  removeItems(draft, (_, at) => at >= texts.length)
-  draft.edit((all, now) =>
-    draft.items.flatMap((item, at) =>
+  const spare = editor.items.some(({ text }) => wanted.has(text)) ? 0 : texts.length
+  removeItems(editor, ({ text }, at) => at >= spare && !wanted.has(text))
+  removeItems(editor, (_, at) => at >= texts.length)
+  editor.edit((all, now) =>
+    editor.items.flatMap((item, at) =>
       item.text === texts[at] ? [] : setItem(all, now, item, texts[at] ?? ''),
     ),
   )
-  addItems(draft, texts.slice(draft.items.length), style)
-  if (draft.property?.value.kind === 'empty') draft.edit((all, now) => writeValue(all, now, '[]'))
-  draft.expect(texts)
+  addItems(editor, texts.slice(editor.items.length), style)
+  if (editor.property?.value.kind === 'empty') editor.edit((all, now) => writeValue(all, now, '[]'))
+  editor.expect(texts)
 }
 
 /** A list of numbers stays one. */
-function itemStyle({ items }: Draft): Style {
+function itemStyle({ items }: PropertyEditor): Style {
   return items.some(({ style, text }) => style === 'plain' && isNumeral(text)) ? 'loose' : 'plain'
 }
 
 /** The first item may change the list's form. The others all go behind it, in one edit. */
-function addItems(draft: Draft, [first, ...rest]: readonly string[], style: Style): void {
+function addItems(editor: PropertyEditor, [first, ...rest]: readonly string[], style: Style): void {
   if (first === undefined) return
-  draft.edit((all, now) => addItem(all, now, first, style))
-  draft.edit((all, now) => {
+  editor.edit((all, now) => addItem(all, now, first, style))
+  editor.edit((all, now) => {
     const edits = rest.map((text) => addItem(all, now, text, style))
     return edits
       .slice(0, 1)
@@ -257,26 +257,29 @@ function addItems(draft: Draft, [first, ...rest]: readonly string[], style: Styl
 }
 
 /** The last item goes separately, because it takes the comma before it. */
-function removeItems(draft: Draft, isUnwanted: (item: Scalar, at: number) => boolean): void {
-  const unwanted = draft.items.filter(isUnwanted)
-  const last = draft.items.at(-1)
-  draft.edit((all, now) =>
+function removeItems(
+  editor: PropertyEditor,
+  isUnwanted: (item: Scalar, at: number) => boolean,
+): void {
+  const unwanted = editor.items.filter(isUnwanted)
+  const last = editor.items.at(-1)
+  editor.edit((all, now) =>
     unwanted.flatMap((item) => (item === last ? [] : removeItem(all, now, item))),
   )
   if (unwanted.at(-1) === last)
-    draft.edit((all, now) => draft.items.slice(-1).map((item) => removeItem(all, now, item)))
+    editor.edit((all, now) => editor.items.slice(-1).map((item) => removeItem(all, now, item)))
 }
 
 /** Returns the inverse change. An item that is both added and removed stays. */
-function changeItems(draft: Draft, change: ItemsChange): ItemsChange {
-  const { property } = draft
+function changeItems(editor: PropertyEditor, change: ItemsChange): ItemsChange {
+  const { property } = editor
   if (property === undefined) {
-    draft.error ??= 'unwritable'
+    editor.error ??= 'unwritable'
     return change
   }
   const isTags =
-    property.name.toLowerCase() === 'tags' && tagsPropertiesOf(draft.source).length === 1
-  const inverse = isTags ? changeTags(draft, change) : null
+    property.name.toLowerCase() === 'tags' && tagsPropertiesOf(editor.source).length === 1
+  const inverse = isTags ? changeTags(editor, change) : null
   if (inverse !== null) return inverse
   const before = textsOf(property)
   const present = new Set(before)
@@ -287,39 +290,41 @@ function changeItems(draft: Draft, change: ItemsChange): ItemsChange {
     item.text !== '' &&
     !add.has(item.text) &&
     (remove.has(item.text) || remove.has(cellSpelling(item)))
-  const scalars = property.value.kind === 'scalar' ? [property.value.scalar] : draft.items
+  const scalars = property.value.kind === 'scalar' ? [property.value.scalar] : editor.items
   const removed = scalars.filter(isUnwanted).map(({ text }) => text)
   const kept = scalars.filter((item) => item.text !== '' && !isUnwanted(item))
   const after = [...kept.map(({ text }) => text), ...added]
   if (added.length + removed.length === 0) return { kind: 'items', add: [], remove: [] }
   if (property.value.kind !== 'scalar') {
-    const style = itemStyle(draft)
-    addItems(draft, added, style)
-    removeItems(draft, isUnwanted)
-    draft.expect(after)
-  } else if (after.length > 1) setItems(draft, after)
-  else setValue(draft, after[0] ?? null)
+    const style = itemStyle(editor)
+    addItems(editor, added, style)
+    removeItems(editor, isUnwanted)
+    editor.expect(after)
+  } else if (after.length > 1) setItems(editor, after)
+  else setValue(editor, after[0] ?? null)
   return { kind: 'items', add: removed, remove: added }
 }
 
 /** Tags have more spellings than other lists (`a, b`, `#a`), and ignore case. Null: the change is about an item that is no tag. */
-function changeTags(draft: Draft, change: ItemsChange): ItemsChange | null {
+function changeTags(editor: PropertyEditor, change: ItemsChange): ItemsChange | null {
   const bare = (tags: readonly string[]) => tags.map((tag) => tag.replace(/^#/, '')).filter(Boolean)
   const without = (tags: readonly string[], others: readonly string[]) => {
     const names = new Set(others.map(foldCase))
     return tags.filter((tag) => !names.has(foldCase(tag)))
   }
   const add = bare(change.add)
-  const before = propertyTagsOf(draft.source)
+  const before = propertyTagsOf(editor.source)
   const strangers = new Set(without(bare(change.remove), before))
   const isStranger = (item: Scalar) => strangers.has(item.text) || strangers.has(cellSpelling(item))
-  if (draft.items.some(isStranger)) return null
-  const value = draft.property?.value
+  if (editor.items.some(isStranger)) return null
+  const value = editor.property?.value
   // A cell shows `tags: a, b` as one item.
   const isWhole = value?.kind === 'scalar' && change.remove.includes(value.scalar.text)
   const gone = new Set(without(isWhole ? before : bare(change.remove), add).map(foldCase))
-  draft.apply(tagsPropertyEdits(draft.source, (tag) => (gone.has(foldCase(tag)) ? null : tag), add))
-  const after = propertyTagsOf(draft.source)
-  if (without(add, after).length > 0) draft.error ??= 'unwritable'
+  editor.apply(
+    tagsPropertyEdits(editor.source, (tag) => (gone.has(foldCase(tag)) ? null : tag), add),
+  )
+  const after = propertyTagsOf(editor.source)
+  if (without(add, after).length > 0) editor.error ??= 'unwritable'
   return { kind: 'items', add: without(before, after), remove: without(after, before) }
 }

@@ -4,8 +4,8 @@ import {
   enterJoint,
   leaveJoint,
 } from '../../src-main/consensus/raft/confchange/changer.ts'
-import type { ChangeBasis } from '../../src-main/consensus/raft/confchange/draft.ts'
 import { describeConfChangeError } from '../../src-main/consensus/raft/confchange/errors.ts'
+import type { ChangeBasis } from '../../src-main/consensus/raft/confchange/working-configuration.ts'
 import { emptyMembership } from '../../src-main/consensus/raft/tracker/configuration.ts'
 import { describeConfiguration } from '../../src-main/consensus/raft/tracker/describe.ts'
 import { argumentOf, parseBoolean, singleValue } from './arguments.ts'

@@ -9,7 +9,7 @@ import { useLinkActions } from '../../workspace/link-actions.ts'
 import { Board } from './board.tsx'
 import type { DrawingPorts } from './drawing-ports.ts'
 import { followDrawing } from './open-drawing.ts'
-import { readable } from './scene-draft.ts'
+import { readable } from './scene-sync.ts'
 import { Unreadable } from './unreadable.tsx'
 
 interface DrawingEditorProps {

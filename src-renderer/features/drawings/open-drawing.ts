@@ -14,7 +14,7 @@ import type { NoteSession } from '../../session/session.ts'
 import { replacingText } from '../../session/text-change.ts'
 import type { DrawingPorts } from './drawing-ports.ts'
 import { backgroundOf, restoreCopies } from './library/elements.ts'
-import { SceneDraft, type Screen } from './scene-draft.ts'
+import { SceneSync, type Screen } from './scene-sync.ts'
 
 /** A change is saved after so long, or when the gesture ends. The badge allows an edit a second before it says "Not saved yet". */
 const saveAfterMs = 500
@@ -44,7 +44,7 @@ export function followDrawing(
 ): () => void {
   // Kept, because the editor has dropped its elements by the time that it is closed.
   let screen = screenOf(api)
-  const draft = new SceneDraft(text, drawing, screen)
+  const sync = new SceneSync(text, drawing, screen)
   /** The files that need no attachment, or are getting one. */
   const stored = new Set(Object.keys(drawing.files))
   let savedMark = markOf(screen)
@@ -57,7 +57,7 @@ export function followDrawing(
   const uploadLock = new Lock()
 
   const write = (state: EditorState) => {
-    const saved = draft.save(state.doc.toString(), screen)
+    const saved = sync.save(state.doc.toString(), screen)
     if (saved.ok) return replacingText(state, saved.value)
     void keepCopy(saved.error)
     return state.update()
@@ -81,7 +81,7 @@ export function followDrawing(
   const show = (): void => {
     isBehind = false
     const text = session.state.doc.toString()
-    const read = draft.follow(text, screen, restoreCopies, (elements, shown) => {
+    const read = sync.follow(text, screen, restoreCopies, (elements, shown) => {
       const background = backgroundOf(shown)
       if (elements !== screen.elements || background !== screen.background) {
         api.updateScene({
@@ -125,7 +125,7 @@ export function followDrawing(
   const attach = async (file: BinaryFileData, isRetry = false): Promise<void> => {
     const added = await upload(bridge, session.id ?? '', asFile(file))
     if (added.ok) {
-      draft.embeds.set(file.id, { kind: 'link', link: decodePercents(added.value.link) })
+      sync.embeds.set(file.id, { kind: 'link', link: decodePercents(added.value.link) })
       return save()
     }
     if (!isRetry)
@@ -143,7 +143,7 @@ export function followDrawing(
     api.onChange((elements, { viewBackgroundColor }, files) => {
       screen = { elements, background: viewBackgroundColor }
       for (const file of Object.values(files)) {
-        if (stored.has(file.id) || draft.embeds.has(file.id)) continue
+        if (stored.has(file.id) || sync.embeds.has(file.id)) continue
         stored.add(file.id)
         const adding: Promise<void> = uploadLock
           .run(() => attach(file))

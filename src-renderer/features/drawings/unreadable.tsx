@@ -5,7 +5,7 @@ import type { NoteSession } from '../../session/session.ts'
 import { replacingText } from '../../session/text-change.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
-import { readable } from './scene-draft.ts'
+import { readable } from './scene-sync.ts'
 
 interface UnreadableProps {
   readonly session: NoteSession

@@ -4,9 +4,9 @@ import { placementOf } from '../../../src-renderer/editor/preview/drawings.ts'
 import { linkOf } from '../../../src-renderer/features/drawings/element-links.ts'
 import {
   readable,
-  SceneDraft,
+  SceneSync,
   type Screen,
-} from '../../../src-renderer/features/drawings/scene-draft.ts'
+} from '../../../src-renderer/features/drawings/scene-sync.ts'
 import { type DrawingElement, isLive } from '../../../src-shared/drawings/element.ts'
 import { drawingText, shape, words } from '../../support/drawing-samples.ts'
 
@@ -21,13 +21,13 @@ interface Note {
 class Editor {
   screen: Screen
   readonly #note: Note
-  readonly #draft: SceneDraft
+  readonly #sync: SceneSync
 
   constructor(note: Note) {
     const drawing = readable(note.text)!
     this.#note = note
     this.screen = { elements: restore(drawing.elements), background: '#ffffff' }
-    this.#draft = new SceneDraft(note.text, drawing, this.screen)
+    this.#sync = new SceneSync(note.text, drawing, this.screen)
   }
 
   add(element: DrawingElement): void {
@@ -41,14 +41,14 @@ class Editor {
   }
 
   save() {
-    const saved = this.#draft.save(this.#note.text, this.screen)
+    const saved = this.#sync.save(this.#note.text, this.screen)
     if (saved.ok) this.#note.text = saved.value
     return saved
   }
 
   sync(): void {
     this.save()
-    this.#draft.follow(this.#note.text, this.screen, restore, (elements) => {
+    this.#sync.follow(this.#note.text, this.screen, restore, (elements) => {
       this.screen = { ...this.screen, elements }
       return this.screen
     })

@@ -27,7 +27,7 @@ afterEach(() => void vi.useRealTimers())
 
 async function opened() {
   const device = { text: 'a', isFull: false, saves: [] as string[] }
-  const draft = createAttachedText({
+  const attached = createAttachedText({
     merge: (...texts) => mergeCleanly('base', ...texts),
     read: async () => ({ kind: 'text', text: device.text, hash: `#${device.text}` }),
     replace: async (text, baseHash) => {
@@ -38,21 +38,21 @@ async function opened() {
       return ok({ hash: `#${text}` })
     },
   })
-  await draft.load()
-  return { device, draft }
+  await attached.load()
+  return { device, attached }
 }
 
 test('changes are saved together after a pause, and count as unsaved until the device has them', async () => {
-  const { device, draft } = await opened()
-  draft.write('b')
+  const { device, attached } = await opened()
+  attached.write('b')
   await vi.advanceTimersByTimeAsync(pauseMs - 1)
-  draft.write('c')
+  attached.write('c')
   await vi.advanceTimersByTimeAsync(pauseMs)
-  expect(draft.get()).toMatchObject({ unsaved: 'c' })
-  draft.write('d') // while `c` is under way
+  expect(attached.get()).toMatchObject({ unsaved: 'c' })
+  attached.write('d') // while `c` is under way
   await vi.advanceTimersByTimeAsync(2 * pauseMs)
   expect(device.saves).toEqual(['#a c', '#c d'])
-  expect(draft.get().unsaved).toBe(null)
+  expect(attached.get().unsaved).toBe(null)
 })
 
 test.each(['\n', '\r\n'])('a waiting change is merged with one that arrives: %j', async (end) => {
@@ -61,17 +61,17 @@ test.each(['\n', '\r\n'])('a waiting change is merged with one that arrives: %j'
       '\n',
       end,
     )
-  const { device, draft } = await opened()
+  const { device, attached } = await opened()
   const arrive = (text: string) => {
     device.text = text
-    return draft.load()
+    return attached.load()
   }
   await arrive(base('Work', 1))
-  draft.write(base('Work', 2))
+  attached.write(base('Work', 2))
   await arrive(base('Job', 1))
   await vi.advanceTimersByTimeAsync(2 * pauseMs)
   // After a conflict, the device keeps the other version beside the file.
-  draft.write(base('Job', 3))
+  attached.write(base('Job', 3))
   await arrive(base('Job', 4))
   await vi.advanceTimersByTimeAsync(2 * pauseMs)
   expect(device.saves).toEqual([
@@ -81,35 +81,35 @@ test.each(['\n', '\r\n'])('a waiting change is merged with one that arrives: %j'
 })
 
 test('a change names the content that it started from, though another has arrived', async () => {
-  const { device, draft } = await opened()
-  draft.write('mine')
+  const { device, attached } = await opened()
+  attached.write('mine')
   device.text = 'theirs'
-  await draft.load()
+  await attached.load()
   await vi.advanceTimersByTimeAsync(2 * pauseMs)
   expect(device.saves).toEqual(['#a mine'])
 })
 
 test('a failed save says why, and is repeated', async () => {
-  const { device, draft } = await opened()
+  const { device, attached } = await opened()
   device.isFull = true
-  draft.write('b')
+  attached.write('b')
   await vi.advanceTimersByTimeAsync(pauseMs + 10)
-  expect(draft.get()).toMatchObject({ unsaved: 'b', error: 'The disk is full.' })
+  expect(attached.get()).toMatchObject({ unsaved: 'b', error: 'The disk is full.' })
   device.isFull = false
   await vi.advanceTimersByTimeAsync(pauseMs + 10)
-  expect(draft.get()).toMatchObject({ unsaved: null, error: null, file: { text: 'b' } })
+  expect(attached.get()).toMatchObject({ unsaved: null, error: null, file: { text: 'b' } })
 })
 
 test('the former content stays while that of another device has yet to arrive', async () => {
   let file: FileText = { kind: 'text', text: 'a', hash: '#a' }
-  const draft = createAttachedText({ read: async () => file, replace: async () => fail('') })
-  await draft.load()
+  const attached = createAttachedText({ read: async () => file, replace: async () => fail('') })
+  await attached.load()
   file = { kind: 'not-here' }
-  await draft.load()
-  expect(draft.get()).toMatchObject({ file: { text: 'a', hash: '#a' } })
+  await attached.load()
+  expect(attached.get()).toMatchObject({ file: { text: 'a', hash: '#a' } })
   file = { kind: 'text', text: 'b', hash: '#b' }
-  await draft.load()
-  expect(draft.get()).toMatchObject({ file })
+  await attached.load()
+  expect(attached.get()).toMatchObject({ file })
 })
 
 test.each([
@@ -124,10 +124,10 @@ test.each([
 })
 
 test('changes that never pause are saved at the limit', async () => {
-  const { device, draft } = await opened()
+  const { device, attached } = await opened()
   for (let ms = 0; ms < unsavedMsMax; ms += 1_000) {
     expect(device.saves).toEqual([])
-    draft.write(`at ${ms}`)
+    attached.write(`at ${ms}`)
     await vi.advanceTimersByTimeAsync(1_000)
   }
   await vi.advanceTimersByTimeAsync(10)
@@ -137,18 +137,18 @@ test('changes that never pause are saved at the limit', async () => {
 test('an attachment shows what the device merged during its save', async () => {
   const board = (...ids: string[]) => canvasText(ids.map((id) => card(id, { x: 300 * id.length })))
   let text = board('a')
-  const draft = createAttachedText({
+  const attached = createAttachedText({
     read: async () => ({ kind: 'text', text, hash: text }),
     replace: async (sent, base) => {
       text = mergeCanvas(base, board('a', 'theirs'), sent)
-      void draft.load()
+      void attached.load()
       return ok({ hash: sent })
     },
   })
-  await draft.load()
-  draft.write(board('a', 'ours'))
+  await attached.load()
+  attached.write(board('a', 'ours'))
   await vi.advanceTimersByTimeAsync(pauseMs)
-  expect(draft.text()).toBe(board('a', 'theirs', 'ours'))
+  expect(attached.text()).toBe(board('a', 'theirs', 'ours'))
 })
 
 function edited(kind: DataKind, first: string) {

@@ -6,13 +6,13 @@ import type { Environment } from './environment.ts'
 import { ScriptError } from './script-error.ts'
 import type { NodeTemplate } from './scripted-node.ts'
 
-type Draft = { -readonly [F in keyof NodeTemplate]: NodeTemplate[F] }
-type ConfStateDraft = { -readonly [F in keyof ConfState]: ConfState[F] }
+type WritableTemplate = { -readonly [F in keyof NodeTemplate]: NodeTemplate[F] }
+type WritableConfState = { -readonly [F in keyof ConfState]: ConfState[F] }
 
 /** `add-nodes <k>`: members from one template, all with the same snapshot if there is one. */
 export function addNodes(environment: Environment, directive: Directive): void {
   const count = parseIndex(directive.args[0]?.key ?? '')
-  const draft: Draft = {
+  const template: WritableTemplate = {
     electionTick: 3,
     heartbeatTick: 1,
     maxSizePerMsg: Number.POSITIVE_INFINITY,
@@ -20,48 +20,48 @@ export function addNodes(environment: Environment, directive: Directive): void {
     random: { below: () => 0 },
     logger: environment.output,
   }
-  const confState: ConfStateDraft = { ...emptyConfState }
+  const confState: WritableConfState = { ...emptyConfState }
   for (const { key, values } of directive.args.slice(1)) {
     for (const value of values) {
       if (key === 'voters') confState.voters = [...confState.voters, parseId(value)]
       else if (key === 'learners') confState.learners = [...confState.learners, parseId(value)]
-      else set(draft, key, value)
+      else set(template, key, value)
     }
   }
-  environment.addNodes(count, draft, firstSnapshot(draft.applied ?? 0, confState))
+  environment.addNodes(count, template, firstSnapshot(template.applied ?? 0, confState))
 }
 
-function set(draft: Draft, key: string, value: string): void {
+function set(template: WritableTemplate, key: string, value: string): void {
   switch (key) {
     case 'index':
-      draft.applied = parseIndex(value)
+      template.applied = parseIndex(value)
       return
     case 'inflight':
-      draft.maxInflightMsgs = parseLimit(value)
+      template.maxInflightMsgs = parseLimit(value)
       return
     case 'async-storage-writes':
-      draft.asyncStorageWrites = parseBoolean(value)
+      template.asyncStorageWrites = parseBoolean(value)
       return
     case 'prevote':
-      draft.preVote = parseBoolean(value)
+      template.preVote = parseBoolean(value)
       return
     case 'checkquorum':
-      draft.checkQuorum = parseBoolean(value)
+      template.checkQuorum = parseBoolean(value)
       return
     case 'step-down-on-removal':
-      draft.stepDownOnRemoval = parseBoolean(value)
+      template.stepDownOnRemoval = parseBoolean(value)
       return
     case 'disable-conf-change-validation':
-      draft.disableConfChangeValidation = parseBoolean(value)
+      template.disableConfChangeValidation = parseBoolean(value)
       return
     case 'max-committed-size-per-ready':
-      draft.maxCommittedSizePerReady = parseLimit(value)
+      template.maxCommittedSizePerReady = parseLimit(value)
       return
     case 'read-only':
       if (value !== 'safe' && value !== 'lease-based') {
         throw new ScriptError(`invalid read-only option "${value}"`)
       }
-      draft.readOnlyOption = value
+      template.readOnlyOption = value
       return
   }
 }

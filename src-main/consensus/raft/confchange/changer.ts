@@ -1,16 +1,16 @@
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import type { ConfChangeSingle, NodeId } from '../entry.ts'
 import { isJoint, type Membership } from '../tracker/configuration.ts'
+import type { ConfChangeError } from './errors.ts'
+import { brokenClaim } from './invariants.ts'
 import {
   applyChange,
   type ChangeBasis,
-  type ConfigurationDraft,
-  draftOf,
   finish,
   markLearner,
-} from './draft.ts'
-import type { ConfChangeError } from './errors.ts'
-import { brokenClaim } from './invariants.ts'
+  type WorkingConfiguration,
+  workingCopyOf,
+} from './working-configuration.ts'
 
 export type Changed = Outcome<Membership, ConfChangeError>
 
@@ -23,13 +23,13 @@ export function changeSimply(basis: ChangeBasis, changes: readonly ConfChangeSin
   if (claim !== null) return fail({ kind: 'inconsistent', claim })
   const { configuration } = basis.membership
   if (isJoint(configuration)) return fail({ kind: 'simple-while-joint' })
-  const draft = draftOf(basis)
-  for (const change of changes) applyChange(draft, change)
-  if (draft.incoming.size === 0) return fail({ kind: 'no-voters-left' })
-  if (differences(configuration.voters.incoming, draft.incoming) > 1) {
+  const working = workingCopyOf(basis)
+  for (const change of changes) applyChange(working, change)
+  if (working.incoming.size === 0) return fail({ kind: 'no-voters-left' })
+  if (differences(configuration.voters.incoming, working.incoming) > 1) {
     return fail({ kind: 'several-voters' })
   }
-  return checkMembership(finish(draft, configuration.autoLeave))
+  return checkMembership(finish(working, configuration.autoLeave))
 }
 
 /**
@@ -47,11 +47,11 @@ export function enterJoint(
   if (isJoint(configuration)) return fail({ kind: 'already-joint' })
   // With an empty outgoing half, the incoming half would decide alone.
   if (configuration.voters.incoming.length === 0) return fail({ kind: 'zero-voters-joint' })
-  const draft = draftOf(basis)
-  for (const id of draft.incoming) draft.outgoing.add(id)
-  for (const change of changes) applyChange(draft, change)
-  if (draft.incoming.size === 0) return fail({ kind: 'no-voters-left' })
-  return checkMembership(finish(draft, autoLeave))
+  const working = workingCopyOf(basis)
+  for (const id of working.incoming) working.outgoing.add(id)
+  for (const change of changes) applyChange(working, change)
+  if (working.incoming.size === 0) return fail({ kind: 'no-voters-left' })
+  return checkMembership(finish(working, autoLeave))
 }
 
 /** Keeps the incoming half. Members that were only in the outgoing half are removed. */
@@ -59,21 +59,21 @@ export function leaveJoint(basis: ChangeBasis): Changed {
   const claim = brokenClaim(basis.membership)
   if (claim !== null) return fail({ kind: 'inconsistent', claim })
   if (!isJoint(basis.membership.configuration)) return fail({ kind: 'nothing-to-leave' })
-  const draft = draftOf(basis)
-  for (const id of draft.learnersNext) {
-    draft.learners.add(id)
-    markLearner(draft, id, true)
+  const working = workingCopyOf(basis)
+  for (const id of working.learnersNext) {
+    working.learners.add(id)
+    markLearner(working, id, true)
   }
-  draft.learnersNext.clear()
-  forgetOutgoing(draft)
-  return checkMembership(finish(draft, false))
+  working.learnersNext.clear()
+  forgetOutgoing(working)
+  return checkMembership(finish(working, false))
 }
 
-function forgetOutgoing(draft: ConfigurationDraft): void {
-  for (const id of draft.outgoing) {
-    if (!draft.incoming.has(id) && !draft.learners.has(id)) draft.progress.delete(id)
+function forgetOutgoing(working: WorkingConfiguration): void {
+  for (const id of working.outgoing) {
+    if (!working.incoming.has(id) && !working.learners.has(id)) working.progress.delete(id)
   }
-  draft.outgoing.clear()
+  working.outgoing.clear()
 }
 
 function checkMembership(membership: Membership): Changed {

@@ -6,8 +6,8 @@ import {
   enterJoint,
   leaveJoint,
 } from '../../../../src-main/consensus/raft/confchange/changer.ts'
-import type { ChangeBasis } from '../../../../src-main/consensus/raft/confchange/draft.ts'
 import { brokenClaim } from '../../../../src-main/consensus/raft/confchange/invariants.ts'
+import type { ChangeBasis } from '../../../../src-main/consensus/raft/confchange/working-configuration.ts'
 import type {
   ConfChangeSingle,
   ConfChangeType,

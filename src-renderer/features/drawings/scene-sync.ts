@@ -19,7 +19,7 @@ export interface Screen {
   readonly background: string
 }
 
-export class SceneDraft {
+export class SceneSync {
   /** Also of the pictures that were deleted since, because Undo brings them back. */
   readonly embeds = new Map<string, Embed>()
   /** The text that the screen showed when it was `#loaded`. */

@@ -14,7 +14,7 @@ export interface ChangeBasis {
 }
 
 /** A mutable copy of a membership, so that a change that fails halfway leaves the original intact. */
-export interface ConfigurationDraft {
+export interface WorkingConfiguration {
   readonly incoming: Set<NodeId>
   readonly outgoing: Set<NodeId>
   readonly learners: Set<NodeId>
@@ -23,7 +23,7 @@ export interface ConfigurationDraft {
   readonly addProgress: (id: NodeId, isLearner: boolean) => void
 }
 
-export function draftOf({ membership, lastIndex, limit }: ChangeBasis): ConfigurationDraft {
+export function workingCopyOf({ membership, lastIndex, limit }: ChangeBasis): WorkingConfiguration {
   const { configuration } = membership
   const progress = new Map(membership.progress)
   return {
@@ -38,14 +38,14 @@ export function draftOf({ membership, lastIndex, limit }: ChangeBasis): Configur
   }
 }
 
-export function finish(draft: ConfigurationDraft, autoLeave: boolean): Membership {
+export function finish(working: WorkingConfiguration, autoLeave: boolean): Membership {
   const progress = new Map<NodeId, Progress>()
-  for (const id of ascending(draft.progress.keys())) progress.set(id, progressIn(draft, id))
+  for (const id of ascending(working.progress.keys())) progress.set(id, progressIn(working, id))
   return {
     configuration: {
-      voters: { incoming: ascending(draft.incoming), outgoing: ascending(draft.outgoing) },
-      learners: ascending(draft.learners),
-      learnersNext: ascending(draft.learnersNext),
+      voters: { incoming: ascending(working.incoming), outgoing: ascending(working.outgoing) },
+      learners: ascending(working.learners),
+      learnersNext: ascending(working.learnersNext),
       autoLeave,
     },
     progress,
@@ -53,15 +53,18 @@ export function finish(draft: ConfigurationDraft, autoLeave: boolean): Membershi
 }
 
 /** Applies one change to the incoming half. A change for id 0 is ignored. */
-export function applyChange(draft: ConfigurationDraft, { type, nodeId }: ConfChangeSingle): void {
+export function applyChange(
+  working: WorkingConfiguration,
+  { type, nodeId }: ConfChangeSingle,
+): void {
   if (nodeId === 0n) return
   switch (type) {
     case 'ConfChangeAddNode':
-      return makeVoter(draft, nodeId)
+      return makeVoter(working, nodeId)
     case 'ConfChangeAddLearnerNode':
-      return makeLearner(draft, nodeId)
+      return makeLearner(working, nodeId)
     case 'ConfChangeRemoveNode':
-      return remove(draft, nodeId)
+      return remove(working, nodeId)
     case 'ConfChangeUpdateNode':
       return // affects only application data, not the membership
     default:
@@ -70,51 +73,51 @@ export function applyChange(draft: ConfigurationDraft, { type, nodeId }: ConfCha
 }
 
 /** Copies the progress, because the original stays in use until the change takes effect. */
-export function markLearner(draft: ConfigurationDraft, id: NodeId, isLearner: boolean): void {
-  const progress = progressIn(draft, id)
-  if (progress.isLearner !== isLearner) draft.progress.set(id, { ...progress, isLearner })
+export function markLearner(working: WorkingConfiguration, id: NodeId, isLearner: boolean): void {
+  const progress = progressIn(working, id)
+  if (progress.isLearner !== isLearner) working.progress.set(id, { ...progress, isLearner })
 }
 
-function makeVoter(draft: ConfigurationDraft, id: NodeId): void {
-  if (draft.progress.has(id)) markLearner(draft, id, false)
-  else draft.addProgress(id, false)
-  draft.learners.delete(id)
-  draft.learnersNext.delete(id)
-  draft.incoming.add(id)
+function makeVoter(working: WorkingConfiguration, id: NodeId): void {
+  if (working.progress.has(id)) markLearner(working, id, false)
+  else working.addProgress(id, false)
+  working.learners.delete(id)
+  working.learnersNext.delete(id)
+  working.incoming.add(id)
 }
 
 /**
  * A voter of the outgoing half votes there until that half is left, so it cannot be a learner yet:
  * it waits in `learnersNext` (thesis §4.3 decides by both halves).
  */
-function makeLearner(draft: ConfigurationDraft, id: NodeId): void {
-  const known = draft.progress.get(id)
+function makeLearner(working: WorkingConfiguration, id: NodeId): void {
+  const known = working.progress.get(id)
   if (known === undefined) {
-    draft.addProgress(id, true)
-    draft.learners.add(id)
+    working.addProgress(id, true)
+    working.learners.add(id)
     return
   }
   if (known.isLearner) return
-  remove(draft, id)
-  draft.progress.set(id, known)
-  if (draft.outgoing.has(id)) {
-    draft.learnersNext.add(id)
+  remove(working, id)
+  working.progress.set(id, known)
+  if (working.outgoing.has(id)) {
+    working.learnersNext.add(id)
   } else {
-    markLearner(draft, id, true)
-    draft.learners.add(id)
+    markLearner(working, id, true)
+    working.learners.add(id)
   }
 }
 
 /** A voter of the outgoing half still votes there, so its progress is kept. */
-function remove(draft: ConfigurationDraft, id: NodeId): void {
-  draft.incoming.delete(id)
-  draft.learners.delete(id)
-  draft.learnersNext.delete(id)
-  if (!draft.outgoing.has(id)) draft.progress.delete(id)
+function remove(working: WorkingConfiguration, id: NodeId): void {
+  working.incoming.delete(id)
+  working.learners.delete(id)
+  working.learnersNext.delete(id)
+  if (!working.outgoing.has(id)) working.progress.delete(id)
 }
 
-function progressIn(draft: ConfigurationDraft, id: NodeId): Progress {
-  const progress = draft.progress.get(id)
+function progressIn(working: WorkingConfiguration, id: NodeId): Progress {
+  const progress = working.progress.get(id)
   assert(
     progress !== undefined,
     `there is a progress for member ${id} of a membership in the making`,
