@@ -195,8 +195,8 @@ export interface ViewResult {
   readonly problems: readonly ViewProblem[]
 }
 
-/** A note that a view's simple filters match. */
-export interface ViewDraft {
+/** What a new note starts with, so that a view's simple filters match it. */
+export interface Prefill {
   readonly body: string
   readonly notebook: string | null
   /** The view no longer has the group that was named by its value, so the note doesn't have that value. */

@@ -3,8 +3,8 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { englishOf, listOf, quoteName } from '../../../src-shared/i18n/fields.ts'
 import type {
+  Prefill,
   UsedProperty,
-  ViewDraft,
   ViewRequest,
   ViewResult,
   ViewRow,
@@ -20,9 +20,9 @@ import {
 } from '../../logic/evaluator/dataview/results.ts'
 import { type QueryOutcome, runInline, runQuery } from '../../logic/evaluator/dataview/run-query.ts'
 import { fromEpoch } from '../../logic/evaluator/dates.ts'
-import { draftFor } from '../../logic/evaluator/draft.ts'
 import { type PlainView, plainView } from '../../logic/evaluator/plain-result.ts'
 import { noSuchView } from '../../logic/evaluator/plan.ts'
+import { prefillFor } from '../../logic/evaluator/prefill.ts'
 import { describeProblem } from '../../logic/evaluator/problems.ts'
 import { commonType } from '../../logic/evaluator/properties.ts'
 import { type OpenView, openView, pageOf } from '../../logic/evaluator/result.ts'
@@ -103,7 +103,7 @@ export class Views {
   }
 
   /** `group`: a position among the view's groups, or a group's value as JSON, which stays right when others come and go. */
-  async draft(request: ViewRequest, group?: number | string): Promise<ViewDraft> {
+  async prefill(request: ViewRequest, group?: number | string): Promise<Prefill> {
     const { head, found, environment } = await this.#openView(request)
     if (found === null) return { body: '', notebook: null }
     const at =
@@ -111,8 +111,8 @@ export class Views {
         ? head.groups.findIndex(({ value }) => JSON.stringify(value) === group)
         : group
     const value = at === undefined ? undefined : found.selection.groups[at]?.value
-    const draft = draftFor(found.plan, environment, value)
-    return at === -1 ? { ...draft, isGroupGone: true } : draft
+    const prefill = prefillFor(found.plan, environment, value)
+    return at === -1 ? { ...prefill, isGroupGone: true } : prefill
   }
 
   async plain(request: ViewRequest): Promise<Outcome<PlainView, ApiError>> {

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { draftFor } from '../../../src-main/logic/evaluator/draft.ts'
 import { functionNames, overloadsOf } from '../../../src-main/logic/evaluator/functions/table.ts'
 import { plainView } from '../../../src-main/logic/evaluator/plain-result.ts'
+import { prefillFor } from '../../../src-main/logic/evaluator/prefill.ts'
 import { pageOf } from '../../../src-main/logic/evaluator/result.ts'
 import { environmentOf, finish, open } from './vault.ts'
 
@@ -24,7 +24,8 @@ function check(base) {
     expect(problem.line).toBeLessThanOrEqual(view.source.split(/\r\n?|\n/).length)
     expect(problem.expression?.at ?? 0).toBeLessThanOrEqual(problem.expression?.text.length ?? 0)
   }
-  if (view.found !== null) expect(draftFor(view.found.plan, environment).body).toBeTypeOf('string')
+  if (view.found !== null)
+    expect(prefillFor(view.found.plan, environment).body).toBeTypeOf('string')
   return result
 }
 

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
-import { draftFor } from '../../../src-main/logic/evaluator/draft.ts'
+import { prefillFor } from '../../../src-main/logic/evaluator/prefill.ts'
 import { readProperties } from '../../../src-main/logic/evaluator/properties.ts'
 import { jsonOf } from '../../../src-main/logic/evaluator/text.ts'
 import { rewrite } from '../../../src-shared/views/editing/rewrite.ts'
@@ -285,7 +285,7 @@ test.each([
   'file.inFolder("Books/Old") && file.name.contains(this.file.name)',
   'state.contains("ne") && state.contains("w") && state != "done"',
 ])('a new note matches %s', (filters) => {
-  const { body, notebook } = draftFor(open(environment, { filters }).found.plan, environment)
+  const { body, notebook } = prefillFor(open(environment, { filters }).found.plan, environment)
   const title = body.replace(/^---\n.*?---\n/s, '').split('\n')[0] || 'Untitled'
   const path = `${notebook ?? 'New'}/${title}.md`
   const self = { ...notes, [path]: body }
@@ -301,7 +301,7 @@ test('a new note gets the tags of the filters and the value of its group', () =>
     filters: { and: ['file.hasTag("#book")', { not: ['owned'] }] },
     views: [{ groupBy: 'state' }],
   }
-  expect(draftFor(open(environment, base).found.plan, environment, 'open')).toEqual({
+  expect(prefillFor(open(environment, base).found.plan, environment, 'open')).toEqual({
     body: '---\ntags:\n  - book\nstate: open\n---\n',
     notebook: null,
   })

@@ -33,7 +33,7 @@ const page = request.extend({
   locate: string.optional(),
 })
 const rows = request.extend({ ids: z.array(noteIdSchema).max(rowsPerRequestMax) })
-const draft = request.extend({
+const prefill = request.extend({
   group: z.union([count, string]).optional(),
 })
 
@@ -68,8 +68,8 @@ export const viewOperations = [
   guest.call('views/rows', rows, async (request, device) =>
     (await viewsOf(device)).rows(request, request.ids),
   ),
-  guest.call('views/draft', draft, async (request, device) =>
-    (await viewsOf(device)).draft(request, request.group),
+  guest.call('views/draft', prefill, async (request, device) =>
+    (await viewsOf(device)).prefill(request, request.group),
   ),
   guest.call('views/properties', request.nullable(), async (request, device) =>
     (await viewsOf(device)).properties(request),

@@ -64,7 +64,7 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
     }
     let isCreating = false
     /** A note that the view shows in this group. `anchor`: where its title goes. */
-    const draftIn = async (...[group]: Parameters<ViewActions['newNote']>) => {
+    const prefillIn = async (...[group]: Parameters<ViewActions['newNote']>) => {
       const { request, result } = latest.current.view
       if (request === null) return null
       const asked = { ...request, group: group && JSON.stringify(group.value) }
@@ -82,17 +82,17 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       return { body, anchor, notebook }
     }
     const create = async (...[group]: Parameters<ViewActions['newNote']>): Promise<boolean> => {
-      const draft = await draftIn(group)
-      if (draft === null) return false
-      const { body, anchor, notebook } = draft
-      workspace.openDraft(notebook === null ? null : { notebook })
+      const prefill = await prefillIn(group)
+      if (prefill === null) return false
+      const { body, anchor, notebook } = prefill
+      workspace.openTentative(notebook === null ? null : { notebook })
       if (body !== '') workspace.editors.session.get()?.prefill(body, anchor)
       return true
     }
     const describeCard: ViewActions['describeCard'] = async (group) => {
-      const draft = await draftIn(group)
-      if (draft === null) throw new Error(t('This view can’t be changed here.'))
-      const { body, anchor, notebook } = draft
+      const prefill = await prefillIn(group)
+      if (prefill === null) throw new Error(t('This view can’t be changed here.'))
+      const { body, anchor, notebook } = prefill
       // The cursor needs a line below the title when the note opens.
       const after = body.slice(anchor) || '\n'
       return { kind: 'card', before: body.slice(0, anchor), after, notebook }

@@ -1,6 +1,6 @@
 /** Builds the text of a new note that matches a view's simple filters. Filters from which no value can be derived are ignored. */
 import { stringify } from 'yaml'
-import type { ViewDraft } from '../../../src-shared/ipc/views.ts'
+import type { Prefill } from '../../../src-shared/ipc/views.ts'
 import type { Filter } from '../../../src-shared/views/base.ts'
 import { attempt, Fault, type Source } from '../../../src-shared/views/faults.ts'
 import { writtenForm } from './cells.ts'
@@ -17,17 +17,17 @@ import { textOf } from './text.ts'
 import { is, isList, linkNamed, linkPath, type Value } from './values.ts'
 
 /** `group`: the value of the group that the note is to be in. */
-export function draftFor(plan: Plan, environment: Environment, group?: Value): ViewDraft {
-  const draft = new Draft(new Run(environment, []).scope)
-  for (const filter of [plan.base.filter, plan.view.filter]) draft.meet(filter)
+export function prefillFor(plan: Plan, environment: Environment, group?: Value): Prefill {
+  const builder = new PrefillBuilder(new Run(environment, []).scope)
+  for (const filter of [plan.base.filter, plan.view.filter]) builder.meet(filter)
   const by = plan.groupBy?.id
-  if (group !== undefined && group !== null && by !== undefined) draft.set(by, group)
-  return draft.result()
+  if (group !== undefined && group !== null && by !== undefined) builder.set(by, group)
+  return builder.result()
 }
 
 const mirrored: Readonly<Record<string, string>> = { '<': '>', '<=': '>=', '>': '<', '>=': '<=' }
 
-class Draft {
+class PrefillBuilder {
   readonly #scope: Scope
   readonly #properties = new Map<string, Value>()
   readonly #links: string[] = []
@@ -38,7 +38,7 @@ class Draft {
     this.#scope = scope
   }
 
-  result(): ViewDraft {
+  result(): Prefill {
     const entries = Array.from(
       this.#properties,
       ([name, value]) => [name, writtenForm(value) ?? null] as const,
