@@ -65,11 +65,11 @@ export function App({ services, features, commands }: AppProps) {
 function Frame(services: Services) {
   const { bridge, browse, layout, unconfirmed, editRecovery, dialogs } = services
   useMeasuredFace()
-  const { draft } = useStore(browse)
-  // In the narrow layout, a new draft must bring the editor into view.
+  const { tentative } = useStore(browse)
+  // In the narrow layout, a tentative note must bring the editor into view.
   useEffect(() => {
-    if (draft > 0) layout.reveal('main')
-  }, [draft, layout])
+    if (tentative > 0) layout.reveal('main')
+  }, [tentative, layout])
 
   const { kind } = useStore(bridge.connection)
   const screen = useSelected(layout, (state) => state.screen)

@@ -180,7 +180,7 @@ export function needsMark({ state, members, filesOn }: Durability): boolean {
   return state === 'unsaved' || members > 1 || filesOn !== undefined
 }
 
-/** Covers edits typed in this window. `id` is null for a draft. */
+/** Covers edits typed in this window. `id` is null for a tentative note. */
 export function useNotSaved(id: string | null): Reason | null {
   const unconfirmed = useUnconfirmed()
   return useSelected(unconfirmed.notSaved, (known) => {

@@ -36,10 +36,10 @@ export interface BrowseState {
   readonly counted: SearchResult
   /** The query that produced `found` under the current filter. */
   readonly resultQuery: string
-  /** The note in the active pane; null for a draft or if no note is open. */
+  /** The note in the active pane; null for a tentative note or if no note is open. */
   readonly current: NoteId | null
-  /** Tells the active pane's draft from other drafts; 0: it shows none. */
-  readonly draft: number
+  /** Tells the active pane's tentative note from other tentative notes; 0: it shows none. */
+  readonly tentative: number
 }
 
 export interface BrowseStore extends Readable<BrowseState> {
@@ -58,7 +58,7 @@ export interface BrowseStore extends Readable<BrowseState> {
   /** Loads all hits, for bulk actions. False if the device is gone, or the user went on to another list meanwhile. */
   whole(): Promise<boolean>
   /** Called by the workspace. To open a note, use `Router.open`. */
-  follow(open: Pick<BrowseState, 'current' | 'draft'>): void
+  follow(open: Pick<BrowseState, 'current' | 'tentative'>): void
 }
 
 /** Page size of a search: more than one screen, but limited because the device builds an excerpt for each hit. */
@@ -89,7 +89,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     highlights: [],
     ...noResults,
     current: null,
-    draft: 0,
+    tentative: 0,
   })
   let timer: ReturnType<typeof setTimeout> | undefined
   let pending: Promise<void> | null = null

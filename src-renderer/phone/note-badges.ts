@@ -8,7 +8,7 @@ import type { Readable } from '../ui/store.ts'
 
 interface Ports {
   readonly guest: Readable<PairedGuest>
-  /** Of the window's sessions. A draft's id is null. */
+  /** Of the window's sessions. A tentative note's id is null. */
   readonly sessions: {
     readonly unsent: Readable<number>
     unconfirmed(): readonly { readonly id: NoteId | null }[]

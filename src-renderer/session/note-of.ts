@@ -4,10 +4,10 @@ import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fileOfOrigin } from '../../src-shared/ipc/link-origin.ts'
 
-/** The value is a function, because a new note (a draft) gets its id while its editor is open. */
+/** The value is a function, because a tentative note gets its id while its editor is open. */
 export const sessionNote = Facet.define<() => NoteId | null>()
 
-/** The note that an editor shows; null for a draft. Two panes share one set of extensions, so they must ask the state. */
+/** The note that an editor shows; null for a tentative note. Two panes share one set of extensions, so they must ask the state. */
 export function noteOf(state: EditorState): NoteId | null {
   return state.facet(sessionNote)[0]?.() ?? null
 }

@@ -29,11 +29,11 @@ export interface SessionPorts {
   readonly author: string
   /** The author id on steps that the main process makes at this window's request; null until known. */
   window(): string | null
-  /** The id that a draft gets when it becomes a note. */
-  readonly draftId: NoteId
+  /** The id that a tentative note gets when it becomes a note. */
+  readonly tentativeId: NoteId
   readonly extensions: Extension
   after(ms: number, call: () => void): () => void
-  /** A draft became a note. */
+  /** A tentative note became a real one. */
   created(id: NoteId): void
 }
 
@@ -50,6 +50,7 @@ export interface ViewLike {
 export interface UnsentEdits {
   readonly author: string
   readonly note: NoteId
+  /** Whether the note is tentative. The name is stored. */
   readonly isDraft: boolean
   readonly epoch: string | null
   readonly version: number

@@ -24,7 +24,7 @@ import {
 import { StepSync } from './step-sync.ts'
 import { SyncedDocument } from './synced-document.ts'
 
-/** The draft could not become a note. The message is meant for the user. */
+/** The tentative note could not become a note. The message is meant for the user. */
 class NotCreated extends Error {
   override readonly name = 'NotCreated'
 }
@@ -55,7 +55,7 @@ export class NoteSession {
   /** Sending `title` has failed, so the device may never have had it. */
   #isTitleWaiting = false
 
-  /** A draft has no id. It becomes a note at the first keystroke, so an untouched draft creates no empty note. */
+  /** A tentative note has no id. It becomes a note at the first keystroke, so an untouched tentative note creates no empty note. */
   constructor(ports: SessionPorts, id: NoteId | null) {
     this.#ports = ports
     this.#id = id
@@ -103,14 +103,14 @@ export class NoteSession {
 
   /** The edits that would be lost if the window closed now, or null. */
   get unsentEdits(): UnsentEdits | null {
-    const { author, draftId } = this.#ports
+    const { author, tentativeId } = this.#ports
     const title = this.title.get()
     const { text, steps } = this.#document.encode()
     const isUntouched = this.#id === null && this.status.get().unsent === 0
     if (isUntouched || (steps.length === 0 && title === null)) return null
     return {
       author,
-      note: this.#id ?? draftId,
+      note: this.#id ?? tentativeId,
       isDraft: this.#id === null,
       epoch: this.#document.epoch,
       version: this.version,
@@ -171,7 +171,7 @@ export class NoteSession {
     else this.#document.view.dispatch(transaction)
   }
 
-  /** Gives a new draft a text to start from. It still becomes a note only at the first keystroke. */
+  /** Gives a tentative note a text to start from. It still becomes a note only at the first keystroke. */
   prefill(text: string, anchor: number): void {
     this.#isPrefilling = this.#id === null
     this.change((state) =>
@@ -239,7 +239,7 @@ export class NoteSession {
     this.status.merge({ unsent, since: unsent === 0 ? null : (since ?? performance.now()) })
   }
 
-  /** The note of this session, created if it was a draft. Rejects with LostConnection or NotCreated. */
+  /** The note of this session, created if it was a tentative note. Rejects with LostConnection or NotCreated. */
   ensureNote(): Promise<NoteId> {
     return this.#id === null ? this.#create() : Promise.resolve(this.#id)
   }
@@ -276,7 +276,7 @@ export class NoteSession {
 
   #create(): Promise<NoteId> {
     this.#creating ??= this.#ports
-      .call('notes/create', { id: this.#ports.draftId })
+      .call('notes/create', { id: this.#ports.tentativeId })
       .then(async (created) => {
         if (!created.ok) {
           this.#sync.onRejected(created.error)

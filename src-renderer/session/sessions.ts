@@ -24,10 +24,10 @@ export interface Sessions {
   second(id: NoteId): NoteSession
   /** Opens a note that no tab need show, such as an embedded base, until `release` is called. */
   hold(id: NoteId): { readonly session: NoteSession; release(): void }
-  /** A draft becomes a note at its first keystroke. `created` then gets the id. */
-  draft(created: (id: NoteId) => void): NoteSession
+  /** A tentative note becomes a real one at its first keystroke. `created` then gets the id. */
+  tentative(created: (id: NoteId) => void): NoteSession
   /**
-   * Names the sessions that panes and tabs use. Any other draft or second session ends once its edits are sent and no other session
+   * Names the sessions that panes and tabs use. Any other tentative note or second session ends once its edits are sent and no other session
    * needs its undo history.
    */
   retain(used: readonly NoteSession[]): void
@@ -45,9 +45,9 @@ export interface Sessions {
 
 export function createSessions(bridge: WindowBridge): Sessions {
   let extensions: Extension = []
-  /** In the order of their last use, the newest last. A draft joins when it becomes a note. */
+  /** In the order of their last use, the newest last. A tentative note joins when it becomes a note. */
   const cached = new Map<NoteId, NoteSession>()
-  /** Drafts and sessions outside the cache, kept while they have unsent edits. */
+  /** Tentative notes and sessions outside the cache, kept while they have unsent edits. */
   const uncached = new Set<NoteSession>()
   let retained: readonly NoteSession[] = []
   const held: NoteSession[] = []
@@ -63,7 +63,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
     call: bridge.call,
     author: randomHex(12), // unique across all windows and devices
     window: () => windowAuthor,
-    draftId: randomHex(16),
+    tentativeId: randomHex(16),
     extensions: [extensions, sharing],
     after,
     created,
@@ -161,7 +161,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
       for (const [id, session] of [...cached]) if (left.includes(session)) cache(id, session)
       dropUnused()
     },
-    draft: (created) => {
+    tentative: (created) => {
       const onCreated = (id: NoteId): void => {
         uncached.delete(session)
         cache(id, session)
@@ -174,7 +174,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
     restore: (edits) => {
       const { author, note } = edits
       // Its steps are from before the reload, and so no part of the undo history.
-      const own = { ...ports(), author, draftId: note, extensions }
+      const own = { ...ports(), author, tentativeId: note, extensions }
       const session = trackUnsent(NoteSession.restore(own, edits))
       uncached.add(session)
       count()

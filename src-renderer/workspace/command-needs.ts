@@ -64,7 +64,7 @@ export function isInDataNote({ editors }: Pick<Services['workspace'], 'editors'>
   return editors.session.get()?.summary.get()?.dataKind !== undefined
 }
 
-/** Whether a note is open that the list does not have yet: a draft that was typed in, or any note at the start. */
+/** Whether a note is open that the list does not have yet: a tentative note that was typed in, or any note at the start. */
 export function isNoteComing({
   layout,
   router,

@@ -35,10 +35,10 @@ interface Slot extends PaneEditor {
 
 export function createPaneEditors(
   sessions: Sessions,
-  draftBecame: (draft: number, id: NoteId) => void,
+  onCreated: (tentative: number, id: NoteId) => void,
 ): PaneEditors {
   const slots = new Map<number, Slot>()
-  const drafts = new Map<number, NoteSession>()
+  const tentatives = new Map<number, NoteSession>()
   /** By tab. A session holds the undo history, so it lasts as long as its tab shows its note. */
   const owned = new Map<number, NoteSession>()
   const session = createStore<NoteSession | null>(null)
@@ -77,10 +77,11 @@ export function createPaneEditors(
       const first = sessions.open(page.id)
       return used.has(first) ? sessions.second(page.id) : first
     }
-    if (page.kind !== 'draft') return null
-    const draft = drafts.get(page.draft) ?? sessions.draft((id) => draftBecame(page.draft, id))
-    drafts.set(page.draft, draft)
-    return draft
+    if (page.kind !== 'tentative') return null
+    const started =
+      tentatives.get(page.tentative) ?? sessions.tentative((id) => onCreated(page.tentative, id))
+    tentatives.set(page.tentative, started)
+    return started
   }
 
   const follow = (state: Tabs): void => {
@@ -114,16 +115,19 @@ export function createPaneEditors(
       const shown = slot.session.get()
       if (shown !== null) owned.set(key, shown)
     }
-    // A draft may become a note after its tab was left.
+    // A tentative note may become a real one after its tab was left.
     for (const { key, page } of allTabs(state)) {
-      const draft = [...drafts.values()].find(({ id }) => page.kind === 'note' && id === page.id)
-      if (draft !== undefined && !owned.has(key)) owned.set(key, draft)
+      const created = [...tentatives.values()].find(
+        ({ id }) => page.kind === 'note' && id === page.id,
+      )
+      if (created !== undefined && !owned.has(key)) owned.set(key, created)
     }
     const pages = allTabs(state).map(({ page }) => page)
-    for (const draft of drafts.keys()) {
-      if (!pages.some((page) => isSamePage(page, { kind: 'draft', draft }))) drafts.delete(draft)
+    for (const tentative of tentatives.keys()) {
+      if (!pages.some((page) => isSamePage(page, { kind: 'tentative', tentative })))
+        tentatives.delete(tentative)
     }
-    sessions.retain([...owned.values(), ...drafts.values()])
+    sessions.retain([...owned.values(), ...tentatives.values()])
     active = state.active
     session.set(slotOf(active).session.get())
     editor.set(slotOf(active).editor.get())
@@ -142,7 +146,7 @@ export function createPaneEditors(
   }
 }
 
-/** A draft that became a note keeps its session. */
+/** A tentative note that became a real one keeps its session. */
 function isShowing(slot: Slot, page: Page): boolean {
   if (page.kind === 'note') return slot.session.get()?.id === page.id
   return slot.page !== null && isSamePage(slot.page, page)

@@ -11,9 +11,9 @@ import type { OpenOptions, Where } from './open-options.ts'
 import { activePage, type FileLocation } from './tabs.ts'
 import type { Filing, Workspace } from './workspace.ts'
 
-/** Opens notes, drafts and attachments in the workspace. */
+/** Opens notes, tentative notes and attachments in the workspace. */
 export interface Router {
-  /** The note in the active pane; undefined for a draft or another page. */
+  /** The note in the active pane; undefined for a tentative note or another page. */
   current(): NoteSummary | undefined
   open(id: NoteId, focus?: 'text' | undefined): void
   /** Opens a note at a heading, block or offset: here, in a new tab or beside. */
@@ -23,7 +23,7 @@ export interface Router {
     path: FileInfo['path'],
     options?: FileLocation & Omit<OpenOptions, 'at'> & { readonly note?: NoteId | undefined },
   ): void
-  /** Opens a draft, with the cursor after `text`. */
+  /** Opens a tentative note, with the cursor after `text`. */
   newNote(text?: string, where?: Where): void
   focusText(): void
 }
@@ -39,7 +39,7 @@ export function createRouter(
   const followPage = (): void => {
     const page = activePage(workspace.get())
     const current = page.kind === 'note' ? page.id : null
-    browse.follow({ current, draft: page.kind === 'draft' ? page.draft : 0 })
+    browse.follow({ current, tentative: page.kind === 'tentative' ? page.tentative : 0 })
   }
   workspace.subscribe(followPage)
   followPage()
@@ -69,7 +69,7 @@ export function createRouter(
       const { filter } = browse.get()
       if (filter.kind === 'trash' || filter.kind === 'archive') browse.show({ kind: 'all' })
       browse.search('')
-      workspace.openDraft(filingIn(filter), where)
+      workspace.openTentative(filingIn(filter), where)
       if (text === '') return
       const typed = { changes: { from: 0, insert: text }, selection: { anchor: text.length } }
       session.get()?.change((state) => state.update(typed))

@@ -120,11 +120,16 @@ export function serializeTabs({ panes, active }: Tabs): string {
     active: panes.findIndex(({ key }) => key === active),
     panes: panes.map((pane) => ({
       active: pane.tabs.indexOf(activeTab(pane)),
-      tabs: pane.tabs.map(({ back, page, forward }) => ({ back, page, forward })),
+      tabs: pane.tabs.map(({ back, page, forward }) => ({ back, page: storedPage(page), forward })),
     })),
   }
   // The stored form of a position has no `textFrom`.
   return JSON.stringify(stored, (key, value) => (key === 'textFrom' ? undefined : value))
+}
+
+/** A tentative note has another name in the stored form, and is read back as an empty page. */
+function storedPage(page: Page): object {
+  return page.kind === 'tentative' ? { kind: 'draft', draft: page.tentative } : page
 }
 
 /** Null if nothing usable is stored. */

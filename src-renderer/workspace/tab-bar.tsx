@@ -138,7 +138,7 @@ export function pageTitle(page: Page, { byId, first, phase }: NotesStoreState): 
       return fileNameOf(page.path)
     case 'activity':
       return t('Activity')
-    case 'draft':
+    case 'tentative':
       return t('New note')
     case 'empty':
       return t('New tab')

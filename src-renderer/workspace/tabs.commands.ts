@@ -57,7 +57,7 @@ export function commands({ workspace, layout, router }: Services): CommandTable 
       const view = workspace.editors.editor.get()
       // The other pane opens at the saved place, which is otherwise as old as the last switch of notes.
       if (page.kind === 'note' && view !== null) savePosition(page.id, positionIn(view))
-      if (page.kind === 'draft') router.newNote('', 'beside')
+      if (page.kind === 'tentative') router.newNote('', 'beside')
       else workspace.open(page, { where: 'beside' })
     }),
     'tab.move': amongTabs(workspace.moveBeside),

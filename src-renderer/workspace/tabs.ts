@@ -31,7 +31,7 @@ export interface NotePage extends Pick<FileLocation, 'find' | 'view'> {
 /** What a tab shows. */
 export type Page =
   | NotePage
-  | { readonly kind: 'draft'; readonly draft: number }
+  | { readonly kind: 'tentative'; readonly tentative: number }
   | { readonly kind: 'tasks' }
   | { readonly kind: 'calendar' }
   | { readonly kind: 'files' }
@@ -106,7 +106,7 @@ export function isSamePage(a: Page, b: Page): boolean {
 
 function identity(page: Page): string {
   if (page.kind === 'note') return page.id
-  if (page.kind === 'draft') return `draft ${page.draft}`
+  if (page.kind === 'tentative') return `tentative ${page.tentative}`
   if (page.kind === 'file') return `file ${page.path}`
   return page.kind === 'graph' ? `graph ${page.around}` : page.kind
 }
@@ -119,9 +119,9 @@ export function changeTab(state: Tabs, key: number, change: (tab: Tab) => Tab): 
   return mapTabs(state, (tab) => (tab.key === key ? change(tab) : tab))
 }
 
-/** An untouched draft and an empty page are not worth coming back to. */
+/** An untouched tentative note and an empty page are not worth coming back to. */
 function asHistoryEntries(page: Page): readonly Page[] {
-  return page.kind === 'draft' || page.kind === 'empty' ? [] : [page]
+  return page.kind === 'tentative' || page.kind === 'empty' ? [] : [page]
 }
 
 export function visit(tab: Tab, page: Page): Tab {

@@ -84,7 +84,7 @@ export function createTrash(ports: TrashPorts): Trash {
     return isDone
   }
 
-  // After the first list arrives, opens the last used note, else the top of the list, or a draft if there are no notes. Later changes
+  // After the first list arrives, opens the last used note, else the top of the list, or a tentative note if there are no notes. Later changes
   // only fill an empty editor: a note deleted on another device stays open until the user leaves it.
   const fillEmptyPane = (): void => {
     const { byId } = store.get()
@@ -94,7 +94,7 @@ export function createTrash(ports: TrashPorts): Trash {
     const rows = rowsOf(byId, { kind: 'all' }, '', [], sort, isReversed)
     const first = rows.find(({ note }) => note.id !== workspace.avoided && !leaving.has(note))
     if (first !== undefined) router.open(first.note.id)
-    else if (byId.size === 0) workspace.openDraft(null)
+    else if (byId.size === 0) workspace.openTentative(null)
   }
   let isFirst = true
   store.subscribe(() => {

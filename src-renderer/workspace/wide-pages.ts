@@ -50,7 +50,7 @@ function isWide(page: Page, store: NotesStore): boolean {
     }
     case 'file':
       return /\.canvas$/i.test(page.path)
-    case 'draft':
+    case 'tentative':
     case 'empty':
       return false
   }

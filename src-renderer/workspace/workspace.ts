@@ -58,8 +58,8 @@ export interface Workspace extends Readable<Tabs> {
   replacePage(page: Page, next: Page): void
   /** Puts the note that a file has become in the place of its page. */
   showAsNote(page: FilePage, id: NoteId): void
-  /** Opens a draft, which gets `filing` when it becomes a note. */
-  openDraft(filing: Filing | null, where?: Where): void
+  /** Opens a tentative note, which gets `filing` when it becomes a note. */
+  openTentative(filing: Filing | null, where?: Where): void
   /** Moves the active page to a new tab or the other pane. Its tab returns to the page before, since choosing a note opens it. */
   detach(where: Exclude<Where, 'here'>): void
   /** Back (-1) or Forward (1) in the active tab. */
@@ -120,15 +120,17 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
     ),
   )
   const filings = new Map<number, Filing>()
-  let drafts = 0
+  let lastTentative = 0
   let isFocusRequested = false
   let closed: readonly Tab[] = []
-  const editors = createPaneEditors(sessions, (draft, id) => {
+  const editors = createPaneEditors(sessions, (tentative, id) => {
     const became = (tab: Tab): Tab =>
-      isSamePage(tab.page, { kind: 'draft', draft }) ? { ...tab, page: { kind: 'note', id } } : tab
+      isSamePage(tab.page, { kind: 'tentative', tentative })
+        ? { ...tab, page: { kind: 'note', id } }
+        : tab
     commit(mapTabs(store.get(), became))
-    const filing = filings.get(draft)
-    filings.delete(draft)
+    const filing = filings.get(tentative)
+    filings.delete(tentative)
     if (filing !== undefined) file(id, filing)
   })
   const commit = (next: Tabs): void => {
@@ -167,7 +169,7 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
   const focus = (): void => {
     const state = store.get()
     const { kind } = activePage(state)
-    if (kind === 'note' || kind === 'draft') return focusNote(editors, state.active)
+    if (kind === 'note' || kind === 'tentative') return focusNote(editors, state.active)
     isFocusRequested = true
     focusOtherPage(() => {
       focusIfRequested()
@@ -241,10 +243,10 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
       commit(mapTabs(store.get(), (tab) => (tab.page === page ? replace(tab) : tab)))
       if (keepsFocus) focus()
     },
-    openDraft: (filing, where) => {
-      drafts += 1
-      if (filing !== null) filings.set(drafts, filing)
-      open({ kind: 'draft', draft: drafts }, { where })
+    openTentative: (filing, where) => {
+      lastTentative += 1
+      if (filing !== null) filings.set(lastTentative, filing)
+      open({ kind: 'tentative', tentative: lastTentative }, { where })
     },
     detach: (where) => {
       change((state) => {
@@ -276,7 +278,7 @@ export function createWorkspace(ports: WorkspacePorts): Workspace {
     close: (key) =>
       change((state) => {
         const isReopenable = ({ page }: Tab): boolean =>
-          page.kind !== 'draft' && page.kind !== 'empty'
+          page.kind !== 'tentative' && page.kind !== 'empty'
         const tabs = allTabs(state).filter((tab) => tab.key === key && isReopenable(tab))
         closed = [...closed, ...tabs].slice(-closedMax)
         return removeTab(state, key)

@@ -384,7 +384,7 @@ test('typing at the start goes into today’s note, if that is to open', async (
   await next.close()
 })
 
-test('Find waits until a draft has become a note', async ({ page, device, note }) => {
+test('Find waits until a tentative note has become a real one', async ({ page, device, note }) => {
   await note.open('Milk')
   const release = holdBack(device, 'notes/create')
   await press(page, `${altKey}+n`)
@@ -438,7 +438,7 @@ test('a new note’s title and text stay whole when the title is left at once', 
   await expect.poll(async () => (await device.note(1))?.title).toBe('Garden plan')
 })
 
-test('a draft keeps its cursor when the list arrives', async ({ page, device, note }) => {
+test('a tentative note keeps its cursor when the list arrives', async ({ page, device, note }) => {
   await note.open('Milk')
   const release = holdBack(device, 'notes/summaries')
   await page.reload()

@@ -218,7 +218,9 @@ test('unconfirmed edits resent by a duplicated tab are applied once', async ({ p
   expect(await bodyOf(id)).toBe('Copied words!')
 })
 
-test('a draft typed while the process hangs becomes exactly one note', async ({ page }) => {
+test('a tentative note typed while the process hangs becomes exactly one note', async ({
+  page,
+}) => {
   await openNote(page, 'Another')
   await page.keyboard.press(`${altKey}+n`)
   await expect(text(page)).toHaveText('Start writing.')

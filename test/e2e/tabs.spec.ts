@@ -62,7 +62,7 @@ test('Back and Forward work by keys, buttons and the mouse’s side buttons, and
   await expect(page.getByRole('button', { name: 'Go back' })).toBeDisabled()
 })
 
-test('tabs open, move, close and reopen, and each keeps its own draft', async ({
+test('tabs open, move, close and reopen, and each keeps its own tentative note', async ({
   page,
   device,
 }) => {

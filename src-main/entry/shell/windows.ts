@@ -136,7 +136,7 @@ export class Windows {
     bringToFront(window)
   }
 
-  /** Opens a small window with a draft. Escape closes it; any typed text is kept as a note. */
+  /** Opens a small window with a tentative note. Escape closes it; any typed text is kept as a note. */
   openQuick({ isStart = false } = {}): void {
     if (this.#quick !== null) {
       if (!this.#unshown.has(this.#quick.webContents.id)) bringToFront(this.#quick)

@@ -42,7 +42,7 @@ function isFound(names: FileNames, link: string, file: FileRecord, home: LinkHom
   return found !== null && addressOf(found) === addressOf(file)
 }
 
-/** The files whose names have the typed words, the best first, each with the `name` that links to it. `from` null: in a draft. */
+/** The files whose names have the typed words, the best first, each with the `name` that links to it. `from` null: in a tentative note. */
 export function suggestFiles(
   parts: Parts,
   query: string,

@@ -18,7 +18,7 @@ interface Blocks {
   readonly decorations: DecorationSet
   /** The parser has not come further. Decorations beyond are those of an earlier text, kept so that the height does not jump. */
   readonly drawnTo: number
-  /** A draft gets its id without a transaction, and its views must then learn it. */
+  /** A tentative note gets its id without a transaction, and its views must then learn it. */
   readonly note: NoteId | null
 }
 

@@ -156,7 +156,7 @@ type View = Pick<EditorView, 'state' | 'viewport' | 'visibleRanges'> & {
 interface Drawn {
   readonly decorations: DecorationSet
   readonly atomic: DecorationSet
-  /** A draft gets its id without a transaction, and its links then lead from there. */
+  /** A tentative note gets its id without a transaction, and its links then lead from there. */
   readonly note: NoteId | null
   /** False if the parser was behind, or the decorations were only mapped. */
   readonly isExact: boolean

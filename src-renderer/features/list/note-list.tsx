@@ -60,7 +60,8 @@ export function NoteList() {
   const selection = useSelection()
   const dialogs = useDialogs()
   const { phase, first, byId } = useStore(useNoteStore())
-  const { filter, query, found, resultQuery, draft, sort, isReversed, ...state } = useStore(browse)
+  const { filter, query, found, resultQuery, tentative, sort, isReversed, ...state } =
+    useStore(browse)
   const { isRegex, highlights, searchSort, isSearchReversed } = state
   const isSearch = isSearching({ query, isRegex })
   const open = useStore(usePresence().open)
@@ -174,8 +175,8 @@ export function NoteList() {
 
   if (phase === 'loading' && rows.length === 0) return <Loading />
   const isFresh =
-    draft > 0 &&
-    // There the user has left the draft by the time the list shows.
+    tentative > 0 &&
+    // There the user has left the tentative note by the time the list shows.
     !isHandheld(layout.get()) &&
     current === null &&
     query === '' &&
@@ -274,7 +275,12 @@ function passMenuKey(event: ReactMouseEvent, current: string | null): void {
 
 function FreshRow() {
   return (
-    <div className="note-row is-current is-draft" role="option" aria-selected="true" tabIndex={-1}>
+    <div
+      className="note-row is-current is-tentative"
+      role="option"
+      aria-selected="true"
+      tabIndex={-1}
+    >
       <span className="note-row-head">
         <span className="note-row-title">{t('New note')}</span>
       </span>

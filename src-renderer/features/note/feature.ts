@@ -30,7 +30,7 @@ export function noteFeature(services: Services): Feature {
       : t('{count, plural, one {Pin note} other {Pin notes}}', { count })
   }
   return {
-    pages: { note: NotePane, draft: NotePane, empty: NotePane },
+    pages: { note: NotePane, tentative: NotePane, empty: NotePane },
     commands: {
       'note.new': () => {
         layout.showNotes('main')

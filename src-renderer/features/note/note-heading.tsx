@@ -22,7 +22,7 @@ import './note-heading.css'
 
 export interface NoteHeadingProps {
   readonly session: NoteSession
-  /** Undefined for a draft. */
+  /** Undefined for a tentative note. */
   readonly note: SteadyNote | undefined
   readonly isWritable: boolean
 }

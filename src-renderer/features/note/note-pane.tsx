@@ -118,7 +118,7 @@ function BelowText({ id }: { readonly id: NoteId }) {
   return note === undefined ? null : <Slot name="belowText" note={note} />
 }
 
-/** A draft needs a badge too: its first edits may not have reached the device. */
+/** A tentative note needs a badge too: its first edits may not have reached the device. */
 function Unlisted({ session }: { readonly session: NoteSession }) {
   const notSaved = useNotSaved(session.id)
   return (

@@ -25,7 +25,7 @@ import { type SeenTitle, useRename } from './use-rename.ts'
 
 interface TitleFieldProps {
   readonly session: NoteSession
-  /** Undefined for a draft. */
+  /** Undefined for a tentative note. */
   readonly note: SteadyNote | undefined
   readonly isWritable: boolean
   readonly view: EditorView
@@ -67,9 +67,9 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
   )
   const opened = useStore(session.summary)
   const note = listed ?? (cached === null ? undefined : opened)
-  const [wasDraft] = useState(session.id === null)
+  const [wasTentative] = useState(session.id === null)
   // Typing would replace a title that is not shown yet.
-  const isKnown = wasDraft || cached === null || note !== undefined
+  const isKnown = wasTentative || cached === null || note !== undefined
   const isEditable = isWritable && isKnown && (!isReading || isRenaming)
   const given = waiting ?? (note === undefined || note.titleDerived ? '' : note.title)
   const derived = note?.titleDerived === true ? note.title : ''

@@ -16,7 +16,7 @@ function steadyPart(note: NoteSummary): SteadyNote {
   return steady
 }
 
-/** Undefined for a draft, and for a note that the list lacks. */
+/** Undefined for a tentative note, and for a note that the list lacks. */
 export function useSteadyNote(id: NoteId | null): SteadyNote | undefined {
   const last = useRef<SteadyNote>(undefined)
   return useSelected(useNoteStore(), ({ byId }) => {

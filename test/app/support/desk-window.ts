@@ -30,7 +30,7 @@ export class DeskWindow {
       {
         call,
         author: `${this.#name}-keys`,
-        draftId: id,
+        tentativeId: id,
         window: () => this.#name,
         extensions: undoGroupHistory(),
         after: later,

@@ -103,7 +103,7 @@ test('a block counts as edited alone up to `editedBlockLengthMax`', () => {
   expect([isAlone(editedBlockLengthMax), isAlone(editedBlockLengthMax + 1)]).toEqual([true, false])
 })
 
-test('everything is drawn again once a draft has become a note', () => {
+test('everything is drawn again once a tentative note has become a real one', () => {
   let id: string | null = null
   const state = stateOf('$$\nx\n$$\n\nRye', undefined, [preview, sessionNote.of(() => id)])
   const drawn = drawVisible(viewOf(state))

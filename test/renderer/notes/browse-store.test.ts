@@ -150,7 +150,7 @@ test.each([
   ['milk', []],
 ])('typing in the open note %j renews the search once, unless it is a hit', async (id, renewed) => {
   const { requests, browse, device } = browsing()
-  browse.follow({ current: id, draft: 0 })
+  browse.follow({ current: id, tentative: 0 })
   browse.search('milk')
   await vi.advanceTimersByTimeAsync(settledMs)
   requests.length = 0

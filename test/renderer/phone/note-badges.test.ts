@@ -50,7 +50,7 @@ test.each<[GuestBadge | null, string, string]>([
   },
 )
 
-test('each note that the host may lack counts once, a draft too', () => {
+test('each note that the host may lack counts once, a tentative note too', () => {
   const phone = phoneWith({ a: 'only-here', b: 'on-host', c: 'unsaved' })
   expect(unsentText(phone.badges.unsentCount.get())).toBe('2 notes only on this phone')
   phone.typeIn('a', 'b', null)

@@ -39,8 +39,8 @@ export class Authority {
     return this.since + this.steps.length
   }
 
-  session(author: string, isDraft = false): NoteSession {
-    const session = new NoteSession(this.ports(author), isDraft ? null : id)
+  session(author: string, isTentative = false): NoteSession {
+    const session = new NoteSession(this.ports(author), isTentative ? null : id)
     this.sessions.push(session)
     return session
   }
@@ -49,7 +49,7 @@ export class Authority {
     return {
       call: ((name: keyof Calls, request: never) => this.call(name, request)) as never,
       author,
-      draftId: id,
+      tentativeId: id,
       window: () => 'page-1',
       extensions: undoGroupHistory(),
       after: (ms, then) => {

@@ -331,7 +331,7 @@ test('titles that waited for a connection name the title that the first was type
   expect(authority.titlesBefore).toEqual(['Roof', 'Garage'])
 })
 
-test('a title turns a draft into one note, at once or after reconnecting', async () => {
+test('a title turns a tentative note into one note, at once or after reconnecting', async () => {
   for (const isCut of [false, true]) {
     const authority = new Authority('')
     const session = authority.session('window-1', true)
@@ -370,7 +370,7 @@ test('a rejected push keeps the edits and reports the reason', async () => {
   await authority.settle()
 })
 
-test('a draft becomes a note with its first keystroke, and not before', async () => {
+test('a tentative note becomes a real one with its first keystroke, and not before', async () => {
   const authority = new Authority('')
   const session = authority.session('window-1', true)
   const view = new View(session)
@@ -383,7 +383,7 @@ test('a draft becomes a note with its first keystroke, and not before', async ()
   expect(authority.text.toString()).toBe('Hi!')
 })
 
-test('a draft that is written without a connection becomes a note when there is one', async () => {
+test('a tentative note that is written without a connection becomes a note when there is one', async () => {
   const authority = new Authority('')
   const session = authority.session('window-1', true)
   const view = new View(session)

@@ -17,8 +17,8 @@ import {
 const note = (n: number) => ({ kind: 'note', id: String(n).padStart(32, '0') }) as const
 const layoutOf = ({ panes }) => panes.map(({ tabs }) => tabs.map(({ page }) => Number(page.id)))
 
-test('Back skips deleted notes and drafts, and a new visit drops Forward', () => {
-  const pages = [note(2), { kind: 'draft', draft: 1 }, note(3)]
+test('Back skips deleted notes and tentative notes, and a new visit drops Forward', () => {
+  const pages = [note(2), { kind: 'tentative', tentative: 1 }, note(3)]
   const back = travel(pages.reduce(visit, newTab(note(1))), -1, (page) => page.id !== note(2).id)
   expect(back).toMatchObject({ back: [], page: note(1), forward: [note(3)] })
   expect(travel(back, -1, () => true)).toBeNull()

@@ -34,7 +34,7 @@ export type Origin =
 
 export interface ViewContext {
   readonly origin: Origin
-  /** What `this` means. Null in a draft. */
+  /** What `this` means. Null in a tentative note. */
   readonly note: NoteId | null
 }
 
