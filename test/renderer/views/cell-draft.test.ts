@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import {
+  type CellDraft,
   changeOf,
   copiedText,
-  type Draft,
   draftOf,
   pastedDraft,
 } from '../../../src-renderer/features/views/cells/cell-draft.ts'
@@ -30,7 +30,7 @@ function speak(language: 'en' | 'de' | 'zh-Hans'): void {
 function pasted(cell: Cell, type: Column, text: string, isInsisted = false) {
   const column =
     type === 'own' ? { type: 'text' as const, fewValues: cell === null ? 0 : 1 } : { type }
-  const draft = pastedDraft(draftOf(cell, column) as Draft, text)
+  const draft = pastedDraft(draftOf(cell, column) as CellDraft, text)
   const made = changeOf(cell, column, draft, isInsisted)
   return made.ok ? (made.value?.change ?? null) : made.error
 }
@@ -161,7 +161,7 @@ test('a cell that is left unchanged, or pasted onto itself, writes nothing', () 
   )
   const types = fc.constantFrom<ValueType>('text', 'list', 'number', 'date', 'checkbox')
   const property = fc.property(fc.oneof(scalar, fc.array(scalar)), types, (cell, type) => {
-    const draft = draftOf(cell, { type }) as Draft
+    const draft = draftOf(cell, { type }) as CellDraft
     expect(changeOf(cell, { type }, draft)).toEqual({ ok: true, value: null })
     expect(pasted(cell, type, copiedText(cell))).toBeNull()
   })
@@ -181,7 +181,7 @@ test.each<[Cell, string]>([
 
 test('a time that replaces a time is sent as a local one, so that the note keeps its zone', () => {
   const cell: Cell = { kind: 'date', text: '2025-06-10T09:30:00' }
-  const draft: Draft = { type: 'datetime', text: '2025-06-11T09:30', items: [] }
+  const draft: CellDraft = { type: 'datetime', text: '2025-06-11T09:30', items: [] }
   expect(changeOf(cell, { type: 'datetime', fewValues: null }, draft)).toMatchObject({
     value: { change: { kind: 'set', value: '2025-06-11T09:30', isLocalTime: true } },
   })

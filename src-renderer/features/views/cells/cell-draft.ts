@@ -14,7 +14,7 @@ import { dateTypeOf } from '../../../../src-shared/properties/property-model.ts'
 import { editedNumber, isAmbiguousNumber, readNumber, withPoint } from '../../../ui/typed-number.ts'
 import { cellText, isEmpty, isList } from './cell-text.ts'
 
-export interface Draft {
+export interface CellDraft {
   readonly type: ValueType
   /** In a list, the item that is being added. */
   readonly text: string
@@ -51,7 +51,7 @@ function typeOf(cell: Cell, usual: ValueType): ValueType {
 }
 
 /** Null for a value that only its note can edit, such as a nested one. */
-export function draftOf(cell: Cell, column: Pick<ViewColumn, 'type'>): Draft | null {
+export function draftOf(cell: Cell, column: Pick<ViewColumn, 'type'>): CellDraft | null {
   const type = typeOf(cell, column.type)
   const texts = (isList(cell) ? cell : [cell]).map(writtenText)
   if (!texts.every((text) => text !== null)) return null
@@ -60,7 +60,7 @@ export function draftOf(cell: Cell, column: Pick<ViewColumn, 'type'>): Draft | n
 }
 
 /** With the item that is still in the field. */
-export function itemsOf({ items, text }: Draft): readonly string[] {
+export function itemsOf({ items, text }: CellDraft): readonly string[] {
   const last = text.trim()
   return last === '' || items.includes(last) ? items : [...items, last]
 }
@@ -68,7 +68,7 @@ export function itemsOf({ items, text }: Draft): readonly string[] {
 /** As the window's drafts keep it. `seen`: the cell's items when the edit began. */
 export function storedForm(
   name: string,
-  draft: Draft,
+  draft: CellDraft,
   seen: readonly string[] = [],
 ): { readonly field: DraftField; readonly text: string } {
   if (draft.type === 'list') {
@@ -95,7 +95,7 @@ export function numberError(text: string): string {
 function scalarChange(
   cell: Cell,
   { type: usual, fewValues }: TypedColumn,
-  draft: Draft,
+  draft: CellDraft,
   isInsisted: boolean,
 ): Outcome<CellChange, string> {
   const text = draft.text.trim()
@@ -134,7 +134,7 @@ function scalarChange(
 export function changeOf(
   cell: Cell,
   column: TypedColumn,
-  draft: Draft,
+  draft: CellDraft,
   isInsisted = false,
 ): Outcome<CellChange | null, string> {
   const before = draftOf(cell, column)
@@ -174,7 +174,7 @@ export function copiedText(cell: Cell): string {
 }
 
 /** The draft in which this text has replaced the whole value. */
-export function pastedDraft(before: Draft, text: string): Draft {
+export function pastedDraft(before: CellDraft, text: string): CellDraft {
   if (before.type !== 'list') return { ...before, text: text.replace(/\r\n?/g, '\n').trim() }
   if (text === copiedText(before.items) || (before.items.length === 1 && text === before.items[0]))
     return before

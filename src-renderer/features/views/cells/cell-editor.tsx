@@ -22,8 +22,8 @@ import { SuggestingBox } from '../../../editor/properties/suggestions.tsx'
 import { useClosedByBack } from '../../../ui/overlays.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
 import { type Block, blockIn, isSingle } from './cell-block.ts'
-import { type Draft, itemsOf } from './cell-draft.ts'
-import { DraftField } from './draft-field.tsx'
+import { type CellDraft, itemsOf } from './cell-draft.ts'
+import { CellField } from './cell-field.tsx'
 import { floatOver } from './float-over.ts'
 import './cell-editor.css'
 
@@ -36,14 +36,14 @@ export interface Refusal {
   /** Saves it all the same. Null: that is impossible. */
   readonly insist: (() => void) | null
   /** Null: the field does not tell what was typed. */
-  readonly draft: Draft | null
+  readonly draft: CellDraft | null
 }
 
 export interface Editing {
   readonly id: NoteId
   readonly noteName: string
   readonly property: string
-  readonly draft: Draft
+  readonly draft: CellDraft
   /** Why the last write of this draft has failed. */
   readonly error: string | null
   /** The part of the view that shows the cell. */
@@ -53,8 +53,8 @@ export interface Editing {
   /** Keeps the view's rows in place, until the returned function is called. */
   hold(): () => void
   /** Keeps what is typed so far. `leave` ends the edit when the window or the note is left. */
-  type(draft: Draft, shownIn: NoteId | null | undefined, leave: () => void): void
-  save(draft: Draft): Refusal | null
+  type(draft: CellDraft, shownIn: NoteId | null | undefined, leave: () => void): void
+  save(draft: CellDraft): Refusal | null
   cancel(): void
   /** Fills this cell and its neighbors. Absent: it has none. */
   paste?(block: Block): void
@@ -79,7 +79,7 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
   const refused = useRef<Refusal | null>(null)
 
   const timeField = () => box.current?.querySelector<HTMLInputElement>('[type="time"]')
-  const draft = (): Draft => {
+  const draft = (): CellDraft => {
     const text = field.current?.value ?? ''
     const time = timeField()?.value
     return { type: editing.draft.type, text: text && time ? `${text}T${time}` : text, items }
@@ -228,7 +228,7 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
         {t('{property} of “{name}”', { property, name: noteName })}
       </p>
       <SuggestingBox source={source} note={id} property={property} taken={() => items}>
-        <DraftField
+        <CellField
           ref={field}
           label={property}
           draft={{ ...editing.draft, items }}

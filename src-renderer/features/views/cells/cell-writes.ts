@@ -10,7 +10,7 @@ import type { Connection } from '../../../bridge/bridge.ts'
 import type { FieldDrafts, SaveResult } from '../../../session/drafts/field-draft.ts'
 import { type Notices, undoAction } from '../../../ui/announce.ts'
 import { createStore, type Readable, when } from '../../../ui/store.ts'
-import { type CellChange, type Draft, storedForm } from './cell-draft.ts'
+import { type CellChange, type CellDraft, storedForm } from './cell-draft.ts'
 import { cellText } from './cell-text.ts'
 
 export interface Write extends CellChange {
@@ -19,7 +19,7 @@ export interface Write extends CellChange {
   /** What the notice says once it is saved. */
   readonly done: string
   /** What was typed, which is kept if the write fails. Null: nothing was, as for a checkbox. */
-  readonly draft: Draft | null
+  readonly draft: CellDraft | null
   /** The value that the user saw and means to replace. The notice tells if it was another. */
   readonly seen?: readonly string[]
   /** It follows from the write before it, as an end does from a start, so the notice does not count it. */
@@ -28,7 +28,7 @@ export interface Write extends CellChange {
 
 export interface Unsaved {
   readonly shown: Cell
-  readonly draft: Draft | null
+  readonly draft: CellDraft | null
   /** Null while the write is under way. */
   readonly error: string | null
 }

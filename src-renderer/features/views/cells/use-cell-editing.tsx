@@ -6,7 +6,7 @@ import { useNotices } from '../../../ui/announce.ts'
 import { useStore } from '../../../ui/store.ts'
 import { openEditor } from '../overlays.tsx'
 import type { View } from '../use-view.ts'
-import { changeOf, type Draft, draftOf, pastedDraft, storedForm } from './cell-draft.ts'
+import { type CellDraft, changeOf, draftOf, pastedDraft, storedForm } from './cell-draft.ts'
 import { CellEditor, type Editing, type Leaving, type Refusal } from './cell-editor.tsx'
 import { rowKey } from './cell-text.ts'
 import {
@@ -66,7 +66,7 @@ export function useCellEditing({ hold }: View, writes: CellWrites): CellEditing 
     const before = draftOf(cell, column)
     if (before === null) return null
     const send = (edit: Write): void => void writes.write(edit)
-    const save = (draft: Draft, to = send, isInsisted = false): Refusal | null => {
+    const save = (draft: CellDraft, to = send, isInsisted = false): Refusal | null => {
       const made = changeOf(cell, column, draft, isInsisted)
       if (!made.ok) {
         const mayInsist = changeOf(cell, column, draft, true).ok

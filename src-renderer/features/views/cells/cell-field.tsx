@@ -4,18 +4,18 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { labelOf } from '../../../markdown/link-label.ts'
 import { useTextHeight } from '../../../ui/use-text-height.ts'
-import { type Draft, itemsOf } from './cell-draft.ts'
+import { type CellDraft, itemsOf } from './cell-draft.ts'
 
-interface DraftFieldProps {
+interface CellFieldProps {
   /** The field holds the text; `draft.text` only fills it at first. */
   readonly ref: RefObject<(HTMLInputElement & HTMLTextAreaElement) | null>
   readonly label: string
-  readonly draft: Draft
+  readonly draft: CellDraft
   readonly onItems: (items: readonly string[]) => void
 }
 
 /** The field for a draft's type, in the look of the properties panel. */
-export function DraftField(props: DraftFieldProps) {
+export function CellField(props: CellFieldProps) {
   const { ref, label, draft } = props
   useTextHeight(ref)
   const shared = { ref, className: 'property-input', 'aria-label': label, defaultValue: draft.text }
@@ -51,7 +51,7 @@ export function DraftField(props: DraftFieldProps) {
 }
 
 /** Chips and a field that adds one. A double click takes a chip back into the field, and so does ← for the last. */
-function ItemsField({ ref, label, draft, onItems }: DraftFieldProps) {
+function ItemsField({ ref, label, draft, onItems }: CellFieldProps) {
   const { items } = draft
   const without = (item: string, all = items) => all.filter((each) => each !== item)
   const takeBack = (item: string): void => {
