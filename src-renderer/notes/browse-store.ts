@@ -38,7 +38,7 @@ export interface BrowseState {
   readonly resultQuery: string
   /** The note in the active pane; null for a tentative note or if no note is open. */
   readonly current: NoteId | null
-  /** Tells the active pane's tentative note from other tentative notes; 0: it shows none. */
+  /** Tells the active pane's tentative note from other ones; 0: it shows none. */
   readonly tentative: number
 }
 

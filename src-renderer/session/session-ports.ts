@@ -29,7 +29,7 @@ export interface SessionPorts {
   readonly author: string
   /** The author id on steps that the main process makes at this window's request; null until known. */
   window(): string | null
-  /** The id that a tentative note gets when it becomes a note. */
+  /** The id that a tentative note gets when it is created. */
   readonly tentativeId: NoteId
   readonly extensions: Extension
   after(ms: number, call: () => void): () => void

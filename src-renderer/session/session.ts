@@ -24,7 +24,7 @@ import {
 import { StepSync } from './step-sync.ts'
 import { SyncedDocument } from './synced-document.ts'
 
-/** The tentative note could not become a note. The message is meant for the user. */
+/** The tentative note could not be created. The message is meant for the user. */
 class NotCreated extends Error {
   override readonly name = 'NotCreated'
 }
@@ -55,7 +55,7 @@ export class NoteSession {
   /** Sending `title` has failed, so the device may never have had it. */
   #isTitleWaiting = false
 
-  /** A tentative note has no id. It becomes a note at the first keystroke, so an untouched tentative note creates no empty note. */
+  /** A tentative note has no id. It is created at the first keystroke, so an untouched one leaves no empty note. */
   constructor(ports: SessionPorts, id: NoteId | null) {
     this.#ports = ports
     this.#id = id
@@ -171,7 +171,7 @@ export class NoteSession {
     else this.#document.view.dispatch(transaction)
   }
 
-  /** Gives a tentative note a text to start from. It still becomes a note only at the first keystroke. */
+  /** Gives a tentative note a text to start from. It is still created only at the first keystroke. */
   prefill(text: string, anchor: number): void {
     this.#isPrefilling = this.#id === null
     this.change((state) =>
@@ -239,7 +239,7 @@ export class NoteSession {
     this.status.merge({ unsent, since: unsent === 0 ? null : (since ?? performance.now()) })
   }
 
-  /** The note of this session, created if it was a tentative note. Rejects with LostConnection or NotCreated. */
+  /** The note of this session, created if it was tentative. Rejects with LostConnection or NotCreated. */
   ensureNote(): Promise<NoteId> {
     return this.#id === null ? this.#create() : Promise.resolve(this.#id)
   }

@@ -27,8 +27,8 @@ export interface Sessions {
   /** A tentative note becomes a real one at its first keystroke. `created` then gets the id. */
   tentative(created: (id: NoteId) => void): NoteSession
   /**
-   * Names the sessions that panes and tabs use. Any other tentative note or second session ends once its edits are sent and no other session
-   * needs its undo history.
+   * Names the sessions that panes and tabs use. Any other tentative note or second session ends once its edits are sent and no
+   * other session needs its undo history.
    */
   retain(used: readonly NoteSession[]): void
   /** Edits the note of a session. If that has ended meanwhile, the note's current session makes the edit. */
@@ -45,7 +45,7 @@ export interface Sessions {
 
 export function createSessions(bridge: WindowBridge): Sessions {
   let extensions: Extension = []
-  /** In the order of their last use, the newest last. A tentative note joins when it becomes a note. */
+  /** In the order of their last use, the newest last. A tentative note joins when it is created. */
   const cached = new Map<NoteId, NoteSession>()
   /** Tentative notes and sessions outside the cache, kept while they have unsent edits. */
   const uncached = new Set<NoteSession>()

@@ -84,8 +84,8 @@ export function createTrash(ports: TrashPorts): Trash {
     return isDone
   }
 
-  // After the first list arrives, opens the last used note, else the top of the list, or a tentative note if there are no notes. Later changes
-  // only fill an empty editor: a note deleted on another device stays open until the user leaves it.
+  // After the first list arrives, opens the last used note, else the top of the list, or a tentative note if there are no notes.
+  // Later changes only fill an empty editor: a note deleted on another device stays open until the user leaves it.
   const fillEmptyPane = (): void => {
     const { byId } = store.get()
     // A phone starts with its list, which is empty until the first sync.

@@ -58,7 +58,7 @@ export interface Workspace extends Readable<Tabs> {
   replacePage(page: Page, next: Page): void
   /** Puts the note that a file has become in the place of its page. */
   showAsNote(page: FilePage, id: NoteId): void
-  /** Opens a tentative note, which gets `filing` when it becomes a note. */
+  /** Opens a tentative note, which gets `filing` when it is created. */
   openTentative(filing: Filing | null, where?: Where): void
   /** Moves the active page to a new tab or the other pane. Its tab returns to the page before, since choosing a note opens it. */
   detach(where: Exclude<Where, 'here'>): void
