@@ -62,7 +62,10 @@ export function argumentsOfSibling(own: readonly string[], dataDir: string | nul
 /** Names the collection by its folder, which outlasts a rename. Null: the default collection. */
 export function withCollection(args: readonly string[], dataDir: string | null): string[] {
   const others = withoutOptions(args, ['data-dir', 'collection'])
-  return dataDir === null ? others : [...others, `--collection=${dataDir}`]
+  if (dataDir === null) return others
+  // On Windows, Electron exits at once if any argument follows a link.
+  const link = others.findIndex((each) => noteInLink(each) !== null)
+  return others.toSpliced(link === -1 ? others.length : link, 0, `--collection=${dataDir}`)
 }
 
 function withoutOptions(args: readonly string[], names: readonly string[]): string[] {

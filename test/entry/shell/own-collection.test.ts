@@ -4,7 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { changeCollections } from '../../../src-main/entry/collections/changes.ts'
-import { argumentsOfSibling, deviceOptions } from '../../../src-main/entry/shell/arguments.ts'
+import {
+  argumentsOfSibling,
+  deviceOptions,
+  withCollection,
+} from '../../../src-main/entry/shell/arguments.ts'
 import { openAtLogin, opensAtLogin } from '../../../src-main/entry/shell/login-item.ts'
 import {
   appTitle,
@@ -89,6 +93,12 @@ test('another collection starts with this machine’s options, and none of this 
   const kept = ['.', '--no-sandbox', '--no-discovery']
   expect(argumentsOfSibling([...own, ...once], work)).toEqual([...kept, `--collection=${work}`])
   expect(argumentsOfSibling([...kept, '--collection', 'Work'], null)).toEqual(kept)
+})
+
+test('a link stays the last argument when the collection is named by its folder', () => {
+  const link = `quire-note:${'a'.repeat(32)}`
+  const named = withCollection(['quire', '--collection', 'R&D', link], work)
+  expect(named).toEqual(['quire', `--collection=${work}`, link])
 })
 
 test('a collection and a data folder cannot both be given', () => {
