@@ -10,10 +10,11 @@ import {
 } from 'node:fs'
 import { lstat, mkdir, open, readdir, readFile, rmdir, stat, writeFile } from 'node:fs/promises'
 
-export type FileStats = Pick<
-  Stats,
-  'size' | 'mtimeMs' | 'birthtimeMs' | 'ino' | 'dev' | 'isFile' | 'isDirectory'
->
+export interface FileStats
+  extends Pick<Stats, 'size' | 'mtimeMs' | 'birthtimeMs' | 'dev' | 'isFile' | 'isDirectory'> {
+  /** Exact only from `lstat`. */
+  readonly ino: number | bigint
+}
 type FolderEntry = Pick<Dirent, 'name' | 'isFile' | 'isDirectory' | 'isSymbolicLink'>
 export type Bytes = Uint8Array | AsyncIterable<Uint8Array>
 
@@ -36,7 +37,7 @@ export interface FileSystem {
 
 export const nodeFileSystem: FileSystem = {
   stat: (path) => stat(path),
-  lstat: (path) => lstat(path),
+  lstat: lstatExactly,
   list: (dir) => readdir(dir, { withFileTypes: true }),
   read: (path) => readFile(path),
   stream: (path) => createReadStream(path),
@@ -57,6 +58,14 @@ export const nodeFileSystem: FileSystem = {
   linkSync: (from, to) => linkSync(from, to),
   renameSync: (from, to) => renameSync(from, to),
   unlinkSync: (path) => unlinkSync(path),
+}
+
+/** NTFS numbers many files beyond 2^53, where a `number` is the same for neighbors. */
+async function lstatExactly(path: string): Promise<FileStats> {
+  const stats = await lstat(path)
+  if (Number.isSafeInteger(stats.ino)) return stats
+  const { ino } = await lstat(path, { bigint: true })
+  return Object.assign<Omit<Stats, 'ino'>, { ino: bigint }>(stats, { ino })
 }
 
 export function isMissing({ code }: NodeJS.ErrnoException): boolean {

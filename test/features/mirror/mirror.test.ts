@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import * as fs from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
@@ -338,6 +339,27 @@ test('the folder of backups is left out, but not a notebook whose name starts li
   write('quire-backups-howto/Tips.md', 'Tips\n')
   await start()
   expect(await device.notes.all()).toMatchObject([{ notebook: 'quire-backups-howto' }])
+})
+
+test('[I16] files of one moment are told apart by numbers beyond 2^53, as NTFS has them', async () => {
+  const { lstat } = fs.promises
+  const numbers = new Map<string, bigint>()
+  const ntfs = vi.spyOn(fs.promises, 'lstat').mockImplementation(async (path, options) => {
+    const stats = await lstat(path, options)
+    const ino = numbers.get(String(stats.ino)) ?? 2n ** 62n + BigInt(numbers.size)
+    numbers.set(String(stats.ino), ino)
+    return Object.assign(stats, options?.bigint ? { ino } : { ino: Number(ino), birthtimeMs: 1 })
+  })
+  syncBuiltinESMExports()
+  onTestFinished(() => {
+    ntfs.mockRestore()
+    syncBuiltinESMExports()
+  })
+  const apples = await create('Apples\n')
+  await start()
+  write('Pears.md', 'Pears\n')
+  await soon(count).toBe(2)
+  expect(await body(apples)).toBe('Apples\n')
 })
 
 test('[I15] an attachment that breaks off while it is read is neither taken in nor replaced', async () => {
