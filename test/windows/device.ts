@@ -20,8 +20,8 @@ const linux = new HeadlessDevice('Linux', join(folder, 'linux'))
 const written = new Map<string, string>()
 const image = Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), Buffer.alloc(300_000, 7)])
 
-async function write(device: HeadlessDevice, body: string): Promise<string> {
-  const response = await device.call<{ id: string }>('POST', '/v1/notes?wait=60000', { body })
+async function write(device: HeadlessDevice, body: string, init?: RequestInit): Promise<string> {
+  const response = await device.call<{ id: string }>('POST', '/v1/notes?wait=60000', { body }, init)
   assert.equal(response.status, 201, JSON.stringify(response.body))
   written.set(response.body.id, body)
   return response.body.id
@@ -122,13 +122,16 @@ const steps: Readonly<Record<string, () => Promise<void>>> = {
 
   async 'loses nothing when it is killed while writing'() {
     for (let round = 1; round <= 3; round++) {
+      const requests = new AbortController()
       const writes = Array.from({ length: 20 }, (_, at) =>
-        write(windows, `Round ${round}, note ${at}`),
+        write(windows, `Round ${round}, note ${at}`, { signal: requests.signal }),
       )
       const settled = Promise.allSettled(writes)
       await writes[round]
       await windows.end('SIGKILL')
       await restartAfterKill()
+      // Wine's server may keep a connection of the killed process open for good.
+      requests.abort()
       await settled
       await leaderOf([windows, linux])
       for (const device of [windows, linux]) await expectAllNotes(device)
