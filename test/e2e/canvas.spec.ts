@@ -479,6 +479,11 @@ test('an attachment is saved whole, and its open or stored tab becomes the noteâ
   await device.setOlderPhone(false)
   await page.keyboard.type(' Swiss', { delay: 50 })
   await expect(page.getByRole('option', { name: /^Canvas Ideas/ })).toBeVisible()
+  // A pause with everything saved does not end the edit.
+  await expect.poll(() => cardTexts(device)).toEqual(['Tent pegs', 'Map of the Swiss'])
+  await expect(page.locator('.canvas-status')).toBeEmpty()
+  await page.waitForTimeout(1_000)
+  await expect(page.getByRole('textbox', { name: 'Card text' })).toBeFocused()
   await page.keyboard.type(' Alps', { delay: 100 })
   await editor.press('Escape')
   await expect(title(page)).toHaveValue('Ideas')

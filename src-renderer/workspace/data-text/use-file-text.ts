@@ -9,6 +9,7 @@ import { isInField } from '../../commands/behind-dialog.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { type UnconfirmedEdits, useUnconfirmed } from '../../session/unconfirmed.ts'
 import { type Notices, useNotices } from '../../ui/announce.ts'
+import { focusedCard } from '../command-needs.ts'
 import type { FilePage } from '../tabs.ts'
 import { useWorkspace } from '../workspace.ts'
 import { type AttachedText, createAttachedText } from './attached-text.ts'
@@ -102,6 +103,7 @@ export function useTabText(page: FilePage, { path, note }: FileInfo, kind: DataK
     const timer = setInterval(() => {
       const isBusy =
         isInField() ||
+        focusedCard() !== null ||
         document.querySelector('dialog[open], [role=menu], .workspace-page:active') !== null
       if (attached.get().unsaved !== null) void attached.flush()
       else if (!isBusy) workspace.showAsNote(page, note)
