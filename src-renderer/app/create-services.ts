@@ -55,19 +55,19 @@ export function createServices(bridge: WindowBridge): Services {
       return Promise.all(edited.map(whenAllDurable))
     },
   })
-  const base = { bridge, status, notices, sessions, drafts, additions, store, browse, selection }
+  const core = { bridge, status, notices, sessions, drafts, additions, store, browse, selection }
   return {
-    ...base,
+    ...core,
     workspace,
     router,
     dialogs: createDialogs(),
-    unconfirmed: followUnconfirmed(base),
-    editRecovery: preserveUnsentEdits({ ...base, editStorage, open: router.open }),
+    unconfirmed: followUnconfirmed(core),
+    editRecovery: preserveUnsentEdits({ ...core, editStorage, open: router.open }),
     presence: createPresence(bridge),
     organize: createOrganize(store, browse, notices),
     layout,
     trail: createTrail(workspace, layout),
-    trash: createTrash({ ...base, workspace, router, layout }),
+    trash: createTrash({ ...core, workspace, router, layout }),
   }
 }
 

@@ -28,7 +28,7 @@ import { pdfViewer } from '../features/pdf/viewer.tsx'
 import { suggestAccent } from '../features/settings/appearance.ts'
 import { settingsFeature } from '../features/settings/feature.tsx'
 import { tasksFeature } from '../features/tasks/feature.tsx'
-import { baseViewer, viewsFeature } from '../features/views/feature.tsx'
+import { viewSpecViewer, viewsFeature } from '../features/views/feature.tsx'
 import { endsReplacedWord, keyboardBarFeature } from '../features/writing/feature.tsx'
 import { isTouch } from '../ui/touch.ts'
 import type { Feature } from '../workspace/feature.tsx'
@@ -83,7 +83,7 @@ export function createFeatures(services: Services): readonly Feature[] {
   }
   /** The kinds of attachment that open in a tab and embed in a note. */
   const viewers: readonly FileViewer[] = [
-    baseViewer(services),
+    viewSpecViewer(services),
     sceneFileViewer(services),
     canvasViewer(services, cardPorts),
     pdfViewer(services, (address) => confirmAddress(services.dialogs, address)),

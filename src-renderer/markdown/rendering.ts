@@ -44,7 +44,7 @@ export interface RenderPorts {
   /** Null, or no such port: the embed is shown as a link. Nothing is ever loaded without this port. */
   embed?(embed: Embed): Node | null | Promise<Node | null>
   /** The views of a fence, or the value of an inline query. Undefined, or no such port: it is shown as code. */
-  base?(source: string, language: ViewLanguage): Node | undefined
+  view?(source: string, language: ViewLanguage): Node | undefined
   /** Leaves formulas, diagrams and HTML blocks as source, for a caller that cannot wait. */
   readonly isImmediate?: boolean
   /** For paper and files: folded parts are open, diagrams are light, and footnotes link to their text. */

@@ -3,7 +3,7 @@ import { memo } from 'react'
 import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 
-/** Marks a canvas or a base in a list of notes. */
+/** Marks a canvas or a view spec in a list of notes. */
 export const KindIcon = memo(function KindIcon({ kind }: { readonly kind: DataKind | undefined }) {
   if (kind === undefined) return null
   return kind === 'canvas' ? (

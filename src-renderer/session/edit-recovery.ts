@@ -177,7 +177,7 @@ async function withArrivalChecked(
   })
 }
 
-/** The request for a new note with the session's text. A canvas or a base keeps its kind, and needs its title stated. */
+/** The request for a new note with the session's text. A canvas or a view spec keeps its kind, and needs its title stated. */
 export function copyOfSession({ text: body, summary }: NoteSession): {
   body: string
   title?: string

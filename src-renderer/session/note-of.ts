@@ -1,4 +1,4 @@
-/** Lets an editor extension find out which note its state belongs to, and whether that is a canvas or a base. */
+/** Lets an editor extension find out which note its state belongs to, and whether that is a canvas or a view spec. */
 import { type EditorState, Facet } from '@codemirror/state'
 import type { DataKind } from '../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'

@@ -22,7 +22,7 @@ export interface Sessions {
   open(id: NoteId): NoteSession
   /** Another session of a note that is open already, for the other pane: a session has one editor. */
   second(id: NoteId): NoteSession
-  /** Opens a note that no tab need show, such as an embedded base, until `release` is called. */
+  /** Opens a note that no tab need show, such as an embedded view spec, until `release` is called. */
   hold(id: NoteId): { readonly session: NoteSession; release(): void }
   /** A tentative note becomes a real one at its first keystroke. `created` then gets the id. */
   tentative(created: (id: NoteId) => void): NoteSession

@@ -2,7 +2,7 @@ import { type EditorState, Text, Transaction } from '@codemirror/state'
 import { difference } from './difference.ts'
 
 /**
- * A transaction that replaces the text of a drawing, a canvas or a base. It bypasses the text editor's filters and undo history,
+ * A transaction that replaces the text of a drawing, a canvas or a view spec. It bypasses the text editor's filters and undo history,
  * because those editors have their own.
  */
 export function replacingText(state: EditorState, text: string): Transaction {

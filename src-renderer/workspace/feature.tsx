@@ -65,7 +65,7 @@ interface Slots {
   readonly belowList: object
   /** In place of the text of a note that is a drawing. */
   readonly drawing: { readonly session: NoteSession; readonly isWritable: boolean }
-  /** In place of the text of a canvas or a base, and of a former version of it. */
+  /** In place of the text of a canvas or a view spec, and of a former version of it. */
   readonly dataNote: DataNoteProps
   readonly dataVersion: DataVersionProps
   readonly besideText: object

@@ -16,7 +16,10 @@ import {
 } from './tabs.ts'
 
 const tabsKey = 'quire.tabs'
-/** 2 added the pages of files and of the activity, 3 the calendar, and 4 the view of a note that is a base. Earlier ones are read unchanged. */
+/**
+ * 2 added the pages of files and of the activity, 3 the calendar, and 4 the view of a note that is a view spec. Earlier ones are read
+ * unchanged.
+ */
 const tabsVersion = 4
 /** Releases without tabs stored the open note here. */
 const lastNoteKey = 'quire.note'

@@ -11,7 +11,7 @@ export interface FileLocation {
   readonly zoom?: number | 'page-width' | undefined
   /** Words to highlight on arrival. */
   readonly find?: string | undefined
-  /** The name of one of a base's views. */
+  /** The name of one of a view spec's views. */
   readonly view?: string | undefined
 }
 
@@ -20,7 +20,7 @@ export interface FilePage extends FileLocation {
   readonly path: FileInfo['path']
 }
 
-/** `find` and `view` are for a canvas and a base. */
+/** `find` and `view` are for a canvas and a view spec. */
 export interface NotePage extends Pick<FileLocation, 'find' | 'view'> {
   readonly kind: 'note'
   readonly id: NoteId

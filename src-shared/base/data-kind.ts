@@ -1,4 +1,4 @@
-/** A *data note* is a note whose text is a canvas or a base, and no Markdown. */
+/** A *data note* is a note whose text is a canvas or a view spec, and no Markdown. */
 
 /** Also the file's extension. */
 export type DataKind = 'canvas' | 'base'
@@ -20,7 +20,7 @@ export function dataKindIn(fields: Readonly<Record<string, unknown>>): {
   return dataKind === null ? {} : { dataKind }
 }
 
-/** Programs know canvases and bases as files. Lists, counts and searches have data notes only if the request asks for them. */
+/** Programs know canvases and view specs as files. Lists, counts and searches have data notes only if the request asks for them. */
 export interface DataNotesOption {
   readonly dataNotes?: boolean | null | undefined
 }
@@ -37,7 +37,7 @@ export function dataKindOfPath(path: string): DataKind | null {
   return /\.base$/i.test(path) ? 'base' : null
 }
 
-/** For a path that has the ending of a canvas or a base. Any other is all stem. */
+/** For a path that has the ending of a canvas or a view spec. Any other is all stem. */
 export function splitDataEnding(path: string): { stem: string; ending: string } {
   const at = dataKindOfPath(path) === null ? path.length : path.lastIndexOf('.')
   return { stem: path.slice(0, at), ending: path.slice(at) }

@@ -22,7 +22,7 @@ export interface Projection {
   readonly cards: readonly ProjectedCard[]
 }
 
-/** The text itself for a Markdown note. "" for a base, and for a canvas that cannot be read. */
+/** The text itself for a Markdown note. "" for a view spec, and for a canvas that cannot be read. */
 export function asMarkdown(kind: DataKind | null, text: string): string {
   if (kind === null) return text
   return kind === 'canvas' ? projectCanvas(text).markdown : ''

@@ -11,13 +11,13 @@ import { parseMarkdown } from '../markdown/parse.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import { isTooDeep } from '../markdown/yaml/depth.ts'
 import { withoutLoneCr } from '../markdown/yaml/values.ts'
+import { rewrite } from '../views/editing/rewrite.ts'
 import {
-  baseFenceEdits,
   escapeInQuotes,
   stringLiteral,
+  viewSpecFenceEdits,
   withTexts,
-} from '../views/editing/base-texts.ts'
-import { rewrite } from '../views/editing/rewrite.ts'
+} from '../views/editing/view-spec-texts.ts'
 
 export interface Value {
   readonly text: string
@@ -33,7 +33,7 @@ export function substituteValues(template: string, values: readonly Value[]): st
   const marked = applyEdits(template, longerCodeMarks(template, values))
   const text = applyEdits(
     marked,
-    baseFenceEdits(marked, (yaml) => inBase(yaml, values)),
+    viewSpecFenceEdits(marked, (yaml) => inViewSpec(yaml, values)),
   )
   const matter = frontMatterOf(text)
   const end = matter?.end ?? 0
@@ -80,7 +80,7 @@ function longerCodeMarks(text: string, values: readonly Value[]): readonly Edit[
 }
 
 /** Words may stand in a text of the YAML, and there in a string of an expression. Dates and times are left for later. */
-function inBase(yaml: string, values: readonly Value[]): string {
+function inViewSpec(yaml: string, values: readonly Value[]): string {
   const fill = (text: string, quote?: string): string =>
     text.replace(slots, (whole, index: string) => {
       const value = values[Number(index)]
@@ -89,7 +89,7 @@ function inBase(yaml: string, values: readonly Value[]): string {
     })
   const change = (text: string, isExpression: boolean): string =>
     fill(isExpression ? text.replace(stringLiteral, (found) => fill(found, found[0])) : text)
-  return yaml.search(slots) < 0 ? yaml : (rewrite(yaml, (base) => withTexts(base, change)) ?? yaml)
+  return yaml.search(slots) < 0 ? yaml : (rewrite(yaml, (spec) => withTexts(spec, change)) ?? yaml)
 }
 
 function inField(field: string, values: readonly Value[]): string {

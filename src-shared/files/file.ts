@@ -27,7 +27,7 @@ export interface FileRecord extends NamedFile {
   readonly at: string
   /** Log index of the last command that changed this record. */
   readonly changedAt: number
-  /** Never in the table: the record shows this canvas or base, which is a note, as a file. */
+  /** Never in the table: the record shows this canvas or view spec, which is a note, as a file. */
   readonly note?: NoteId
   /** Never in the table: the paths that the file had before it was renamed. Links still find it by them. */
   readonly formerPaths?: readonly string[]

@@ -39,7 +39,7 @@ export function isPdf({ type, path }: { readonly type: string; readonly path: st
 }
 
 /** Whether the file holds the YAML of views. */
-export function isBase({ path }: { readonly path: string }): boolean {
+export function isViewSpec({ path }: { readonly path: string }): boolean {
   return /\.base$/i.test(path)
 }
 
@@ -47,9 +47,9 @@ export function isCanvas({ path }: { readonly path: string }): boolean {
   return /\.canvas$/i.test(path)
 }
 
-/** A base or a canvas: the user writes it in Quire, and opens it without a note. */
+/** A view spec or a canvas: the user writes it in Quire, and opens it without a note. */
 export function isEditedInQuire(file: { readonly path: string }): boolean {
-  return isBase(file) || isCanvas(file)
+  return isViewSpec(file) || isCanvas(file)
 }
 
 /** Extensions of documents and media. No executables and no web pages. */

@@ -20,10 +20,10 @@ export function isLanguage(value: unknown): value is Language {
 export function chooseLanguage(setting: unknown, preferred: readonly string[]): Language {
   if (isLanguage(setting)) return setting
   for (const tag of preferred) {
-    const [base, ...rest] = tag.toLowerCase().split(/[-_.]/)
-    if (base === 'en' || base === 'de') return base
+    const [language, ...rest] = tag.toLowerCase().split(/[-_.]/)
+    if (language === 'en' || language === 'de') return language
     const isTraditional = rest.some((part) => ['hant', 'tw', 'hk', 'mo'].includes(part))
-    if (base === 'zh' && (rest.includes('hans') || !isTraditional)) return 'zh-Hans'
+    if (language === 'zh' && (rest.includes('hans') || !isTraditional)) return 'zh-Hans'
   }
   return 'en'
 }

@@ -27,7 +27,7 @@ export const backupFields = {
   notes: int,
   trashed: int,
   files: int,
-  /** The canvases and bases outside the trash that are not among `files`. Absent for a backup of 0.6.0 or earlier. */
+  /** The canvases and view specs outside the trash that are not among `files`. Absent for a backup of 0.6.0 or earlier. */
   dataNotes: int.optional(),
   /** Attachments whose bytes the device did not have. */
   missingFiles: int,
@@ -87,7 +87,7 @@ export const backedUpNote = object(() => ({
   title: string,
   updatedAt: string,
   trashed: boolean,
-  /** For a canvas or a base, whose title is its file name. */
+  /** For a canvas or a view spec, whose title is its file name. */
   dataKind: z.enum(['canvas', 'base']).optional(),
 }))
 

@@ -23,7 +23,7 @@ export interface FileInfo {
   readonly lacksRoom?: true
   /** Only if no holder is known: the device on which the file was added. */
   readonly addedOn?: string
-  /** Only for a canvas or a base that is a note. */
+  /** Only for a canvas or a view spec that is a note. */
   readonly note?: NoteId
 }
 

@@ -44,7 +44,7 @@ export interface ImportPreview {
   readonly trashed: number
   readonly notebooks: number
   readonly attachments: number
-  /** Those of `attachments` that are canvases and bases, and will be notes. */
+  /** Those of `attachments` that are canvases and view specs, and will be notes. */
   readonly dataNotes: number
   readonly refused: readonly ReportLine[]
   readonly warnings: readonly ReportLine[]
@@ -84,7 +84,7 @@ export const importReport = object(() => ({
   codePage: codePageGuess.nullish(),
   id: string.optional(),
   isCancelled: boolean.optional(),
-  /** How many of `files.attached` are new canvases and bases that become notes. Absent: none. */
+  /** How many of `files.attached` are new canvases and view specs that become notes. Absent: none. */
   newDataNotes: int.optional(),
   /** How many of them have updated such a note. Absent: none. */
   changedDataNotes: int.optional(),

@@ -4,7 +4,7 @@ import { bodyBytesMax } from '../notes/replicated/limits.ts'
 import { boolean, int, string, strings } from './public-schema.ts'
 import { noteIdSchema, someFields, tagsSchema, timeSchema, titleSchema } from './schemas.ts'
 
-/** Present if the note's text is a canvas or a base. */
+/** Present if the note's text is a canvas or a view spec. */
 export const dataKindSchema = z.enum(['canvas', 'base']).optional()
 
 /** What both a window and the local API get of a listed note. */

@@ -27,7 +27,7 @@ export function isUnknown(mark: HistoryMark | undefined): mark is 'missing' | 'd
 export interface MissingCause {
   /** The note was on a device that had not been paired or had not synced yet. */
   readonly arrivedLater?: true
-  /** The canvas or base was not a note yet. If it existed, it was an attachment. */
+  /** The canvas or view spec was not a note yet. If it existed, it was an attachment. */
   readonly wasAttachment?: true
 }
 

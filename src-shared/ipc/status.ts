@@ -194,7 +194,7 @@ export interface Status
   readonly dataNotes?: number
   /** The phones that this device serves or has served. Absent: none. */
   readonly phoneNames?: readonly { readonly id: DeviceId; readonly name: string }[]
-  /** The devices that must be updated before the canvases and bases become notes. Absent: nothing waits. */
+  /** The devices that must be updated before the canvases and view specs become notes. Absent: nothing waits. */
   readonly awaitedUpdate?: string
   /** A warning about this machine, shown until the user dismisses it. */
   readonly caution: string | null
@@ -217,6 +217,6 @@ export interface DisplayStatus extends Translatable<'sentence'> {
 }
 
 export interface WaitingContent extends ReportLine {
-  /** Present for a canvas or a base that is a note. The window shows its pending edits like those of any note. */
+  /** Present for a canvas or a view spec that is a note. The window shows its pending edits like those of any note. */
   readonly noteId?: NoteId
 }

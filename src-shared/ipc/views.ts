@@ -1,4 +1,4 @@
-/** The types of the window's calls about views. A *base* is YAML with one or more views; see src-main/logic/evaluator/README.md. */
+/** The types of the window's calls about views. See src-main/logic/evaluator/README.md. */
 
 import type { NoteId } from '../base/ids.ts'
 import type { Translatable } from '../i18n/fields.ts'
@@ -104,7 +104,7 @@ export interface ViewRow {
   readonly dates?: ViewDates
 }
 
-/** A column's summary. `name` is as in the view: `Sum`, or one of the base's own. */
+/** A column's summary. `name` is as in the view: `Sum`, or one of the view spec's own. */
 export type Summary = { readonly name: string; readonly value: Cell } | null
 
 export interface ViewGroup {
@@ -122,7 +122,7 @@ export interface ViewGroup {
 export interface ViewProblem extends Translatable<'message'> {
   /** The cause, as a sentence. `errorText` translates it. */
   readonly message: string
-  /** The place in the base, counted from 1. */
+  /** The place in the view spec, counted from 1. */
   readonly line: number
   readonly column: number
   /** Of the first row whose values do not fit the expression. Null: no row is at fault. */
@@ -150,20 +150,20 @@ export interface ViewOptions {
 }
 
 export interface ViewRequest {
-  /** The base's YAML, or a query. */
+  /** The view spec's YAML, or a query. */
   readonly source: string
   /** Default: `base`. */
   readonly language?: ViewLanguage | undefined
   /** A view's name or position. Default: the first. */
   readonly view?: string | number | undefined
-  /** What `this` means: the embedding note, or the `FileInfo` path of a base that is open alone. */
+  /** What `this` means: the embedding note, or the `FileInfo` path of a view spec that is open alone. */
   readonly this?: { readonly note: NoteId } | { readonly file: string } | undefined
   /** Keeps the rows in whose cells all these words stand. */
   readonly search?: string | undefined
 }
 
 export interface ViewResult {
-  /** All views of the base, also if this one fails. Empty if the YAML cannot be read. */
+  /** All views of the view spec, also if this one fails. Empty if the YAML cannot be read. */
   readonly views: readonly { readonly name: string; readonly type: string }[]
   /** The position of this one; -1 if there is none by that name. */
   readonly index: number
@@ -187,7 +187,7 @@ export interface ViewResult {
   readonly summaries: readonly Summary[]
   /** The position of the note that the request's `locate` names; -1 if it is not among the rows. */
   readonly located?: number
-  /** Of the base's own summaries. */
+  /** Of the view spec's own summaries. */
   readonly summaryNames: readonly string[]
   /** Why the view has no rows: bad YAML, a bad filter, an unknown view, or a limit. */
   readonly failure: ViewProblem | null

@@ -22,7 +22,7 @@ import {
   reaches,
   spellPath,
 } from './link-spelling.ts'
-import type { LinkBase, LinkName, NameTable } from './name-table.ts'
+import type { LinkLocation, LinkName, NameTable } from './name-table.ts'
 import { linkNameOf } from './note-links.ts'
 import { type NoteNames, pathOf } from './note-names.ts'
 
@@ -42,7 +42,7 @@ export interface LinkRewrite {
 /** The names, and the place of the linking note, before or after the rename. */
 interface LinkView {
   readonly names: NameTable
-  readonly from: LinkBase
+  readonly from: LinkLocation
 }
 
 export interface RepairContext extends RepairRules {

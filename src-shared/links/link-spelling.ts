@@ -5,11 +5,11 @@ import { encodeDestination } from '../markdown/destination.ts'
 import type { MarkdownLink } from '../markdown/links.ts'
 import { exactPath, isDotted, pathFrom } from '../markdown/paths.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
-import type { LinkBase, LinkName, NameTable } from './name-table.ts'
+import type { LinkLocation, LinkName, NameTable } from './name-table.ts'
 import { type NoteNames, pathOf } from './note-names.ts'
 
 /** Whether the link finds the note under a name that it has now. */
-export function reaches(names: NameTable, from: LinkBase, link: LinkName, note: NoteNames) {
+export function reaches(names: NameTable, from: LinkLocation, link: LinkName, note: NoteNames) {
   const found = names.resolve(from, link)
   return found?.note.id === note.id && found.by !== 'former' && found.by !== 'alias'
 }
@@ -20,7 +20,7 @@ export function spellPath(form: LinkName['form'], path: string): string {
 }
 
 /** Whether the link finds the note without a search for its name. Most other editors follow no other link. */
-export function isPlainPath(names: NameTable, from: LinkBase, link: LinkName, note: NoteNames) {
+export function isPlainPath(names: NameTable, from: LinkLocation, link: LinkName, note: NoteNames) {
   const { form, name } = link
   if (form === 'wiki' && name !== exactPath(name)) return false
   return names.resolve(from, { form, name: exactPath(name) })?.note.id === note.id
@@ -32,7 +32,7 @@ export function isPlainPath(names: NameTable, from: LinkBase, link: LinkName, no
  */
 export function pathLink(
   names: NameTable,
-  from: LinkBase,
+  from: LinkLocation,
   note: NoteNames,
   { like, ending }: { readonly like: LinkName; readonly ending: string },
 ): string {
@@ -58,7 +58,7 @@ export function pathLink(
 }
 
 /** The shortest target for a new wiki link. */
-export function wikiLinkTo(names: NameTable, from: LinkBase, note: NoteNames): string {
+export function wikiLinkTo(names: NameTable, from: LinkLocation, note: NoteNames): string {
   const name = wikiSpelling(note.name)
   const like = { form: 'wiki', name } as const
   const isEnough = name !== '' && reaches(names, from, like, note)

@@ -18,7 +18,7 @@ export interface LinkName {
 }
 
 /** Where a link stands. */
-export type LinkBase = Pick<NoteNames, 'id' | 'source' | 'folder'>
+export type LinkLocation = Pick<NoteNames, 'id' | 'source' | 'folder'>
 
 export interface Resolved {
   readonly note: NoteNames
@@ -58,18 +58,18 @@ export class NameTable {
   /** Made on demand: those of all notes would take more memory than the rest of the link index. */
   readonly #entries = new Map<string, readonly Entry[]>()
 
-  readonly #base: NameTable | null
+  readonly #underlying: NameTable | null
 
-  /** With a `base`, the table shows the base's notes except where it has its own: names as they would be after a rename. */
-  constructor(base: NameTable | null = null) {
-    this.#base = base
+  /** With an `underlying` table, this one shows that table's notes except where it has its own: names as they would be after a rename. */
+  constructor(underlying: NameTable | null = null) {
+    this.#underlying = underlying
   }
 
   get(id: NoteId): NoteNames | undefined {
-    return this.#notes.get(id) ?? this.#base?.get(id)
+    return this.#notes.get(id) ?? this.#underlying?.get(id)
   }
 
-  /** Without those of a base. */
+  /** Without those of an underlying table. */
   notes(): IterableIterator<NoteNames> {
     return this.#notes.values()
   }
@@ -113,7 +113,7 @@ export class NameTable {
     )
   }
 
-  resolve(from: LinkBase, link: LinkName): Resolved | null {
+  resolve(from: LinkLocation, link: LinkName): Resolved | null {
     const id = link.name === '' ? from.id : noteInLink(link.name)
     if (id !== null) {
       const note = this.get(presentId(id, (each) => this.get(each) !== undefined))
@@ -129,7 +129,7 @@ export class NameTable {
     return counted?.note === entry.note ? counted : { note: entry.note, by: 'former' }
   }
 
-  #byNumber(from: LinkBase, form: LinkName['form'], name: string): Resolved | null {
+  #byNumber(from: LinkLocation, form: LinkName['form'], name: string): Resolved | null {
     const { stem, ending } = splitNoteEnding(name)
     const [, plain, number] = numbered.exec(stem) ?? []
     const first = plain === undefined ? null : this.#find(from, form, plain + ending)
@@ -143,7 +143,7 @@ export class NameTable {
   }
 
   /** An import into a notebook has its root there, so `/Trip/Rome.md` may start at a notebook above the linking note. */
-  #belowDestination(from: LinkBase, form: LinkName['form'], name: string): Entry | null {
+  #belowDestination(from: LinkLocation, form: LinkName['form'], name: string): Entry | null {
     if (from.source === '' || from.folder === '' || !name.startsWith('/')) return null
     let root = ''
     for (const level of from.folder.split('/')) {
@@ -154,7 +154,7 @@ export class NameTable {
     return null
   }
 
-  #find(from: LinkBase, form: LinkName['form'], name: string): Entry | null {
+  #find(from: LinkLocation, form: LinkName['form'], name: string): Entry | null {
     const spellings = [name, `${name}.md`]
       .map((path) => ({ path, entries: this.#linkable(fileNameOf(path)) }))
       .filter(({ entries }) => entries.length > 0)
@@ -193,8 +193,11 @@ export class NameTable {
 
   #lookUp(key: string): readonly Entry[] {
     const entries = this.#entries.get(key) ?? this.#makeEntries(key)
-    if (this.#base === null) return entries
-    return [...this.#base.#lookUp(key).filter(({ note }) => !this.#notes.has(note.id)), ...entries]
+    if (this.#underlying === null) return entries
+    return [
+      ...this.#underlying.#lookUp(key).filter(({ note }) => !this.#notes.has(note.id)),
+      ...entries,
+    ]
   }
 
   #makeEntries(key: string): readonly Entry[] {

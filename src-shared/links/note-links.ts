@@ -1,13 +1,13 @@
 /** The links of a text that may lead to notes, and what the link index keeps of a text. */
 
 import { noteInLink } from '../ipc/note-link.ts'
-import { baseFencesIn } from '../markdown/base-fences.ts'
 import { decodePercents } from '../markdown/destination.ts'
 import { frontMatterOf, namesIn } from '../markdown/front-matter.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
 import { type Parse, parseOnce } from '../markdown/parse.ts'
 import { tasksOf } from '../markdown/structure.ts'
 import { distinctTags, tagsOf } from '../markdown/tags.ts'
+import { viewSpecFencesIn } from '../markdown/view-fences.ts'
 import { propertyTagsOf } from '../notes/tags-property.ts'
 import { isOpen, statusOf } from '../tasks/line.ts'
 import type { Anchor } from './anchors.ts'
@@ -55,7 +55,7 @@ export interface TextInfo {
   readonly propertyTags: readonly string[]
   readonly propertyNames: readonly string[]
   readonly hasOpenTasks: boolean
-  /** It has a `base` fence. */
+  /** It has a view spec in a fence. The cache of derived texts stores this name. */
   readonly hasBase: boolean
 }
 
@@ -71,7 +71,7 @@ export function textInfoOf(
     propertyTags: propertyTagsOf(text),
     propertyNames: matter === null ? [] : namesIn(matter),
     hasOpenTasks: tasksOf(text, parse).some(({ state }) => isOpen(statusOf(state))),
-    hasBase: baseFencesIn(text).length > 0,
+    hasBase: viewSpecFencesIn(text).length > 0,
   })
 }
 

@@ -11,7 +11,7 @@ export interface VaultPath {
   readonly path: string
 }
 
-/** The base of a note's links. */
+/** Where a note's relative links start. */
 export interface LinkHome {
   readonly source: string
   readonly folder: string

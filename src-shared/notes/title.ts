@@ -5,11 +5,11 @@ import { fileNameOf } from '../base/paths.ts'
 import { asMarkdown } from '../canvas/projection.ts'
 import { isDrawing } from '../drawings/layout.ts'
 import { withoutDrawingData } from '../drawings/words.ts'
-import { withoutBaseFences } from '../markdown/base-fences.ts'
 import { applyEdits, spansBefore } from '../markdown/edits.ts'
 import { type FrontMatter, frontMatterOf, textsOf, textUnder } from '../markdown/front-matter.ts'
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
 import { isLiteral, simplePlainText } from '../markdown/simple-text.ts'
+import { withoutViewFences } from '../markdown/view-fences.ts'
 import { splitNoteEnding } from './file-names.ts'
 import {
   withoutLeadingFields,
@@ -98,7 +98,7 @@ function readHead(source: string, given: string | null, path: string | null): He
   const scanned = text.slice(0, scanLengthMax)
   const previewOf = (rest: string): string =>
     rest === scanned ? head.preview : headOfWords(rest, head.title, path).preview
-  const words = withoutBaseFences(scanned)
+  const words = withoutViewFences(scanned)
   return { ...head, preview: previewOf(withoutScripts(words)) || previewOf(words) }
 }
 

@@ -1,18 +1,18 @@
-/** What can be wrong with a base. */
+/** What can be wrong with a view spec. */
 import { englishOf, type Text } from '../i18n/fields.ts'
 import { message } from '../i18n/message.ts'
 
-/** An expression and its location in the base. */
+/** An expression and its location in the view spec. */
 export interface Source {
   readonly text: string
   /** Of the YAML value. */
   readonly offset: number
-  /** The base holds the text as it is, from `offset` on: no escape and no folded line is in it. */
+  /** The view spec holds the text as it is, from `offset` on: no escape and no folded line is in it. */
   readonly isVerbatim: boolean
 }
 
 /**
- * `written`: the base is wrong, whatever the notes hold. `value`: an operation does not fit the values of this row.
+ * `written`: the view spec is wrong, whatever the notes hold. `value`: an operation does not fit the values of this row.
  * `limit`: the view costs too much, and is given up.
  */
 export type FaultKind = 'written' | 'value' | 'limit'
@@ -24,7 +24,7 @@ export class Fault {
   source: Source | null = null
   /** The row whose values it was first met with. */
   path: string | null = null
-  /** An offset in `source`, or without one in the base. Null: not known yet. */
+  /** An offset in `source`, or without one in the view spec. Null: not known yet. */
   at: number | null
 
   constructor(kind: FaultKind, text: Text, at: number | null = null) {

@@ -1,8 +1,8 @@
-/** A base is untrusted. These limits bound what reading and evaluating one may cost; docs/view-formulas.md lists them for users. */
+/** A view spec is untrusted. These limits bound what reading and evaluating one may cost; docs/view-formulas.md lists them for users. */
 
 /** How deeply the YAML may nest. */
 export const yamlDepthMax = 64
-/** Of the keys and list items of one base. */
+/** Of the keys and list items of one view spec. */
 export const basePartsMax = 5_000
 /** Of one view. */
 export const columnsMax = 100

@@ -58,7 +58,7 @@ export interface MembershipsPorts
     removed(removal: StoredRemoval): void
     /** Another membership has taken over. */
     replaced(before: Membership, now: Membership, isErased: boolean): void
-    /** A join has given these canvases and bases a numbered name, because the group has others under theirs. */
+    /** A join has given these canvases and view specs a numbered name, because the group has others under theirs. */
     numbered(notes: readonly NoteId[]): void
     /** A join has brought these notes under new ids, because the group had deleted theirs permanently. */
     revived(notes: readonly NoteId[]): void

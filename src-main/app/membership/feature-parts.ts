@@ -19,8 +19,8 @@ import { LazyPast } from '../../features/history/past/load-past.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
 import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
-import { BaseRenames } from '../../features/views/base-renames.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
+import { ViewSpecRenames } from '../../features/views/view-spec-renames.ts'
 import { textsBefore } from '../../storage/history-files/note-history.ts'
 import { countCarried } from '../api/status/sharing.ts'
 import { catchUpTicks, type NoteParts } from './note-parts.ts'
@@ -122,9 +122,9 @@ export function createFeatureParts(parts: NoteParts) {
     derived,
     retagged: (id) => events.notes([id]),
     progressed: () => events.status(),
-    bases: () => baseRenames,
+    viewSpecs: () => viewSpecRenames,
   })
-  const baseRenames: BaseRenames = new BaseRenames({
+  const viewSpecRenames: ViewSpecRenames = new ViewSpecRenames({
     links,
     attachments,
     warn: (error) => log.warn(`app: a base keeps a former name: ${String(error)}`),

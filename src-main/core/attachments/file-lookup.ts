@@ -1,6 +1,6 @@
 /**
  * Lists and finds the files that this device shows: the replicated file table with this device's pending changes on top, plus the data notes
- * (canvases and bases that are stored as notes). It has no state of its own, and leaves pending renames, trashings and restorings to
+ * (canvases and view specs that are stored as notes). It has no state of its own, and leaves pending renames, trashings and restorings to
  * `FileChanges`.
  */
 import { foldCase } from '../../../src-shared/base/fold.ts'

@@ -194,7 +194,7 @@ export class FileWriter {
 
   /** Stores and pins bytes without a name. The caller must call `unpin` after naming them, or after deciding not to. */
   async store(name: string, bytes: ByteSource): Result<Content> {
-    // Saving a canvas or a base is an edit, which the reserve is for.
+    // Saving a canvas or a view spec is an edit, which the reserve is for.
     const source = isEditedInQuire({ path: name }) ? bytes : this.#leavingReserve(name, bytes)
     const added = await this.#ports.contents.add(name, source)
     if (!added.ok) return fail(addError(name, added.error))

@@ -38,11 +38,11 @@ import { FormerPaths, shownFiles } from './former-paths.ts'
 /** Rewrites a note's links to files that got a different name in the new group. */
 export type Relink = (note: Pick<ShownNote, 'text' | 'origin' | 'fields'>) => string
 
-/** The result of migrating the canvases and bases, which happens before the other files. */
+/** The result of migrating the canvases and view specs, which happens before the other files. */
 export interface MigratedData {
   /** The files that the old group's table lacks, such as its data notes, which are needed to resolve its links. */
   readonly records: readonly FileRecord[]
-  /** Maps the old address of each migrated canvas or base to its file in the new group. */
+  /** Maps the old address of each migrated canvas or view spec to its file in the new group. */
   readonly arrived: ReadonlyMap<string, NamedFile>
   /** Whether nothing is left to do for this attachment. */
   isDone(file: NamedFile): boolean
@@ -87,7 +87,7 @@ export async function migrateFiles(
   const { naming } = to.attachments
   const from = await migrateCarried(last, to, since)
   const all = selectFiles(from, to, since)
-  // Canvases and bases go first. Once their former contents are added, those would look like versions that the new group has had.
+  // Canvases and view specs go first. Once their former contents are added, those would look like versions that the new group has had.
   const data = await migrateData(all)
   const isFound = (address: string, file: NamedFile): boolean => {
     const found = to.attachments.at(address)
@@ -148,7 +148,7 @@ export async function migrateFiles(
   }
 }
 
-/** A former content follows its canvas or base to a new name. Under the old one it would pass for a version of another file. */
+/** A former content follows its canvas or view spec to a new name. Under the old one it would pass for a version of another file. */
 function besideOriginal(copy: NamedFile, renamed: ReadonlyMap<string, NamedFile>): NamedFile {
   const original = isFormerData(copy) ? originalPathOf(copy.path) : null
   const now = original === null ? undefined : renamed.get(addressOf({ ...copy, path: original }))

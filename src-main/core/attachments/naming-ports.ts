@@ -37,7 +37,7 @@ export interface NamingPorts {
   fetchNow(hash: string): Promise<void>
   /** The data note that has this `fileKey`, as a file. */
   dataFileAt?(key: string): FileRecord | null
-  /** Whether this committed canvas or base is about to be converted into a data note. */
+  /** Whether this committed canvas or view spec is about to be converted into a data note. */
   becomesNote?(file: FileRecord): Promise<boolean>
   /** The file that had this `fileKey` before it was renamed. */
   formerlyAt?(key: string): FileRecord | null

@@ -1,5 +1,5 @@
 /**
- * Imports a canvas or a base again without undoing what was changed in Quire. It is a three-way merge, whose base is the content of the
+ * Imports a canvas or a view spec again without undoing what was changed in Quire. It is a three-way merge, whose base is the content of the
  * previous import. Each import leaves that content in the trash for the next one, and an undo leaves the earlier content there again.
  */
 

@@ -1,4 +1,4 @@
-/** Reads, replaces and creates canvases and bases as text, whether they are stored as attachments or as data notes. */
+/** Reads, replaces and creates canvases and view specs as text, whether they are stored as attachments or as data notes. */
 
 import {
   type DataKind,
@@ -11,7 +11,7 @@ import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { numberUntilFree, portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
-import { isBase, isCanvas, isPdf } from '../../../src-shared/files/media.ts'
+import { isCanvas, isPdf, isViewSpec } from '../../../src-shared/files/media.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
@@ -56,11 +56,11 @@ function lengthMaxOf(path: string): number {
   return dataLengthMax[dataKindOfPath(path) ?? 'base']
 }
 
-/** The paths of the files that open in a tab and are not deleted: bases, canvases and PDFs. */
+/** The paths of the files that open in a tab and are not deleted: view specs, canvases and PDFs. */
 export function listOpenable({ attachments }: Parts, withoutNotes = false): readonly string[] {
   return [...attachments.records()]
     .filter(({ state, note }) => state === 'active' && !(withoutNotes && note !== undefined))
-    .filter((record) => isPdf(record) || isBase(record) || isCanvas(record))
+    .filter((record) => isPdf(record) || isViewSpec(record) || isCanvas(record))
     .map(addressOf)
 }
 
@@ -119,7 +119,7 @@ export async function replaceText(
 }
 
 /**
- * Adds a canvas or a base under this name or a similar one. It becomes a data note if the group's format allows that, and an attachment
+ * Adds a canvas or a view spec under this name or a similar one. It becomes a data note if the group's format allows that, and an attachment
  * otherwise. Resolves when it is durable on this device.
  */
 export async function addText(

@@ -49,7 +49,7 @@ export class Whereabouts {
   }
 
   /**
-   * The number of files with changes that only this device has: new contents and names, deletions, and new canvases and bases. Other
+   * The number of files with changes that only this device has: new contents and names, deletions, and new canvases and view specs. Other
    * new files are left out, because the edit of the note that links to them is counted already.
    */
   get unsentCount(): number {

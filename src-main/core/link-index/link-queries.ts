@@ -11,7 +11,7 @@ import {
   pathRank,
   searchForm,
 } from '../../../src-shared/links/name-ranking.ts'
-import type { LinkBase, LinkName } from '../../../src-shared/links/name-table.ts'
+import type { LinkLocation, LinkName } from '../../../src-shared/links/name-table.ts'
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
 import { keepBest } from '../../../src-shared/notes/list-order.ts'
@@ -22,8 +22,8 @@ import type { IndexedNote, LinkIndex } from './link-index.ts'
 /** Starts a loop that gives other work a turn now and then. */
 export type Slices = () => Slice
 
-/** The base of a note's links; a note that does not exist yet stands at the root. */
-export function baseOf(index: LinkIndex, id: NoteId | null): LinkBase {
+/** Where a note's links stand; a note that does not exist yet stands at the root. */
+export function linkLocationOf(index: LinkIndex, id: NoteId | null): LinkLocation {
   return (
     (id === null ? undefined : index.get(id)?.names) ?? { id: id ?? '', source: '', folder: '' }
   )
@@ -31,13 +31,13 @@ export function baseOf(index: LinkIndex, id: NoteId | null): LinkBase {
 
 export async function resolveLinks(
   index: LinkIndex,
-  from: NoteId | LinkBase | null,
+  from: NoteId | LinkLocation | null,
   links: readonly LinkName[],
 ): Promise<readonly (LinkedNote | null)[]> {
   await index.waitForNames()
-  const base = from === null || typeof from === 'string' ? baseOf(index, from) : from
+  const location = from === null || typeof from === 'string' ? linkLocationOf(index, from) : from
   return links.map((link) => {
-    const note = index.names.resolve(base, link)?.note
+    const note = index.names.resolve(location, link)?.note
     return note === undefined ? null : linkedNote(note)
   })
 }
@@ -49,7 +49,7 @@ export function linkedNote({ id, title, dataKind }: NoteNames): LinkedNote {
 /** The note that a link means. A data note goes first, as any file does. */
 export function resolveTarget(
   index: LinkIndex,
-  from: LinkBase,
+  from: LinkLocation,
   link: LinkName,
   option: DataNotesOption,
 ): NoteId | undefined {
@@ -58,7 +58,7 @@ export function resolveTarget(
 }
 
 /** What to write between `[[` and `]]`. */
-export function wikiTargetOf(index: LinkIndex, from: LinkBase, note: NoteNames): string {
+export function wikiTargetOf(index: LinkIndex, from: LinkLocation, note: NoteNames): string {
   if (note.dataKind === undefined) return wikiLinkTo(index.names, from, note)
   return index.dataLinks.wikiLinkTo(from.id, note.id)
 }
@@ -174,13 +174,13 @@ export async function matchNames(
     const isInReach = rank <= (best[request.limit - 1]?.rank ?? Number.MAX_VALUE)
     if (isInReach) keepBest(best, { note, rank, at }, request.limit, compare)
   }
-  const base = baseOf(index, request.from ?? null)
+  const location = linkLocationOf(index, request.from ?? null)
   return best.map(({ note: { names }, rank, at }) => ({
     ...linkedNote(names),
     notebook: names.folder || null,
     alias: names.aliases[at - firstAlias] ?? null,
     isExact: rank === exactRank,
-    link: wikiTargetOf(index, base, names),
+    link: wikiTargetOf(index, location, names),
   }))
 }
 

@@ -35,7 +35,7 @@ export type ExportedNote = Pick<
   'id' | 'title' | 'body' | 'tags' | 'origin' | 'rev' | 'createdAt' | 'updatedAt'
 > &
   FieldValues & {
-    /** Set if `body` is a canvas or a base, and no Markdown. */
+    /** Set if `body` is a canvas or a view spec, and no Markdown. */
     readonly dataKind?: DataKind
     /** The fields that renames have left; see note-names.ts. */
     readonly names?: FieldMap

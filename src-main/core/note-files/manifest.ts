@@ -110,7 +110,7 @@ export type FileLineage = z.infer<typeof fileLineageSchema>
 export interface ListedFile extends Pick<ManifestFile, 'source' | 'base' | 'copy' | 'formerPaths'> {
   /** In its source. */
   readonly path: string
-  /** Of a canvas or a base in a phone's zip. */
+  /** Of a canvas or a view spec in a phone's zip. */
   readonly entry?: ManifestEntry | undefined
 }
 

@@ -19,7 +19,7 @@ export function usageError(message: string): CommandError {
 
 /** What a command gets from the process that runs it. */
 export interface Host {
-  /** Base directory for relative paths. */
+  /** Where relative paths start. */
   readonly cwd: string
   readonly env: Readonly<Record<string, string | undefined>>
   readonly platform: NodeJS.Platform

@@ -9,7 +9,7 @@ type NotePage = ApiResult<'GET /v1/notes'>
 
 const notesPerRequest = 10_000
 
-/** As the command line does, and then by what answers show: a canvas or a base, a link, or a file's path. Never guesses. */
+/** As the command line does, and then by what answers show: a canvas or a view spec, a link, or a file's path. Never guesses. */
 export async function findNote(device: DeviceAccess, name: string): Promise<BriefNote> {
   const bare =
     name

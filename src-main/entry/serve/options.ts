@@ -39,7 +39,7 @@ export type ServeFlags = {
 
 const positiveInteger = /^[1-9]\d*$/
 
-/** Checks the options and fills in the defaults. `from`: base directory for relative paths. */
+/** Checks the options and fills in the defaults. `from`: where relative paths start. */
 export function serveOptionsOf(
   values: ServeFlags,
   from: string,

@@ -66,7 +66,7 @@ export class Arrivals {
     const client = this.#authorOf(command)
     if (note !== null && note.index !== index) return // it changed nothing
     if (isTrashRecord(command)) return
-    // A converted canvas or base was reported when it arrived as a file.
+    // A converted canvas or view spec was reported when it arrived as a file.
     if (command.kind === 'note.create' && hasMarks(note?.fields ?? {})) return
     if (client !== selfId) {
       this.#add(kindsOfCommands[command.kind] ?? 'arrived', client, noteId, index)

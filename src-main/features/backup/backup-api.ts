@@ -27,7 +27,7 @@ export interface Opening {
 }
 
 interface Listing extends Opening {
-  /** Also lists canvases and bases. */
+  /** Also lists canvases and view specs. */
   readonly dataNotes?: boolean | undefined
 }
 

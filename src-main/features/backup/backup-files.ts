@@ -39,7 +39,7 @@ import { DamagedAttachment } from './errors.ts'
 import type { OpenedBackup } from './read.ts'
 import { type SavedFile, splitPendingFiles } from './saved-copies.ts'
 
-/** A canvas or a base as a note. An attachment has the id that its conversion would give it. */
+/** A canvas or a view spec as a note. An attachment has the id that its conversion would give it. */
 export interface BackedUpData extends ShownNote {
   readonly id: NoteId
   readonly file: FileRecord
@@ -96,7 +96,7 @@ export class BackupFiles {
     return { attachments: [...linked.values()].filter(isHeld), data }
   }
 
-  /** The unsynced saves of a canvas or a base. */
+  /** The unsynced saves of a canvas or a view spec. */
   savesOf({ file }: BackedUpData): readonly NamedFile[] {
     return this.#saved.get(fileKey(file))?.saves ?? []
   }

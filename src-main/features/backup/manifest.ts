@@ -37,7 +37,7 @@ export const manifestSchema = common.extend({
   term: count,
   notes: count,
   trashed: count,
-  /** The canvases and bases that are notes, outside Trash. Releases up to 0.6.0 neither write nor read it. */
+  /** The canvases and view specs that are notes, outside Trash. Releases up to 0.6.0 neither write nor read it. */
   dataNotes: count.optional(),
   /** Of the data; and of the notes and the histories as the device held them. */
   hashes: z.object({ data: hash, notes: hash, history: hash }),

@@ -54,7 +54,7 @@ interface Restoring {
   readonly files: BackupFiles
   /** The hashes of the attachments that are left out. */
   readonly damaged: ReadonlySet<string>
-  /** By its address in the backup: the group's file for each canvas and base that is done. */
+  /** By its address in the backup: the group's file for each canvas and view spec that is done. */
   readonly arrived: Map<string, NamedFile>
   /** The id that a note of the backup has in the group. */
   presentId(id: NoteId): NoteId

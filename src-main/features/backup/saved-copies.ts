@@ -1,4 +1,4 @@
-/** A backup holds a pending replacement as `NAME (saved DATE).EXT`. For a canvas or a base, it becomes a replacement again. */
+/** A backup holds a pending replacement as `NAME (saved DATE).EXT`. For a canvas or a view spec, it becomes a replacement again. */
 
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'

@@ -1,4 +1,4 @@
-/** An export writes a canvas or a base as a file, also when it is a note. */
+/** An export writes a canvas or a view spec as a file, also when it is a note. */
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { canvasLengthMax } from '../../../src-shared/canvas/canvas.ts'

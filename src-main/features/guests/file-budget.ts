@@ -1,6 +1,6 @@
 /** Which attachments a guest keeps the bytes of. */
 import type { FileRecord } from '../../../src-shared/files/file.ts'
-import { isBase, isCanvas, mediaKindOf } from '../../../src-shared/files/media.ts'
+import { isCanvas, isViewSpec, mediaKindOf } from '../../../src-shared/files/media.ts'
 
 export interface FileBudget {
   /** Of the views and pictures that are fetched unasked. */
@@ -22,7 +22,7 @@ export function prefetchedFiles(
   const active = newestFirst(records).filter(({ state }) => state === 'active')
   const pictures = active.filter(({ type }) => mediaKindOf(type) === 'picture')
   return fitting(
-    [...active.filter(isBase), ...active.filter(isCanvas), ...pictures],
+    [...active.filter(isViewSpec), ...active.filter(isCanvas), ...pictures],
     budget.prefetchedBytesMax,
   )
 }

@@ -116,7 +116,7 @@ export async function moveParcels(
   await to.documents.enqueue(moved.pending)
 }
 
-/** The id that the host has given to a canvas or a base, if the new group had another one under its own. */
+/** The id that the host has given to a canvas or a view spec, if the new group had another one under its own. */
 function separateIdOf(document: Document, { machine }: MovingGuest): NoteId | undefined {
   const { origin = null, createdAt = '' } = shownNoteOf(document) ?? {}
   const isInGroup = (id: NoteId): boolean =>

@@ -37,9 +37,9 @@ import { resolve, unreviewedOf } from '../../logic/edits/resolving.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import { applySwaps } from './choices/chosen-text.ts'
 import { changesSince } from './current-text.ts'
-import { basePlaces, withBaseChoices } from './data-notes/base-review.ts'
 import { cardPlaces, withCardChoices } from './data-notes/card-review.ts'
 import type { DataConflicts } from './data-notes/remerge-data.ts'
+import { viewSpecPlaces, withViewSpecChoices } from './data-notes/view-spec-review.ts'
 import { firstNumberAt, type NumberedList, renumberLists } from './list-numbers.ts'
 import type { ReviewedHistory } from './recorded-merges.ts'
 import type { Conflict } from './remerge.ts'
@@ -100,9 +100,11 @@ function placesOf(
   return places?.map(withoutRepeatedSides) ?? null
 }
 
-/** Locates the conflicts of a canvas or a base in its current text. */
+/** Locates the conflicts of a canvas or a view spec in its current text. */
 export function dataPlaces(merged: DataConflicts, text: string): readonly ReviewConflict[] {
-  return merged.kind === 'canvas' ? cardPlaces(merged.conflicts, text) : basePlaces(merged, text)
+  return merged.kind === 'canvas'
+    ? cardPlaces(merged.conflicts, text)
+    : viewSpecPlaces(merged, text)
 }
 
 /** The other devices that wrote the revisions with which the record's edit was merged. */
@@ -228,7 +230,7 @@ function changesOfChoice(
   const after =
     merged.kind === 'canvas'
       ? withCardChoices(merged.conflicts, text, choices)
-      : withBaseChoices(merged, text, choices)
+      : withViewSpecChoices(merged, text, choices)
   return after === null ? fail(unreadableData) : ok(boundedDiff(text, after))
 }
 

@@ -2,7 +2,7 @@
 
 import { commandsIn } from '../../../src-shared/daily/templater.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { viewFencesIn } from '../../../src-shared/markdown/base-fences.ts'
+import { viewFencesIn } from '../../../src-shared/markdown/view-fences.ts'
 import { formatNames, warning } from '../../core/note-files/reading/report-lines.ts'
 import type { ImportItem } from './importer.ts'
 

@@ -18,9 +18,9 @@ import { plainLine } from '../../../src-shared/notes/title.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { LinkIndex } from '../../core/link-index/link-index.ts'
 import {
-  baseOf,
   linkedNote,
   linkingNotes,
+  linkLocationOf,
   resolveTarget,
   wikiTargetOf,
 } from '../../core/link-index/link-queries.ts'
@@ -140,7 +140,7 @@ export function mentionEdits(index: LinkIndex, text: string, mention: Mention): 
   const pattern = patternOf(index, id)
   if (target === undefined || pattern === null || text.slice(from, to) !== match) return []
   if (!mentionsIn(text, pattern).some((span) => span.from === from && span.to === to)) return []
-  const name = wikiTargetOf(index, baseOf(index, note), target)
+  const name = wikiTargetOf(index, linkLocationOf(index, note), target)
   const bar = name !== match && isInTable(text, from) ? '\\|' : '|'
   const link = name === match ? `[[${name}]]` : `[[${name}${bar}${labelSource('wiki', match)}]]`
   // An exclamation mark right before it would make an embed.

@@ -75,7 +75,7 @@ export interface LinksPorts extends Pick<RenamesPorts, 'progressed'> {
   readonly renames: BulkRenames
   readonly conditions: ConditionWaiter
   writes(window?: undefined, by?: AssistantConnection): Writes
-  bases(): {
+  viewSpecs(): {
     plan(renaming?: Renaming, change?: NameChange, files?: FileMoves | null): Promise<RenamePlan>
     planRestoring(change: NameChange): Promise<RenamePlan>
   }
@@ -140,14 +140,14 @@ export function createLinks(member: LinksPorts): Links {
       const moves = fileMovesOf(member.attachments, things)
       const linked = await planFiles({ ...ports, documents }, things, moves)
       // Last, because it may wait for a conversion, and the canvases must be as the links were planned for them.
-      const bases = await member.bases().plan(things.renaming, things.change, moves)
+      const viewSpecs = await member.viewSpecs().plan(things.renaming, things.change, moves)
       return {
         changes,
-        repairs: [...repairs, ...bases.repairs, ...linked.repairs],
-        files: [...bases.files, ...linked.files],
+        repairs: [...repairs, ...viewSpecs.repairs, ...linked.repairs],
+        files: [...viewSpecs.files, ...linked.files],
       }
     },
-    planRestoringBases: (change) => member.bases().planRestoring(change),
+    planRestoringViewSpecs: (change) => member.viewSpecs().planRestoring(change),
     proposalBlocker: () => member.self.proposalBlocker(),
     committed: (ids) => until(() => ids.every(isCommitted)),
     led: () => until(() => member.self.mayPropose),

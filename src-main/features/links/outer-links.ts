@@ -138,7 +138,7 @@ function namedNoteOf(document: Document): NamedNote | null {
   return { names: namesOf(note, inText), trashed: note.trashed }
 }
 
-/** The new records of a changed canvas or base, and of those that gain or lose a number through it. */
+/** The new records of a changed canvas or view spec, and of those that gain or lose a number through it. */
 function changedDataFiles(
   { attachments: { dataFiles } }: OuterLinkPorts,
   { names, trashed }: NamedNote,

@@ -14,7 +14,7 @@ import {
 import { anchorOf, deepCopy, linkNameOf } from '../../../src-shared/links/note-links.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
-import { baseOf, linkedNote } from '../../core/link-index/link-queries.ts'
+import { linkedNote, linkLocationOf } from '../../core/link-index/link-queries.ts'
 import { allowsNote, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import { offloadFor } from '../../logic/scheduling/offload.ts'
 import { sentenceAround } from '../../logic/text/sentences.ts'
@@ -74,7 +74,7 @@ export async function listLinks(
   if (path === null) return null
   const links = found.flatMap((link): ListedLink | [] => {
     const name = linkNameOf(link)
-    const noteId = (name && index.names.resolve(baseOf(index, id), name)?.note.id) ?? null
+    const noteId = (name && index.names.resolve(linkLocationOf(index, id), name)?.note.id) ?? null
     const isNote = noteId !== null && (link.path === '' || splitNoteEnding(link.path).ending !== '')
     const file = link.isExternal || isNote || link.kind === 'html' ? null : locations.file(link)
     const source = { text: text.slice(link.from, link.to) }

@@ -51,7 +51,7 @@ export async function takeAttachment(
   return true
 }
 
-/** Whether a new canvas or base may be one that has moved here before it became a note. */
+/** Whether a new canvas or view spec may be one that has moved here before it became a note. */
 export function mayBeMovedAttachment(
   { layout, records }: Session,
   path: string,
@@ -84,7 +84,7 @@ async function findMovedHere(
   return left.find((each) => each.hash === hash) ?? findEdited(session, path, left)
 }
 
-/** A program that renames a folder also changes the paths in its canvases and bases. */
+/** A program that renames a folder also changes the paths in its canvases and view specs. */
 async function findEdited(
   { folder, notes }: Session,
   path: string,

@@ -1,4 +1,4 @@
-/** The files of canvases and bases: which of them a note can take, and the records of those that were attachments. */
+/** The files of canvases and view specs: which of them a note can take, and the records of those that were attachments. */
 
 import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'

@@ -1,4 +1,4 @@
-/** [I7] Chooses the merge base of a canvas or a base by its data, which every program lays out in its own way. */
+/** [I7] Chooses the merge base of a canvas or a view spec by its data, which every program lays out in its own way. */
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { isFields, isSameValue } from '../../../src-shared/base/json.ts'
 import { readCanvas, textOf } from '../../../src-shared/canvas/canvas.ts'
@@ -138,7 +138,8 @@ function factsOnlyIn({ facts }: Version, ...others: readonly Version[]): readonl
 }
 
 function versionOf(kind: DataKind, seen: SeenText): Version {
-  const { data, facts } = kind === 'canvas' ? readCanvasFacts(seen.text) : readBaseFacts(seen.text)
+  const { data, facts } =
+    kind === 'canvas' ? readCanvasFacts(seen.text) : readViewSpecFacts(seen.text)
   return { ...seen, data, facts: new Map(facts.map((fact) => [fact.key, fact])) }
 }
 
@@ -154,7 +155,7 @@ function readCanvasFacts(text: string): { data: unknown; facts: readonly Fact[] 
   return { data: [nodes, edges], facts }
 }
 
-function readBaseFacts(text: string): { data: unknown; facts: readonly Fact[] } {
+function readViewSpecFacts(text: string): { data: unknown; facts: readonly Fact[] } {
   const lines = text.replace(/^\ufeff/, '').split(/\r?\n/)
   const comments = lines.flatMap((line) => /(?<!\S)#.*/.exec(line)?.[0] ?? [])
   const data = [parseYaml(lines)?.data, comments]

@@ -82,7 +82,7 @@ export class Evidence {
     return this.#continues(file, note.id, [...new Set([...versions, ...moved])])
   }
 
-  /** Whether the path's own note may well have got this text: it is still unwritten, or a base, which has few words. */
+  /** Whether the path's own note may well have got this text: it is still unwritten, or a view spec, which has few words. */
   async #isOwnersSave(file: NoteFile): Promise<boolean> {
     const kind = dataKindOfPath(file.path)
     const { now } = await this.#session.records.read(file.path)
@@ -155,7 +155,7 @@ export function hasSameName(one: string, other: string): boolean {
   return fileNameOf(one).normalize() === fileNameOf(other).normalize()
 }
 
-/** A program that renames a folder also renames it in the filters of bases. */
+/** A program that renames a folder also renames it in the filters of view specs. */
 export function withMovedFolder(text: string, from: string, to: string): string {
   const before = folderOf(from).split('/')
   const after = folderOf(to).split('/')

@@ -104,7 +104,7 @@ export class Incoming {
     return lookedMs
   }
 
-  /** [I14] While a missing canvas or base is about to become a note, the new ones wait, so that this note can follow its file. */
+  /** [I14] While a missing canvas or view spec is about to become a note, the new ones wait, so that this note can follow its file. */
   async #afterConversions(differences: readonly Difference[]): Promise<readonly Difference[]> {
     const { layout, records, notes } = this.#session
     const mayBeMoved = ({ path, file }: Difference): boolean =>

@@ -182,7 +182,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     findBase: (file: DataFile, hash: string): Promise<string | null> =>
       attachments.dataWriter.findBase(file, hash),
     willConvert: (file: FileRecord): Promise<boolean> => attachments.conversion.willConvert(file),
-    /** Null unless the attachment is a valid canvas or base. */
+    /** Null unless the attachment is a valid canvas or view spec. */
     async dataTextOf(file: FileRecord): Promise<string | null> {
       const read = await readText(member, addressOf(file))
       return read.kind === 'text' && isReadableFile(file.path, read.text) ? read.text : null
@@ -266,7 +266,10 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     ): Promise<void> {
       unwrap(await attachments.replace(addressOf(file), bytes, { baseHash }))
     },
-    /** Why the group does not have the attachment's new content yet, or null. Editing a canvas or a base offline is as usual as for a note. */
+    /**
+     * Why the group does not have the attachment's new content yet, or null. Editing a canvas or a view spec offline is as usual as for a
+     * note.
+     */
     pendingReason: (file: FileRecord): Text | null =>
       isEditedInQuire(file)
         ? null

@@ -57,7 +57,7 @@ export function hashesOf(text: string, paths: readonly string[]): readonly strin
   return text.trim() === '' ? paths.map((path) => `blank ${path}`) : [sha256(text)]
 }
 
-/** Whether the text is blank, or a canvas, a base or a drawing as a program creates it. */
+/** Whether the text is blank, or a canvas, a view spec or a drawing as a program creates it. */
 function isDefaultText(path: string, text: string): boolean {
   const kind = dataKindOfPath(path)
   if (kind !== null) return isDefaultData(kind, text)

@@ -57,7 +57,7 @@ export function mirrorPaths<N extends NamedNote>(
   return [...kept, ...exportPaths(others, [...taken, ...ofAttachments])]
 }
 
-/** The further paths of each canvas or base that was, as an attachment, in every folder that links to it. */
+/** The further paths of each canvas or view spec that was, as an attachment, in every folder that links to it. */
 export function copiesAmong(
   owned: readonly OwnedPath[],
   paths: ReadonlyMap<NoteId, string>,

@@ -86,7 +86,7 @@ export class Session {
     return this.#hasNote(path) || (isFree && this.notes.mayBecomeDataNote(path))
   }
 
-  /** Like `isNotePath`, but a new canvas or base that no note can hold is an attachment. */
+  /** Like `isNotePath`, but a new canvas or view spec that no note can hold is an attachment. */
   async holdsNote(path: string): Promise<boolean> {
     if (!this.isNotePath(path)) return false
     if (dataKindOfPath(path) === null || this.#hasNote(path)) return true

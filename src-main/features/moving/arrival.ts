@@ -81,7 +81,7 @@ async function plan(
   const planned: PlannedNote[] = []
   for (const each of named) {
     const { id } = each.names
-    const place = { names, files, base: each.names, home: homeOfNote(null) }
+    const place = { names, files, location: each.names, home: homeOfNote(null) }
     const edits = linkEdits(each.note, place, destinationOf)
     if (documents.isIdTaken(id)) {
       const isUntouched = (await links.notes.text(id)) === applyEdits(each.note.body, edits)

@@ -7,7 +7,7 @@ import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { listOf, quoteName, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { CutLink, MovePreview, MoveRequest } from '../../../src-shared/ipc/moves.ts'
-import { baseOf, linkingNotes } from '../../core/link-index/link-queries.ts'
+import { linkingNotes, linkLocationOf } from '../../core/link-index/link-queries.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import { failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
@@ -58,11 +58,11 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
     const place = {
       names: index.names,
       files: fileNames,
-      base: baseOf(index, id),
+      location: linkLocationOf(index, id),
       home: homeOfNote(note.origin),
     }
     for (const [link, to] of meaningsIn(dataKindOf(note.fields), text, place)) {
-      // A canvas or a base that is still an attachment stays, like one that is a note.
+      // A canvas or a view spec that is still an attachment stays, like one that is a note.
       if (typeof to === 'string' ? ids.has(to) : dataKindOfPath(to.path) === null)
         links.set(link, to)
       else staying.add(typeof to === 'string' ? (notes.note(to)?.title ?? '') : fileNameOf(to.path))

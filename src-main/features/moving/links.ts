@@ -12,7 +12,7 @@ import {
 } from '../../../src-shared/files/links.ts'
 import { noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { fileLinkSource, pathLink } from '../../../src-shared/links/link-spelling.ts'
-import type { LinkBase, NameTable } from '../../../src-shared/links/name-table.ts'
+import type { LinkLocation, NameTable } from '../../../src-shared/links/name-table.ts'
 import { linkNameOf } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import { disjointEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
@@ -25,14 +25,14 @@ import type { ArrivingNote } from './arriving-note.ts'
 export interface LinkPlace {
   readonly names: NameTable
   readonly files: FileNames
-  readonly base: LinkBase
+  readonly location: LinkLocation
   readonly home: LinkHome
 }
 
 /** A note's id, or an attachment. */
 export type Meaning = NoteId | FileRecord
 
-/** Links find a canvas or a base as a file. */
+/** Links find a canvas or a view spec as a file. */
 export type Destination = NoteNames | FileRecord
 
 /** Links by id also stand where the grammar lists none: between `<` and `>`, and in a canvas's web cards. */
@@ -50,7 +50,7 @@ export function meaningsIn(
     if (meaning !== undefined) meanings.set(fileLinkOf(link), meaning)
   }
   for (const [name] of text.matchAll(idLink)) {
-    const id = place.names.resolve(place.base, { form: 'markdown', name })?.note.id
+    const id = place.names.resolve(place.location, { form: 'markdown', name })?.note.id
     if (id !== undefined) meanings.set(name, id)
   }
   return meanings
@@ -87,7 +87,7 @@ function namingLinksIn(kind: DataKind | null, text: string): readonly MarkdownLi
 /** A file goes before a note, unless the link has a note's ending. */
 function meaningOf(link: MarkdownLink, place: LinkPlace): Meaning | undefined {
   const name = linkNameOf(link)
-  const id = name === null ? undefined : place.names.resolve(place.base, name)?.note.id
+  const id = name === null ? undefined : place.names.resolve(place.location, name)?.note.id
   if (id !== undefined && splitNoteEnding(link.path).ending !== '') return id
   const file = place.files.resolve(link, place.home)
   return file?.note ?? file ?? id
@@ -102,9 +102,9 @@ function isSame(meaning: Meaning | undefined, to: Destination): boolean {
   return 'hash' in to && fileKey(meaning) === fileKey(to)
 }
 
-function pathTo(to: Destination, link: MarkdownLink, { names, base }: LinkPlace): string {
+function pathTo(to: Destination, link: MarkdownLink, { names, location }: LinkPlace): string {
   if ('hash' in to) return to.path
   const like = { form: link.kind === 'wiki' ? 'wiki' : 'markdown', name: link.path } as const
   const ending = splitNoteEnding(link.path).ending === '' ? '' : to.ending
-  return pathLink(names, base, to, { like, ending })
+  return pathLink(names, location, to, { like, ending })
 }

@@ -31,7 +31,7 @@ const stemBytesMax = titleBytesMax - 10
 export class Naming {
   readonly #parts: MovingParts
   readonly #arriving: ReadonlySet<NoteId>
-  /** The file names of the arriving canvases and bases, folded. */
+  /** The file names of the arriving canvases and view specs, folded. */
   readonly #fileNames = new Set<string>()
 
   constructor(parts: MovingParts, arriving: ReadonlySet<NoteId>) {
@@ -62,7 +62,7 @@ export class Naming {
     return { note, fields, names: namesOf({ id, title, fields, origin: null, createdAt }, inText) }
   }
 
-  /** A canvas or a base needs a free name, like any file. Another note may share its name, as long as no link prefers it. */
+  /** A canvas or a view spec needs a free name, like any file. Another note may share its name, as long as no link prefers it. */
   #isTaken(names: NoteNames): boolean {
     if (names.dataKind === undefined) return this.#takesLink(names)
     const name = fileNameOf(names)

@@ -10,7 +10,7 @@ export function checkJoinerFormat(
   { machine, attachments }: PairingMember,
   { name, reads = 1, outdatedPhone }: Pick<JoinerInfo, 'name' | 'reads' | 'outdatedPhone'>,
 ): ApiError | null {
-  // A group may hold a canvas or a base as a note before the entry that raises its format is applied.
+  // A group may hold a canvas or a view spec as a note before the entry that raises its format is applied.
   const format = Math.max(
     machine.state.format,
     attachments.dataFiles.size > 0 ? dataNotesFormat : 1,

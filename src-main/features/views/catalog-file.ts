@@ -28,7 +28,7 @@ const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
 const noAnnotations: Annotations = { fields: none, tasks: none, aliases: none, writtenTags: null }
 const tagNamed = memoize((text: string): Marked => ({ kind: 'tag', text }))
 
-/** The base against which a file's links resolve. Files with the same base share it, and with it the cache of resolved links. */
+/** Where a file's links resolve from. Files in the same place share it, and with it the cache of resolved links. */
 export interface LinkScope {
   readonly source: string
   readonly folder: string
@@ -42,7 +42,7 @@ type ContentChange = 'nothing' | 'values' | 'links'
 export class CatalogFile implements VaultFile {
   readonly kind = 'file'
   target: Target
-  linkBase: LinkScope | null = null
+  linkScope: LinkScope | null = null
   path = ''
   name = ''
   nameKey = ''
@@ -77,7 +77,7 @@ export class CatalogFile implements VaultFile {
   }
 
   get vaultFolder(): string | null {
-    const written = this.linkBase?.home.folder ?? ''
+    const written = this.linkScope?.home.folder ?? ''
     if (written === '' || written === this.folder) return null
     const origin = notebookOfPath(`${written}/`) ?? ''
     return notebookOfPath(`${this.folder}/`)?.endsWith(`/${origin}`) ? origin : null

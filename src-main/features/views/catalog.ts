@@ -46,7 +46,7 @@ export class Catalog implements Vault {
   readonly #ports: CatalogPorts
   readonly #notes = new Map<NoteId, CatalogFile>()
   #attachments = new Map<string, CatalogFile>()
-  readonly #linkBases = new Map<string, LinkScope>()
+  readonly #linkScopes = new Map<string, LinkScope>()
   /** The fields of the notes that hold settings of daily notes. */
   readonly #settings = new Map<NoteId, FieldMap>()
   #days: PeriodicNotes | null = null
@@ -111,11 +111,11 @@ export class Catalog implements Vault {
   resolve(link: Link): CatalogFile | null {
     const from = link.from as CatalogFile | null
     if (link.name === '') return from
-    const linkBase = from?.linkBase ?? this.#linkBaseAt('', '', homeOfNote(null))
-    const targets = linkBase.targets[link.form]
+    const linkScope = from?.linkScope ?? this.#linkScopeAt('', '', homeOfNote(null))
+    const targets = linkScope.targets[link.form]
     const known = targets.get(link.name)
     if (known !== undefined) return known
-    const target = this.#find(link, linkBase)
+    const target = this.#find(link, linkScope)
     if (++this.#targetCount > targetsMax) this.#forgetTargets()
     if (link.name.length <= rememberedLengthMax) targets.set(link.name, target)
     return target
@@ -171,9 +171,9 @@ export class Catalog implements Vault {
       const change = file.setContent(note, facts, length)
       if (change === 'links') this.#backlinks = null
       const { source = '', folder = '' } = index.names.get(id) ?? {}
-      const linkBase = this.#linkBaseAt(source, folder, homeOfNote(note.origin))
-      if (change !== 'nothing' || linkBase !== file.linkBase) this.version++
-      file.linkBase = linkBase
+      const linkScope = this.#linkScopeAt(source, folder, homeOfNote(note.origin))
+      if (change !== 'nothing' || linkScope !== file.linkScope) this.version++
+      file.linkScope = linkScope
       const pause = slice()
       if (pause !== null) await pause
     }
@@ -209,7 +209,7 @@ export class Catalog implements Vault {
     for (const { file: record, path } of exportFiles([], attachments.records())) {
       const file = before.get(fileKey(record)) ?? new CatalogFile(targetOf(record))
       file.setRecord(record, path)
-      file.linkBase = this.#linkBaseAt(record.source, file.folder, {
+      file.linkScope = this.#linkScopeAt(record.source, file.folder, {
         source: record.source,
         folder: file.folder,
       })
@@ -226,22 +226,22 @@ export class Catalog implements Vault {
       .sort((a, b) => compareCodeUnits(a.nameKey, b.nameKey) || compareCodeUnits(a.path, b.path))
   }
 
-  #linkBaseAt(source: string, folder: string, home: LinkHome): LinkScope {
+  #linkScopeAt(source: string, folder: string, home: LinkHome): LinkScope {
     const key = [source, folder, home.source, home.folder].join('\n')
-    const known = this.#linkBases.get(key)
-    const linkBase = known ?? {
+    const known = this.#linkScopes.get(key)
+    const linkScope = known ?? {
       source,
       folder,
       home,
       targets: { wiki: new Map(), markdown: new Map() },
     }
-    if (known === undefined) this.#linkBases.set(key, linkBase)
-    return linkBase
+    if (known === undefined) this.#linkScopes.set(key, linkScope)
+    return linkScope
   }
 
   #forgetTargets(): void {
     this.#targetCount = 0
-    for (const { targets } of this.#linkBases.values()) {
+    for (const { targets } of this.#linkScopes.values()) {
       targets.wiki.clear()
       targets.markdown.clear()
     }

@@ -41,7 +41,7 @@ const openViewsMax = 16
 /** They are found anew after this long, because filters may use the time. In ms. */
 const openMsMax = 60_000
 
-/** How many of a base's views an error names. */
+/** How many of a view spec's views an error names. */
 const namedViewsMax = 20
 
 type Kept<View> = Map<string, { readonly at: number; readonly view: Promise<View> }>
@@ -241,7 +241,7 @@ export class Views {
 
 /**
  * Hides the notes outside some notebooks from a catalog, so that no link, count or error of a view can reach them.
- * Attachments are in no notebook, so only the files of canvases and bases stay.
+ * Attachments are in no notebook, so only the files of canvases and view specs stay.
  */
 function limitPorts(ports: CatalogPorts, notebooks: readonly string[]): CatalogPorts {
   const { notes, attachments } = ports

@@ -15,7 +15,7 @@ export interface MergeRules {
   readonly rewrites: readonly Rewrite[]
   /** Absent for an edit that is no pending command. */
   readonly restorations?: readonly Restoration[]
-  /** Both sides were online. In a canvas or a base, edits of different words then need no review. */
+  /** Both sides were online. In a canvas or a view spec, edits of different words then need no review. */
   readonly isLive?: boolean
 }
 

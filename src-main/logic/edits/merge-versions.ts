@@ -66,7 +66,7 @@ export function mergeVersions(
   const longest = changes.reduce((most, each) => Math.max(most, lengthAfter(each)), theirs.length)
   const textAfter = (at: number) => spliceAll(start, changes.slice(0, at + 1))
   const last = mergeEdit([start, theirs, ours], rules, { commands, textAfter })
-  // Some lines of a canvas, a base or a drawing cannot be merged without the rest.
+  // Some lines of a canvas, a view spec or a drawing cannot be merged without the rest.
   const isPlain = kind === null && !isDrawing(theirs) && !isDrawing(ours)
   const isByLines = isPlain && mergesLength(versions.length, longest) > wholeMergesLengthMax
   let pair: Pair = { ours: start, merged: theirs, differences: null }

@@ -80,7 +80,7 @@ export function push(
   if (!insertsWithin(edit, bodyBytesMax)) return fail(tooLarge)
   const text = splice(document.text, edit)
   if (length > document.text.length && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
-  // The queue would split a change with this many sections, and a canvas or a base would be invalid between the parts.
+  // The queue would split a change with this many sections, and a canvas or a view spec would be invalid between the parts.
   const isJoined = edit.length > splitSectionsMax && dataKindOfDocument(document) !== null
   const changes = isJoined ? boundedDiff(document.text, text) : edit
   if (isIdle(changes)) return ok(updated)

@@ -41,7 +41,7 @@ interface Formula {
 
 const syntaxFault = (text: Fault['text']) => new Fault('written', text)
 
-/** For the expressions of one base. Its methods throw a `Fault`. */
+/** For the expressions of one view spec. Its methods throw a `Fault`. */
 export class Compiler {
   readonly #sources: ReadonlyMap<string, Source>
   /** Null: it is being compiled. */

@@ -1,6 +1,5 @@
-/** Compiles one view of a base. Only what the view uses is compiled, so a fault elsewhere does not touch it. */
+/** Compiles one view of a view spec. Only what the view uses is compiled, so a fault elsewhere does not touch it. */
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { Base, ColumnName, Filter, View } from '../../../src-shared/views/base.ts'
 import {
   attempt,
   Fault,
@@ -9,6 +8,7 @@ import {
   shorten,
 } from '../../../src-shared/views/faults.ts'
 import { columnsMax, sortKeysMax } from '../../../src-shared/views/limits.ts'
+import type { ColumnName, Filter, View, ViewSpec } from '../../../src-shared/views/view-spec.ts'
 import { Compiler } from './compile.ts'
 import type { Evaluate, Scope } from './scope.ts'
 import { builtInSummaries } from './summaries.ts'
@@ -23,7 +23,7 @@ export interface SortColumn extends Column {
 }
 
 export interface Plan {
-  readonly base: Base
+  readonly spec: ViewSpec
   readonly view: View
   readonly matches: (scope: Scope) => boolean
   readonly columns: readonly Column[]
@@ -38,7 +38,7 @@ export interface Plan {
 }
 
 /** -1 if there is none. The exact name goes before one in another case, and that before a former one. */
-export function findView({ views }: Base, wanted: string | number = 0): number {
+export function findView({ views }: ViewSpec, wanted: string | number = 0): number {
   if (typeof wanted === 'number') return wanted < views.length ? wanted : -1
   const loose = (name: string) => name.normalize().trim().toLowerCase()
   const isMeant = (name: string) => loose(name) === loose(wanted)
@@ -56,11 +56,11 @@ export function noSuchView(wanted: string | number | undefined): Fault {
 }
 
 /** Throws a `Fault` if the view cannot have rows. */
-export function planView(base: Base, view: View): Plan {
+export function planView(spec: ViewSpec, view: View): Plan {
   if (view.columns.length > columnsMax) throw overLimit('columnsMax', columnsMax, view.offset)
   if (view.sort.length > sortKeysMax) throw overLimit('sortKeysMax', sortKeysMax, view.offset)
-  const compiler = new Compiler(base.formulas)
-  const filters = [base.filter, view.filter].filter((filter) => filter !== null)
+  const compiler = new Compiler(spec.formulas)
+  const filters = [spec.filter, view.filter].filter((filter) => filter !== null)
   const matches = compileFilter(compiler, { kind: 'and', filters })
   const faults = new Set<Fault>()
   const deferFault = (offset: number, compile: () => Evaluate): Evaluate => {
@@ -77,19 +77,19 @@ export function planView(base: Base, view: View): Plan {
     ...name,
     evaluate: deferFault(name.offset, () => compiler.column(name.id)),
   })
-  // Real bases still sort by formulas that were deleted.
+  // Real view specs still sort by formulas that were deleted.
   const exists = ({ id }: ColumnName) =>
-    !id.startsWith('formula.') || base.formulas.has(id.slice(8))
+    !id.startsWith('formula.') || spec.formulas.has(id.slice(8))
   const { image } = view.options
   return {
-    base,
+    spec,
     view,
     matches,
     columns: view.columns.map(column),
     summaries: view.columns.map(({ id }) => {
       const name = view.summaries.get(id)
       if (name === undefined || name.text === '') return null
-      const evaluate = deferFault(name.offset, () => compileSummary(compiler, base, name))
+      const evaluate = deferFault(name.offset, () => compileSummary(compiler, spec, name))
       return { name: name.text, evaluate }
     }),
     sort: view.sort.filter(exists).map(column),
@@ -100,8 +100,8 @@ export function planView(base: Base, view: View): Plan {
   }
 }
 
-function compileSummary(compiler: Compiler, base: Base, { text }: Source): Evaluate {
-  const own = base.summaries.get(text)
+function compileSummary(compiler: Compiler, spec: ViewSpec, { text }: Source): Evaluate {
+  const own = spec.summaries.get(text)
   const evaluate = own
     ? compiler.expression(own, ['values'])
     : builtInSummaries.get(text.toLowerCase())

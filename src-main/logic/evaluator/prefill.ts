@@ -1,8 +1,8 @@
 /** Builds the text of a new note that matches a view's simple filters. Filters from which no value can be derived are ignored. */
 import { stringify } from 'yaml'
 import type { Prefill } from '../../../src-shared/ipc/views.ts'
-import type { Filter } from '../../../src-shared/views/base.ts'
 import { attempt, Fault, type Source } from '../../../src-shared/views/faults.ts'
+import type { Filter } from '../../../src-shared/views/view-spec.ts'
 import { writtenForm } from './cells.ts'
 import { Compiler } from './compile.ts'
 import { tagName } from './equality.ts'
@@ -19,7 +19,7 @@ import { is, isList, linkNamed, linkPath, type Value } from './values.ts'
 /** `group`: the value of the group that the note is to be in. */
 export function prefillFor(plan: Plan, environment: Environment, group?: Value): Prefill {
   const builder = new PrefillBuilder(new Run(environment, []).scope)
-  for (const filter of [plan.base.filter, plan.view.filter]) builder.meet(filter)
+  for (const filter of [plan.spec.filter, plan.view.filter]) builder.meet(filter)
   const by = plan.groupBy?.id
   if (group !== undefined && group !== null && by !== undefined) builder.set(by, group)
   return builder.result()

@@ -2,10 +2,10 @@ import { textField } from '../../../src-shared/i18n/fields.ts'
 import type { ViewProblem } from '../../../src-shared/ipc/views.ts'
 import type { Fault } from '../../../src-shared/views/faults.ts'
 
-/** A fault with its place in the base's text. */
-export function problemOf(base: string, { text, source, at, path }: Fault): ViewProblem {
+/** A fault with its place in the view spec's text. */
+export function problemOf(spec: string, { text, source, at, path }: Fault): ViewProblem {
   const offset = (source?.offset ?? 0) + (source?.isVerbatim === false ? 0 : (at ?? 0))
-  const lines = base.slice(0, offset).split(/\r\n?|\n/)
+  const lines = spec.slice(0, offset).split(/\r\n?|\n/)
   return {
     ...textField('message', text),
     line: lines.length,

@@ -1,15 +1,15 @@
 /**
- * Carries the rename of a notebook, a tag or a note into the expressions of a base.
+ * Carries the rename of a notebook, a tag or a note into the expressions of a view spec.
  *
  * [Y5] Only a link, or a string that an expression uses as such a name, is changed, and it then evaluates to the new name.
  */
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
+import { rewrite } from '../../../src-shared/views/editing/rewrite.ts'
 import {
   escapeInQuotes,
   stringLiteral,
   withTexts,
-} from '../../../src-shared/views/editing/base-texts.ts'
-import { rewrite } from '../../../src-shared/views/editing/rewrite.ts'
+} from '../../../src-shared/views/editing/view-spec-texts.ts'
 import { type Expression, parseExpression } from './expression.ts'
 
 export type Named = 'notebook' | 'tag' | 'note'
@@ -33,7 +33,7 @@ const argumentsOf: ReadonlyMap<string, Named> = new Map([
 ])
 
 /** The same text if it has no such name, or cannot be changed. */
-export function renameInBase(
+export function renameInViewSpec(
   source: string,
   what: Named,
   renamed: (name: string) => string,
@@ -43,7 +43,7 @@ export function renameInBase(
     // A board's column may be a link.
     return what === 'note' && wikiLink.test(text) ? withName(text, what, renamed) : text
   }
-  return rewrite(source, (base) => withTexts(base, follow)) ?? source
+  return rewrite(source, (spec) => withTexts(spec, follow)) ?? source
 }
 
 function withName(text: string, what: Named, renamed: (name: string) => string): string {

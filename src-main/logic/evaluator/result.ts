@@ -1,7 +1,12 @@
 /** A view as the window gets it. */
 import type { ViewColumn, ViewRequest, ViewResult, ViewRow } from '../../../src-shared/ipc/views.ts'
-import { type Base, type ColumnName, optionsOf, readBase } from '../../../src-shared/views/base.ts'
 import { Fault } from '../../../src-shared/views/faults.ts'
+import {
+  type ColumnName,
+  optionsOf,
+  readViewSpec,
+  type ViewSpec,
+} from '../../../src-shared/views/view-spec.ts'
 import { datesOf, groupByDay } from './calendar.ts'
 import { cellOf, mapRows, pictureOf, writtenForm } from './cells.ts'
 import { findView, noSuchView, type Plan, planView } from './plan.ts'
@@ -47,22 +52,22 @@ export function* openView(
   const { vault } = environment
   let head = emptyResult
   try {
-    const read = readBase(source)
+    const read = readViewSpec(source)
     if (!read.ok) throw read.error
-    const base = read.value
-    const index = findView(base, wanted)
-    head = { ...head, index, views: base.views.map(({ name, type }) => ({ name, type })) }
-    const view = base.views[index]
+    const spec = read.value
+    const index = findView(spec, wanted)
+    head = { ...head, index, views: spec.views.map(({ name, type }) => ({ name, type })) }
+    const view = spec.views[index]
     if (view === undefined) throw noSuchView(wanted)
     const sort = view.sort.map(({ id, isDescending }) => ({ id, isDescending }))
     head = { ...head, layout: view.layout, options: view.options, sort }
-    head = { ...head, summaryNames: [...base.summaries.keys()] }
-    const planned = planView(base, view)
+    head = { ...head, summaryNames: [...spec.summaries.keys()] }
+    const planned = planView(spec, view)
     const plan = reader === 'window' ? groupByDay(planned) : planned
     const run = new Run(environment, plan.faults)
     const selection = yield* select(plan, run, search)
     const describe = (name: ColumnName) =>
-      describeColumn(base, name, view.widths.get(name.id) ?? null, [selection.files, vault.files])
+      describeColumn(spec, name, view.widths.get(name.id) ?? null, [selection.files, vault.files])
     const summariesOf = ({ summaries }: Rows) =>
       plan.summaries.map(
         (each, at) => each && { name: each.name, value: cellOf(vault, summaries[at] ?? null) },
@@ -132,7 +137,7 @@ const fileTypes = new Map<string, ViewColumn['type']>([
 
 /** The type is that in the first of `samples` in which a note has the property. */
 function describeColumn(
-  { titles }: Base,
+  { titles }: ViewSpec,
   { key, id }: ColumnName,
   width: number | null,
   samples: readonly (readonly VaultFile[])[],

@@ -50,7 +50,7 @@ export interface Image {
   readonly file: VaultFile | null
 }
 
-/** What Dataview queries see of a note, and bases do not. Each version of a note has an object of its own. */
+/** What Dataview queries see of a note, and view specs do not. Each version of a note has an object of its own. */
 export interface Annotations {
   readonly fields: readonly InlineField[]
   /** Null: those of a very long text are read when a query needs them. */

@@ -12,7 +12,7 @@ import { isVersion } from './resemblance.ts'
 import { surplus, type WordCounts, wordsOf } from './words.ts'
 
 export interface Writing {
-  /** `ids`: of cards or of a drawing's elements. `settings`: a base's filters and formulas as one part, and its further views' names. */
+  /** `ids`: of cards or of a drawing's elements. `settings`: a view spec's filters and formulas as one part, and its further views' names. */
   readonly kind: 'ids' | 'settings' | 'words'
   readonly parts: WordCounts
 }
@@ -25,7 +25,7 @@ const defaultViewName = /^(?:view|table|cards|list|map|board|calendar)?(?: \d+)?
 
 /** `kind` is null for Markdown. */
 export function writingOf(kind: DataKind | null, text: string): Writing {
-  if (kind === 'base') return { kind: 'settings', parts: countsOf(settingsOf(baseOf(text))) }
+  if (kind === 'base') return { kind: 'settings', parts: countsOf(settingsOf(parseViewSpec(text))) }
   const items = kind === 'canvas' ? (readCanvas(text)?.nodes ?? []) : elementsOf(text)
   if (items !== null) return { kind: 'ids', parts: countsOf(items.map(({ id }) => id)) }
   const prose = text.slice(frontMatterOf(text)?.end ?? 0).replace(scaffolding, '')
@@ -60,15 +60,15 @@ function elementsOf(text: string): readonly { readonly id: string }[] | null {
   return drawing?.ok ? drawing.value.elements : null
 }
 
-function baseOf(text: string): Readonly<Record<string, unknown>> {
+function parseViewSpec(text: string): Readonly<Record<string, unknown>> {
   const data = parseYaml(linesOfViewSpec(text))?.data
   return isFields(data) ? data : {}
 }
 
 /** The name of the first view is given, in the user's language. */
-function settingsOf(base: Readonly<Record<string, unknown>>): readonly string[] {
-  const views = Array.isArray(base.views) ? base.views.filter(isFields) : []
-  const expressions = [base.filters, base.formulas, ...views.map(({ filters }) => filters)]
+function settingsOf(spec: Readonly<Record<string, unknown>>): readonly string[] {
+  const views = Array.isArray(spec.views) ? spec.views.filter(isFields) : []
+  const expressions = [spec.filters, spec.formulas, ...views.map(({ filters }) => filters)]
     .flatMap(textsIn)
     .filter((expression) => !defaultFilter.test(expression))
   const names = views.slice(1).map((view) => textOf(view, 'name'))

@@ -105,7 +105,7 @@ export function encodeReplace(command: ReplaceFile): Uint8Array {
   return concatBytes([Uint8Array.of(3), writeJson(replaceToTuple(command))])
 }
 
-/** Switches the group to format 5, in which canvases and bases are notes. */
+/** Switches the group to format 5, in which canvases and view specs are notes. */
 export function dataNotesEntry(): Uint8Array {
   return concatBytes([Uint8Array.of(5), writeJson(dataNotesMark)])
 }

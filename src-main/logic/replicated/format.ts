@@ -23,7 +23,7 @@ export function usesFormat4(state: Pick<NotesState, 'members' | 'format'>): bool
 
 export const dataNotesFormat = 5
 
-/** Whether canvases and bases are notes. The leader switches the group when it meets the first one, for good. */
+/** Whether canvases and view specs are notes. The leader switches the group when it meets the first one, for good. */
 export function usesDataNotes(state: Pick<NotesState, 'members' | 'format'>): boolean {
   if (state.format >= dataNotesFormat) return true
   return state.members.size > 0 && membersBehind(state, dataNotesFormat).length === 0

@@ -13,7 +13,7 @@ type Change = (disk: Disk) => Promise<void>
  * and so do all after it. They are stored in their order, so the disk is always as a crash at some earlier moment would have left it.
  */
 export class DeferringDisk implements Disk {
-  readonly #base: Disk
+  readonly #underlying: Disk
   readonly #refused: (name: string) => void
   readonly #deferred: Change[] = []
   #deferredBytes = 0
@@ -25,8 +25,8 @@ export class DeferringDisk implements Disk {
   readonly #lock = new Lock()
 
   /** `refused`: a write has failed for lack of space. */
-  constructor(base: Disk, refused: (name: string) => void) {
-    this.#base = base
+  constructor(underlying: Disk, refused: (name: string) => void) {
+    this.#underlying = underlying
     this.#refused = refused
   }
 
@@ -94,7 +94,7 @@ export class DeferringDisk implements Disk {
   }
 
   get #shown(): Disk {
-    return this.#overlay ?? this.#base
+    return this.#overlay ?? this.#underlying
   }
 
   #defers(path: string): boolean {
@@ -104,7 +104,7 @@ export class DeferringDisk implements Disk {
   async #writeNow(name: string, at: number, bytes: Uint8Array): Promise<number> {
     if (this.#dir !== null && name.startsWith(`${this.#lockedDir}/`)) throw full(name)
     try {
-      const count = await this.#base.write(name, at, bytes)
+      const count = await this.#underlying.write(name, at, bytes)
       if (count < bytes.length) this.#refused(name)
       return count
     } catch (error) {
@@ -114,12 +114,12 @@ export class DeferringDisk implements Disk {
   }
 
   #change(path: string, change: Change, bytes = 0): Promise<void> {
-    if (!this.#defers(path)) return change(this.#base)
+    if (!this.#defers(path)) return change(this.#underlying)
     return this.#lock.run(async () => {
-      if (!this.#defers(path)) return change(this.#base)
-      if (this.#overlay === null && (await unlessTransient(change(this.#base)))) return
+      if (!this.#defers(path)) return change(this.#underlying)
+      if (this.#overlay === null && (await unlessTransient(change(this.#underlying)))) return
       if (this.#deferredBytes + bytes > deferredBytesMax) throw full(path)
-      const overlay = this.#overlay ?? new OverlayDisk(this.#base)
+      const overlay = this.#overlay ?? new OverlayDisk(this.#underlying)
       await change(overlay)
       this.#overlay = overlay
       this.#deferred.push(change)
@@ -130,7 +130,7 @@ export class DeferringDisk implements Disk {
   /** False: there is no change, or no space. */
   async #storeNext(): Promise<boolean> {
     const [change] = this.#deferred
-    if (change === undefined || !(await unlessTransient(change(this.#base)))) return false
+    if (change === undefined || !(await unlessTransient(change(this.#underlying)))) return false
     this.#deferred.shift()
     if (this.#deferred.length === 0) {
       this.#overlay = null

@@ -10,17 +10,17 @@ interface HeldFile {
 
 /** Shows another disk with changes that stay in memory, so nothing is durable. It takes one change at a time. */
 export class OverlayDisk implements Disk {
-  readonly #base: Disk
+  readonly #underlying: Disk
   /** Each changed file, whole. Null: it was removed. */
   readonly #files = new Map<string, HeldFile | null>()
   readonly #dirs = new Set<string>()
 
-  constructor(base: Disk) {
-    this.#base = base
+  constructor(underlying: Disk) {
+    this.#underlying = underlying
   }
 
   async read(name: string, from: number, to: number): Promise<Uint8Array> {
-    if (!this.#files.has(name)) return this.#base.read(name, from, to)
+    if (!this.#files.has(name)) return this.#underlying.read(name, from, to)
     const { bytes, size } = await this.#existing(name)
     return bytes.slice(from, Math.min(to, size))
   }
@@ -61,7 +61,7 @@ export class OverlayDisk implements Disk {
   }
 
   async list(dir: string): Promise<readonly DiskEntry[]> {
-    const sizes = new Map((await this.#base.list(dir)).map(({ name, size }) => [name, size]))
+    const sizes = new Map((await this.#underlying.list(dir)).map(({ name, size }) => [name, size]))
     for (const path of this.#dirs)
       if (directoryOf(path) === dir) sizes.set(`${fileNameOf(path)}/`, 0)
     for (const [path, file] of this.#files) {
@@ -81,7 +81,7 @@ export class OverlayDisk implements Disk {
   async #find(name: string): Promise<HeldFile | null> {
     const held = this.#files.get(name)
     if (held !== undefined) return held
-    const bytes = await readWholeIfThere(this.#base, name)
+    const bytes = await readWholeIfThere(this.#underlying, name)
     return bytes && { bytes: new Uint8Array(bytes), size: bytes.length }
   }
 

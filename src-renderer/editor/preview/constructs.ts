@@ -1,5 +1,4 @@
 import { addresses } from './addresses.ts'
-import { bases } from './bases.ts'
 import { callouts } from './callouts.ts'
 import { code } from './code.ts'
 import { comments } from './comments.ts'
@@ -22,6 +21,7 @@ import { quotes, rules } from './quotes.ts'
 import { tables } from './tables.ts'
 import { blockIds, tags } from './tags.ts'
 import { tasks } from './tasks.ts'
+import { viewFence } from './view-fence.ts'
 
 /** A new construct is one file and one row. */
 export const constructs: readonly Construct[] = [
@@ -31,7 +31,7 @@ export const constructs: readonly Construct[] = [
   highlights,
   escapes,
   diagrams,
-  bases,
+  viewFence,
   dataviewScripts,
   code,
   lists,

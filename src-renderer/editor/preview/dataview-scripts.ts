@@ -3,9 +3,9 @@ import { Decoration } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Read } from '../../../src-shared/markdown/span.ts'
-import { fenceLanguage } from './bases.ts'
 import { codeHtml } from './code.ts'
 import type { Construct } from './construct.ts'
+import { fenceLanguage } from './view-fence.ts'
 import { element, PropsWidget } from './widgets.ts'
 
 function isScript(node: SyntaxNode, read: Read): boolean {

@@ -18,6 +18,6 @@ export const inlineQueries: Construct = {
   nodes: ['InlineCode'],
   html: ({ ports, read }, node) => {
     const source = inlineQueryOf(node, read)
-    return source === null ? undefined : ports.base?.(source, 'inline')
+    return source === null ? undefined : ports.view?.(source, 'inline')
   },
 }

@@ -5,7 +5,7 @@
 
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
-import { isBase, isCanvas, isPdf } from '../../../src-shared/files/media.ts'
+import { isCanvas, isPdf, isViewSpec } from '../../../src-shared/files/media.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
@@ -176,7 +176,7 @@ function insertLink(session: NoteSession, id: string, link: string, isFurther: b
 /** Several documents at once become a list of links, since their embeds would bury the note. */
 function markdownFor({ link, name, type }: AddedFile, isAlone: boolean): string {
   const isDocument =
-    isPdf({ type, path: name }) || isBase({ path: name }) || isCanvas({ path: name })
+    isPdf({ type, path: name }) || isViewSpec({ path: name }) || isCanvas({ path: name })
   if (/^(?:image|audio|video)\//.test(type) || (isDocument && isAlone)) return `![](${link})`
   return `[${linkWords(name)}](${link})`
 }

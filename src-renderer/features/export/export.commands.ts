@@ -3,8 +3,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { embedderOf } from '../../editor/media/embedded-files.ts'
-import { basePrinter } from '../../editor/preview/bases.ts'
 import { drawingPainter } from '../../editor/preview/drawings.ts'
+import { viewPrinter } from '../../editor/preview/view-fence.ts'
 import { titleOf } from '../../notes/browse.ts'
 import { formatList } from '../../ui/number-format.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
@@ -44,7 +44,7 @@ export function commands(services: Services): CommandTable {
           notices,
           embedderOf: (file) => embedderOf(session.state, file),
           paintDrawing: session.state.facet(drawingPainter),
-          printBase: session.state.facet(basePrinter),
+          printView: session.state.facet(viewPrinter),
         }),
       )
       .catch((error) => notices.notify(errorMessage(error)))

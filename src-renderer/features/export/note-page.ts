@@ -11,9 +11,9 @@ import {
   fragmentOf,
   type PrintMarkdown,
 } from '../../editor/media/file-embedder.ts'
-import type { PrintBase } from '../../editor/preview/bases.ts'
 import { type PaintDrawing, placeDrawing } from '../../editor/preview/drawings.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
+import type { PrintView } from '../../editor/preview/view-fence.ts'
 import { element } from '../../editor/preview/widgets.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
 import { foundLink } from '../../markdown/file-links.ts'
@@ -22,7 +22,7 @@ import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
 export interface NoteText {
   readonly id: NoteId
   readonly text: string
-  /** The file that a canvas or a base is, and the base's view. */
+  /** The file that a canvas or a view spec is, and the view spec's view. */
   readonly file?: FileInfo | null | undefined
   readonly view?: string | undefined
 }
@@ -33,7 +33,7 @@ export interface PagePorts {
   /** The note, or the part of it, that a link refers to. */
   findNote(from: NoteId, link: MarkdownLink): Promise<NoteText | null>
   embedderOf(file: FileInfo): FileEmbedder | undefined
-  readonly printBase: PrintBase | undefined
+  readonly printView: PrintView | undefined
   readonly paintDrawing: PaintDrawing | undefined
   fileAt(path: string): Promise<FileInfo | null>
   /** An address for an `img`; null if the picture cannot be read. */
@@ -118,14 +118,14 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       return inner
     }
     const views: Promise<void>[] = []
-    const base: RenderPorts['base'] = (source, language) => {
+    const renderView: RenderPorts['view'] = (source, language) => {
       const place = element(language === 'inline' ? 'span' : 'div', '')
-      const view = ports.printBase?.(source, id, pictureAt, language)
+      const view = ports.printView?.(source, id, pictureAt, language)
       if (view === undefined) return undefined
       views.push(view.then((printed) => place.append(printed)))
       return place
     }
-    const rendered = renderMarkdown(text, { embed, base, isDocument: true })
+    const rendered = renderMarkdown(text, { embed, view: renderView, isDocument: true })
     await Promise.all([rendered.ready, ...views])
     if (above.length > 0) unlinkAnchors(rendered.element)
     return rendered.element

@@ -20,7 +20,7 @@ import './page-views.css'
 
 export type PaperFormat = 'print' | 'pdf' | 'html'
 
-interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printBase' | 'paintDrawing'> {
+interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printView' | 'paintDrawing'> {
   readonly bridge: Pick<
     WindowBridge,
     'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'savePdf' | 'print'
@@ -33,7 +33,7 @@ const inlinedBytesMax = 100 * 1024 * 1024
 const namedMax = 3
 
 function pagePorts(
-  { bridge, embedderOf, printBase, paintDrawing }: PaperPorts,
+  { bridge, embedderOf, printView, paintDrawing }: PaperPorts,
   format: PaperFormat,
 ): PagePorts {
   let inlined = 0
@@ -47,7 +47,7 @@ function pagePorts(
     findFile: async (note, link) =>
       (await bridge.call('files/look', { note, links: [link] }))[0] ?? null,
     embedderOf,
-    printBase,
+    printView,
     paintDrawing,
     fileAt: async (path) => (await bridge.call('files/info', { path })).file,
     findNote: (from, link) => findNote(bridge, from, link),

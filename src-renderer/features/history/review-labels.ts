@@ -71,7 +71,7 @@ export function labelsOf(
 
 /**
  * Says when the merged edit was written, and what is known about the time of the merge. With `mayBeLive` it does not claim that the
- * device was offline, because in a canvas or a base the edits of connected devices can conflict too.
+ * device was offline, because in a canvas or a view spec the edits of connected devices can conflict too.
  */
 export function timingSentence(
   review: Review,

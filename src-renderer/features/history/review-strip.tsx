@@ -133,7 +133,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
       router.focusText()
     }
     const failure = await errorMessageOf(bridge.call('notes/resolve', request))
-    // The window cannot predict the result for a canvas or a base. The device's edit arrives before the response, so it is known now.
+    // The window cannot predict the result for a canvas or a view spec. The device's edit arrives before the response, so it is known now.
     if (note.dataKind !== undefined && session && before && !session.state.doc.eq(before))
       undo = undoTextAction(sessions, session, before, session.state.doc)
     const count = review.kind === 'text' ? Math.max(1, review.places?.length ?? 1) : 1

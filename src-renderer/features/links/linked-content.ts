@@ -19,11 +19,11 @@ import {
   hasFileEnding,
   whenKnown,
 } from '../../editor/media/embedded-files.ts'
-import { baseDrawer } from '../../editor/preview/bases.ts'
 import { drawingPainter, meansDrawing, placeDrawing } from '../../editor/preview/drawings.ts'
 import { addressItems, noteLinkItems } from '../../editor/preview/link-items.ts'
 import { asNoteLink } from '../../editor/preview/link-targets.ts'
 import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
+import { viewDrawer } from '../../editor/preview/view-fence.ts'
 import { element } from '../../editor/preview/widgets.ts'
 import { withoutTitleLine } from '../../editor/title/title-display.ts'
 import { foundLink } from '../../markdown/file-links.ts'
@@ -80,7 +80,7 @@ export function linkedContent(
   let latest = ''
   let inner: Inner | null = null
   const unfollow = ports.store.followText(target.id, (stored) => {
-    // A link by id may lead to a canvas or a base.
+    // A link by id may lead to a canvas or a view spec.
     const text = stored && asMarkdown(ports.summary(target.id)?.dataKind ?? null, stored)
     const paint = text !== null && meansDrawing(text, anchor) && view.state.facet(drawingPainter)
     const part = text === null || paint ? text : partOf(text, { target, anchor })
@@ -220,7 +220,7 @@ export function innerPorts(
         offerItems(event, addressItems(address, following.openAddress))
     },
     tag: (pill, name) => onFollow(pill, () => ports.showTag(name)),
-    base: (source, language) => view.state.facet(baseDrawer)?.(source, from, language),
+    view: (source, language) => view.state.facet(viewDrawer)?.(source, from, language),
     embed: (embed) =>
       embed.link !== null && isToNote(embed.link) ? embedNote(embed.link) : embedFile(embed),
     destroy: () => {

@@ -8,7 +8,7 @@ import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import { NoteDetails, type NoteHeadingProps } from './note-heading.tsx'
 import { type SeenTitle, useRename } from './use-rename.ts'
 
-/** The title and details in one row, which leaves the room to a drawing, a canvas or a base. */
+/** The title and details in one row, which leaves the room to a drawing, a canvas or a view spec. */
 export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) {
   const rename = useRename()
   const workspace = useWorkspace()
@@ -32,7 +32,7 @@ export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) 
       seen.current = { shown: title, explicit: isDerived ? null : title || null }
     },
     save: ({ text }) => {
-      // A canvas or a base has no first line to take a title from.
+      // A canvas or a view spec has no first line to take a title from.
       const name = text.trim() || (note?.dataKind === undefined ? '' : title)
       return name === title || name === seen.current.shown
         ? null

@@ -3,9 +3,9 @@ import type { EditorState, Text } from '@codemirror/state'
 import { timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { drawingStartLengthMax, isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
-import { withoutBaseFences } from '../../../src-shared/markdown/base-fences.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { markupOf, plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
+import { withoutViewFences } from '../../../src-shared/markdown/view-fences.ts'
 import { textOf } from '../../session/difference.ts'
 
 export interface Counts {
@@ -24,7 +24,7 @@ const word = new RegExp(`[${unspaced}]|(?![${unspaced}])[\\p{L}\\p{N}][^\\s—${
 
 /** Counts what the reader sees: no marks, addresses, comments, properties or YAML of views. */
 export function countWords(markdown: string): Counts {
-  return countPlain(plainTextOf(withoutBaseFences(markdown)))
+  return countPlain(plainTextOf(withoutViewFences(markdown)))
 }
 
 function countPlain(text: string): Counts {

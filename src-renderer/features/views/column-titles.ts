@@ -1,4 +1,4 @@
-/** What the window calls a column that its base does not rename. */
+/** What the window calls a column that its view spec does not rename. */
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ValueType, ViewColumn, ViewResult } from '../../../src-shared/ipc/views.ts'
 
@@ -27,7 +27,7 @@ export function bareName(id: string): string {
   return id.slice(id.indexOf('.') + 1)
 }
 
-/** The title of a column that the base does not rename. */
+/** The title of a column that the view spec does not rename. */
 export function usualTitle(id: string): string {
   return fileChoices.find((choice) => choice.id === id)?.title ?? bareName(id)
 }

@@ -1,9 +1,9 @@
 import { CalendarDays, Kanban, LayoutGrid, Table2 } from 'lucide-react'
 import { lazy, Suspense } from 'react'
-import { isBase } from '../../../src-shared/files/media.ts'
+import { isViewSpec } from '../../../src-shared/files/media.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
 import { slashEntries } from '../../editor/formatting/slash-menu.ts'
-import { basePrinter } from '../../editor/preview/bases.ts'
+import { viewPrinter } from '../../editor/preview/view-fence.ts'
 import { Contained } from '../../ui/contained.tsx'
 import { useStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
@@ -12,19 +12,19 @@ import type { Services } from '../../workspace/services.ts'
 import { fenceBlocks } from './hosts/fence-block.ts'
 import { insertView } from './hosts/insert-view.ts'
 import { mounts } from './hosts/view-element.ts'
-import { baseFences, inlineValues, ViewWidget } from './hosts/view-widget.ts'
+import { inlineValues, ViewWidget, viewFences } from './hosts/view-widget.ts'
 import { Overlays } from './overlays.tsx'
 
 const Portals = lazy(async () => ({ default: (await import('./hosts/portals.tsx')).Portals }))
-const loadPages = () => import('./hosts/base-page.tsx')
-const BasePage = lazy(async () => ({ default: (await loadPages()).BasePage }))
-const BaseNote = lazy(async () => ({ default: (await loadPages()).BaseNote }))
-const BaseVersion = lazy(async () => ({ default: (await loadPages()).BaseVersion }))
+const loadPages = () => import('./hosts/view-spec-page.tsx')
+const ViewSpecPage = lazy(async () => ({ default: (await loadPages()).ViewSpecPage }))
+const ViewSpecNote = lazy(async () => ({ default: (await loadPages()).ViewSpecNote }))
+const ViewSpecVersion = lazy(async () => ({ default: (await loadPages()).ViewSpecVersion }))
 const loadPrinting = () => import('./printed-view.ts')
 
 /** `.base` files, embedded and in a tab. */
-export const baseViewer = ({ bridge }: Services): FileViewer => ({
-  shows: isBase,
+export const viewSpecViewer = ({ bridge }: Services): FileViewer => ({
+  shows: isViewSpec,
   waitsForBytes: true,
   embed: ({ file: { path, note: dataNote, isHere }, found, fragment, note }) =>
     new ViewWidget({
@@ -45,7 +45,7 @@ export const baseViewer = ({ bridge }: Services): FileViewer => ({
     const view = fragment.trim() || undefined
     return (await loadPrinting()).printView(bridge, { source: file.text, view, note }, picture)
   },
-  Page: BasePage,
+  Page: ViewSpecPage,
 })
 
 export function viewsFeature({ bridge, workspace }: Services): Feature {
@@ -63,10 +63,10 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
       'format.calendar-view': inserting('calendar'),
     },
     editor: [
-      baseFences,
+      viewFences,
       inlineValues,
       fenceBlocks,
-      basePrinter.of(async (source, note, picture, language) =>
+      viewPrinter.of(async (source, note, picture, language) =>
         (await loadPrinting()).printView(bridge, { source, language, note }, picture),
       ),
       slashEntries.of([
@@ -93,8 +93,8 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
     ],
     slots: {
       window: InWindow,
-      dataNote: (props) => props.kind === 'base' && <BaseNote {...props} />,
-      dataVersion: (props) => props.kind === 'base' && <BaseVersion {...props} />,
+      dataNote: (props) => props.kind === 'base' && <ViewSpecNote {...props} />,
+      dataVersion: (props) => props.kind === 'base' && <ViewSpecVersion {...props} />,
     },
   }
 }

@@ -37,13 +37,13 @@ export async function printView(
   bridge: Pick<WindowBridge, 'call'>,
   {
     note,
-    ...base
+    ...given
   }: Pick<ViewRequest, 'source' | 'language' | 'view'> & { readonly note: NoteId | null },
   picture: PrintPicture,
 ): Promise<HTMLElement> {
-  const request = { ...base, this: note === null ? undefined : subjectOf(note) }
+  const request = { ...given, this: note === null ? undefined : subjectOf(note) }
   const view = withUsualTitles(await loadPrintedRows(bridge, request))
-  if (base.language === 'inline') return printValue(view, base.source, picture)
+  if (given.language === 'inline') return printValue(view, given.source, picture)
   if (view.failure !== null) return element('div', 'page-view', remark(errorText(view.failure)))
   const { rows } = view
   const pending: Promise<unknown>[] = []
@@ -71,7 +71,7 @@ export async function printView(
     element(
       'div',
       'page-view-name',
-      base.language === 'dataview' || base.language === 'tasks'
+      given.language === 'dataview' || given.language === 'tasks'
         ? []
         : [element('b', '', view.views[view.index]?.name ?? ''), ' '],
       view.counts === null ? [] : count,

@@ -1,4 +1,4 @@
-/** The text of a canvas or a base, as its editor sees it. */
+/** The text of a canvas or a view spec, as its editor sees it. */
 import type { DataKind } from '../../../src-shared/base/data-kind.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { createStore, type Readable } from '../../ui/store.ts'

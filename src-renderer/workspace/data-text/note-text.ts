@@ -1,4 +1,4 @@
-/** A canvas or a base that is a note. */
+/** A canvas or a view spec that is a note. */
 
 import { Prec, StateEffect, type Text } from '@codemirror/state'
 import { useEffect, useState } from 'react'

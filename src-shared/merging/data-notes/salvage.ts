@@ -1,4 +1,4 @@
-/** Keeps the new words of an unreadable canvas or base in the readable one. */
+/** Keeps the new words of an unreadable canvas or view spec in the readable one. */
 
 import type { DataKind } from '../../base/data-kind.ts'
 import { lineBreakOrCrOf } from '../../base/line-break.ts'

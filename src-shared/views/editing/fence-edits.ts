@@ -1,4 +1,4 @@
-/** Carries a change of a base's YAML into the lines of its fence, which may stand in quotes and lists. */
+/** Carries a change of a view spec's YAML into the lines of its fence, which may stand in quotes and lists. */
 import type { Edit } from '../../markdown/edits.ts'
 
 export interface FenceText {

@@ -1,4 +1,4 @@
-/** A base's `filters` as the filter panel holds them: incomplete rows are allowed, and untouched rows keep their original form. */
+/** A view spec's `filters` as the filter panel holds them: incomplete rows are allowed, and untouched rows keep their original form. */
 import { type Condition, readCondition, writeCondition } from './conditions.ts'
 import { inlineText, isFields, itemsIn, keysOf } from './yaml-data.ts'
 
@@ -12,7 +12,7 @@ export interface FilterGroup {
   readonly written?: unknown
 }
 
-/** `written` is the node's data in the base. A node that the user has changed has none. */
+/** `written` is the node's data in the view spec. A node that the user has changed has none. */
 export type FilterNode =
   | FilterGroup
   | {

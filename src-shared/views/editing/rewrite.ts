@@ -1,5 +1,5 @@
 /**
- * Changes a base's YAML so that it holds other data.
+ * Changes a view spec's YAML so that it holds other data.
  *
  * [Y1] The new text reads as exactly the new data, or there is no new text.
  * [Y2] An entry whose data stays keeps its bytes, also when it moves. So do the comments between entries.
@@ -30,10 +30,10 @@ import {
   valueText,
 } from './yaml-data.ts'
 
-export type BaseChange = (base: Fields) => Fields
+export type ViewSpecChange = (spec: Fields) => Fields
 
 /** Null if the YAML cannot be read, or cannot be changed in place, as when an alias repeats the changed part. */
-export function rewrite(source: string, change: BaseChange): string | null {
+export function rewrite(source: string, change: ViewSpecChange): string | null {
   const before = readData(source)
   if (before === null) return null
   const after = change(before)

@@ -1,6 +1,6 @@
-/** What the toolbar and the column headings do to a base's data. A column is named by its id, and written as the base spells it. */
-import { columnId } from '../base.ts'
-import type { BaseChange } from './rewrite.ts'
+/** What the toolbar and the column headings do to a view spec's data. A column is named by its id, and written as the view spec spells it. */
+import { columnId } from '../view-spec.ts'
+import type { ViewSpecChange } from './rewrite.ts'
 import { type Fields, fieldOf, fieldsIn, isBlock, itemsIn, keysOf } from './yaml-data.ts'
 
 export type ViewChange = (view: Fields) => Fields
@@ -23,16 +23,16 @@ function keyOf(id: string): string {
 
 const orAbsent = (value: unknown): unknown => (isBlock(value) ? value : undefined)
 
-/** A base without views shows one table. */
-export function viewsIn(base: Fields): readonly unknown[] {
-  const views = itemsIn(base.views)
+/** A view spec without views shows one table. */
+export function viewsIn(spec: Fields): readonly unknown[] {
+  const views = itemsIn(spec.views)
   return views.length > 0 ? views : [{ type: 'table', name: 'Table' }]
 }
 
-export function inView(index: number, change: ViewChange): BaseChange {
-  return (base) => ({
-    ...base,
-    views: viewsIn(base).map((view, at) => (at === index ? change(fieldsIn(view)) : view)),
+export function inView(index: number, change: ViewChange): ViewSpecChange {
+  return (spec) => ({
+    ...spec,
+    views: viewsIn(spec).map((view, at) => (at === index ? change(fieldsIn(view)) : view)),
   })
 }
 
@@ -59,8 +59,8 @@ export function renameView(from: string, to: string): ViewChange {
   }
 }
 
-/** Of a view, or of the whole base. */
-export function setFilters(filters: unknown): ViewChange & BaseChange {
+/** Of a view, or of the whole view spec. */
+export function setFilters(filters: unknown): ViewChange & ViewSpecChange {
   return (fields) => withKey(fields, 'filters', filters, 'views' in fields ? 'views' : 'order')
 }
 
@@ -71,16 +71,16 @@ export function freeName(name: string, taken: readonly string[]): string {
   return free
 }
 
-export function insertView(index: number, view: Fields): BaseChange {
-  return (base) => ({ ...base, views: viewsIn(base).toSpliced(index, 0, view) })
+export function insertView(index: number, view: Fields): ViewSpecChange {
+  return (spec) => ({ ...spec, views: viewsIn(spec).toSpliced(index, 0, view) })
 }
 
-export function removeView(index: number): BaseChange {
-  return (base) => ({ ...base, views: viewsIn(base).toSpliced(index, 1) })
+export function removeView(index: number): ViewSpecChange {
+  return (spec) => ({ ...spec, views: viewsIn(spec).toSpliced(index, 1) })
 }
 
-export function moveView(index: number, to: number): BaseChange {
-  return (base) => ({ ...base, views: moveItem(viewsIn(base), index, to) })
+export function moveView(index: number, to: number): ViewSpecChange {
+  return (spec) => ({ ...spec, views: moveItem(viewsIn(spec), index, to) })
 }
 
 export function moveItem<Item>(items: readonly Item[], from: number, to: number): readonly Item[] {
@@ -101,7 +101,7 @@ export function setColumns(ids: readonly string[]): ViewChange {
   }
 }
 
-/** Older bases say `column` for `property`. */
+/** Older view specs say `column` for `property`. */
 function sortKeyOf(entry: unknown): SortKey {
   const { property, column, direction } = fieldsIn(entry)
   const isDescending = String(direction).toUpperCase() === 'DESC'
@@ -176,32 +176,32 @@ export function setSummary(id: string, name: string | null): ViewChange {
   return (view) => ({ ...view, summaries: withColumn(view.summaries, id, () => name ?? undefined) })
 }
 
-/** Empty if the base gives the column no name of its own. */
-export function displayNameIn(base: Fields, id: string): string {
+/** Empty if the view spec gives the column no name of its own. */
+export function displayNameIn(spec: Fields, id: string): string {
   const entryIn = (map: unknown) =>
     Object.entries(fieldsIn(map)).findLast(([key]) => idOf(key) === id)?.[1]
-  return String(fieldsIn(entryIn(base.properties)).displayName ?? entryIn(base.display) ?? '')
+  return String(fieldsIn(entryIn(spec.properties)).displayName ?? entryIn(spec.display) ?? '')
 }
 
 /** An empty name removes it, also from the older key `display`. */
-export function setDisplayName(id: string, name: string): BaseChange {
-  return (base) => {
+export function setDisplayName(id: string, name: string): ViewSpecChange {
+  return (spec) => {
     const rename = (old: unknown) => orAbsent({ ...fieldsIn(old), displayName: name || undefined })
-    const next = withKey(base, 'properties', withColumn(base.properties, id, rename), 'views')
+    const next = withKey(spec, 'properties', withColumn(spec.properties, id, rename), 'views')
     if (displayNameIn(next, id) === name) return next
-    return { ...next, display: withColumn(base.display, id, () => undefined) }
+    return { ...next, display: withColumn(spec.display, id, () => undefined) }
   }
 }
 
-export function setFormula(name: string, expression: string | undefined): BaseChange {
-  return (base) => {
-    const formulas = orAbsent({ ...fieldsIn(base.formulas), [name]: expression })
-    return withKey(base, 'formulas', formulas, 'properties' in base ? 'properties' : 'views')
+export function setFormula(name: string, expression: string | undefined): ViewSpecChange {
+  return (spec) => {
+    const formulas = orAbsent({ ...fieldsIn(spec.formulas), [name]: expression })
+    return withKey(spec, 'formulas', formulas, 'properties' in spec ? 'properties' : 'views')
   }
 }
 
 /** Also takes its column out of every view. Expressions that use it stay as they are. */
-export function removeFormula(name: string): BaseChange {
+export function removeFormula(name: string): ViewSpecChange {
   const id = `formula.${name}`
   const without = (view: Fields): Fields => {
     const next: Record<string, unknown> = { ...view }
@@ -214,9 +214,9 @@ export function removeFormula(name: string): BaseChange {
       if (id in fieldsIn(view[key])) next[key] = withColumn(view[key], id, () => undefined)
     return next
   }
-  return (base) => {
-    const unnamed = displayNameIn(base, id) === '' ? base : setDisplayName(id, '')(base)
+  return (spec) => {
+    const unnamed = displayNameIn(spec, id) === '' ? spec : setDisplayName(id, '')(spec)
     const rest = setFormula(name, undefined)(unnamed)
-    return viewsIn(base).reduce<Fields>((all, _, index) => inView(index, without)(all), rest)
+    return viewsIn(spec).reduce<Fields>((all, _, index) => inView(index, without)(all), rest)
   }
 }

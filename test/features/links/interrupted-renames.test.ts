@@ -6,7 +6,7 @@ import { LinkIndex } from '../../../src-main/core/link-index/link-index.ts'
 import { BulkRenames } from '../../../src-main/core/notes/renaming/bulk-renames.ts'
 import { renameJobsMax } from '../../../src-main/core/notes/renaming/rename-job.ts'
 import { RenameLog } from '../../../src-main/core/notes/renaming/rename-log.ts'
-import { BaseRenames } from '../../../src-main/features/views/base-renames.ts'
+import { ViewSpecRenames } from '../../../src-main/features/views/view-spec-renames.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn } from '../../app/support/operations.ts'
 
@@ -81,7 +81,7 @@ async function finished(device): Promise<void> {
 
 const steps = [
   ['reading the links', LinkIndex.prototype, 'read'],
-  ['storing the plan', BaseRenames.prototype, 'plan'],
+  ['storing the plan', ViewSpecRenames.prototype, 'plan'],
   ['moving the notes', BulkRenames.prototype, 'rename'],
   ['rewriting the texts', RenameLog.prototype, 'updateEntry'],
 ] as const
@@ -170,7 +170,7 @@ test.each(changes)('the status has the progress of the %s %s', async (what, from
   const { device } = await start()
   const pauses = [
     [0, pauseAt(LinkIndex.prototype, 'read')],
-    [50, pauseAt(BaseRenames.prototype, 'plan')],
+    [50, pauseAt(ViewSpecRenames.prototype, 'plan')],
     [100, pauseWhenSaved()],
   ] as const
   let status = null

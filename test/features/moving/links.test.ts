@@ -20,7 +20,7 @@ test.each([
   const place = {
     names: new NameTable(),
     files: new FileNames([file('my scan.pdf'), arrived]),
-    base: { id: '', source: '', folder: '' },
+    location: { id: '', source: '', folder: '' },
     home: homeOf('', ''),
   }
   const note = { body, links: linksIn(body).map((link) => ({ link, to: arrived.path })) }

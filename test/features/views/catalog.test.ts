@@ -2,7 +2,7 @@
 
 import { Readable } from 'node:stream'
 import { afterEach, expect, test } from 'vitest'
-import { restorableMax } from '../../../src-main/features/views/base-renames.ts'
+import { restorableMax } from '../../../src-main/features/views/view-spec-renames.ts'
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn, run } from '../../app/support/operations.ts'

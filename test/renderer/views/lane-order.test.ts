@@ -5,8 +5,8 @@ import {
   orderOf,
 } from '../../../src-renderer/features/views/layouts/lane-order.ts'
 import { lanesOf } from '../../../src-renderer/features/views/layouts/lanes.ts'
-import { readBase } from '../../../src-shared/views/base.ts'
 import { setGroup, setGroupOrder } from '../../../src-shared/views/editing/view-changes.ts'
+import { readViewSpec } from '../../../src-shared/views/view-spec.ts'
 
 function filled(...values: string[]) {
   const groups = values.map((value, offset) => ({
@@ -47,7 +47,7 @@ test('the order lists no more lanes than it must', () => {
 })
 
 test('`groupOrder` is read as texts, and goes with its grouping', () => {
-  const base = readBase('views:\n  - groupOrder: [todo, 7, "", null, [a, b], {c: d}]')
+  const base = readViewSpec('views:\n  - groupOrder: [todo, 7, "", null, [a, b], {c: d}]')
   expect(base.ok && base.value.views[0]?.options.groupOrder).toEqual([
     ['todo'],
     ['7'],

@@ -1,4 +1,4 @@
-/** Names the devices for whose sake canvases and bases are still attachments. */
+/** Names the devices for whose sake canvases and view specs are still attachments. */
 
 import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
 import type { Text } from '../../../../src-shared/i18n/fields.ts'

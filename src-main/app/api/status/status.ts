@@ -138,7 +138,7 @@ function copyField({ self }: StatusParts): Pick<Status, 'copy'> {
   return self.isRemovedForCopy ? { copy: 'current' } : {}
 }
 
-/** The files whose new content waits. To a script, a canvas or a base is such a file even if it is a note. */
+/** The files whose new content waits. To a script, a canvas or a view spec is such a file even if it is a note. */
 function replacementsOf({ attachments, proposer }: StatusParts): readonly WaitingContent[] {
   const { replacements } = attachments.naming
   const lines = new Map<string, WaitingContent>()

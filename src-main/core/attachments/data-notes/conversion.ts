@@ -1,5 +1,5 @@
 /**
- * Converts canvases and bases from attachments into data notes, in background rounds. The leader creates a note for each such file, or
+ * Converts canvases and view specs from attachments into data notes, in background rounds. The leader creates a note for each such file, or
  * merges the file into its existing note, and purges the attachment once that is committed [P7]. Every device also merges its own pending
  * replacements into the notes. README.md lists the cases.
  */
@@ -44,7 +44,7 @@ const noteWaitMs = 10_000
 export class Conversion {
   readonly #ports: AttachmentsPorts
   readonly #parts: Parts
-  /** Caches the committed canvases and bases, including the copies of their former contents. */
+  /** Caches the committed canvases and view specs, including the copies of their former contents. */
   #records: readonly FileRecord[] | null = null
   readonly #unreadable = new WeakSet<FileRecord>()
   /** The notes that were purged in this run, by each `fileKey` that they had. Not every note's id can be derived from its path. */

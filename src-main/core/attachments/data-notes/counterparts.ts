@@ -1,5 +1,5 @@
 /**
- * Decides which of the group's canvases and bases is the same thing as one that comes from another group or a backup [P18]. A name only
+ * Decides which of the group's canvases and view specs is the same thing as one that comes from another group or a backup [P18]. A name only
  * says where to look, and so does an id that is derived from a path. "Ours" is the incoming side, and "theirs" the group's.
  */
 

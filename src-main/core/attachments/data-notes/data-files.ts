@@ -1,6 +1,6 @@
 /**
- * Presents each data note (a canvas or a base that is stored as a note) as a file with a path and a hash, so that links, views, exports and
- * scripts find it like an attachment. The files include pending edits, and their texts stay in memory.
+ * Presents each data note (a canvas or a view spec that is stored as a note) as a file with a path and a hash, so that links, views,
+ * exports and scripts find it like an attachment. The files include pending edits, and their texts stay in memory.
  */
 
 import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'

@@ -1,5 +1,5 @@
 /**
- * Migrates the canvases and bases of another group or of a backup into this group. Either side may hold a file as an attachment or as a
+ * Migrates the canvases and view specs of another group or of a backup into this group. Either side may hold a file as an attachment or as a
  * data note. If the group has a counterpart of an incoming file, the two are merged from their last common version [P9]. "Ours" is the
  * incoming side, and "theirs" the group's. README.md lists the cases.
  */

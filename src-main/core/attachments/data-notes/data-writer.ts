@@ -1,6 +1,6 @@
 /**
- * Translates file operations (replace, trash, restore, purge) into writes of a data note, which is a canvas or a base that is stored as a
- * note. It also finds the earlier texts that those writes need as merge bases.
+ * Translates file operations (replace, trash, restore, purge) into writes of a data note, which is a canvas or a view spec that is stored
+ * as a note. It also finds the earlier texts that those writes need as merge bases.
  */
 
 import { type DataKind, dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
@@ -70,7 +70,7 @@ export class DataWriter {
     )
   }
 
-  /** Reads a stored canvas or base. Returns null if it is not on this device, is too large, or is not UTF-8. */
+  /** Reads a stored canvas or view spec. Returns null if it is not on this device, is too large, or is not UTF-8. */
   async readText({
     path,
     hash,
@@ -185,7 +185,7 @@ export class DataWriter {
   }
 
   /**
-   * Writes a content that is not a valid canvas or base, so that a script reads back what it wrote. The writer must have seen the note's
+   * Writes a content that is not a valid canvas or view spec, so that a script reads back what it wrote. The writer must have seen the note's
    * present text, which stays in the history. If `text` is null, the content becomes an attachment, and the note goes to Trash.
    */
   async overwrite({ note }: DataFile, content: NamedFile, text: string | null): Result<Written> {

@@ -1,4 +1,4 @@
-/** Decides which canvases and bases can become data notes (notes whose text is the file), and which id and metadata such a note gets. */
+/** Decides which canvases and view specs can become data notes (notes whose text is the file), and which id and metadata such a note gets. */
 
 import {
   type DataKind,
@@ -49,22 +49,22 @@ export function decodeData(kind: DataKind, bytes: Uint8Array): string | null {
   return text !== null && text.length <= dataLengthMax[kind] ? text : null
 }
 
-/** Whether the text is a valid canvas or base, according to the path's extension. */
+/** Whether the text is a valid canvas or view spec, according to the path's extension. */
 export function isReadableFile(path: string, text: string | null): text is string {
   const kind = dataKindOfPath(path)
   return kind !== null && text !== null && isReadableData(kind, text)
 }
 
-/** The lines of a new base: one view, which lists the names of all files. */
-const defaultBaseLine = /^(?:|views:(?: \[\])?|(?:- )?type: table|order:|- file\.name)$/
+/** The lines of a new view spec: one view, which lists the names of all files. */
+const defaultViewSpecLine = /^(?:|views:(?: \[\])?|(?:- )?type: table|order:|- file\.name)$/
 /** That view's name is in the user's language, so any counts as given. */
 const viewNameLine = /^(?:- )?name: /
 
-/** Whether nobody has written anything in this canvas or base. All new ones are alike, so such a text does not tell which one it is. */
+/** Whether nobody has written anything in this canvas or view spec. All new ones are alike, so such a text does not tell which one it is. */
 export function isDefaultData(kind: DataKind, text: string): boolean {
   if (kind === 'canvas') return readCanvas(text)?.nodes.length === 0
   const lines = linesOfViewSpec(text).map((line) => line.trim())
-  const others = lines.filter((line) => !defaultBaseLine.test(line))
+  const others = lines.filter((line) => !defaultViewSpecLine.test(line))
   return others.length <= 1 && others.every((line) => viewNameLine.test(line))
 }
 

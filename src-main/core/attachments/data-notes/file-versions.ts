@@ -1,6 +1,6 @@
 /**
- * Lists the contents that a canvas or a base has had, first as an attachment and then as a note. A join or a restore compares the lists of
- * both sides to find a merge base.
+ * Lists the contents that a canvas or a view spec has had, first as an attachment and then as a note. A join or a restore compares the
+ * lists of both sides to find a merge base.
  */
 
 import { pushTo } from '../../../../src-shared/base/collections.ts'
@@ -101,7 +101,7 @@ export function commonVersions(
   return common
 }
 
-/** Whether the name is that of a former content of a canvas or a base. While it is pending, it is on its way to the trash. */
+/** Whether the name is that of a former content of a canvas or a view spec. While it is pending, it is on its way to the trash. */
 export function isFormerData({ path }: Pick<NamedFile, 'path'>): boolean {
   return dataKindOfPath(path) !== null && originalPathOf(path) !== null
 }

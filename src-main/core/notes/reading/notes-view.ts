@@ -155,7 +155,7 @@ export class NotesView {
     return dataKindOf((this.#ports.state().notes.get(id) ?? this.metadata(id))?.fields)
   }
 
-  /** Leaves out canvases and bases, unless the request's option asks for them. */
+  /** Leaves out canvases and view specs, unless the request's option asks for them. */
   filterByKind(ids: Iterable<NoteId>, option: DataNotesOption | null): NoteId[] {
     return [...ids].filter((id) => isIncluded(this.dataKind(id), option))
   }

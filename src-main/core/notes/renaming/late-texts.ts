@@ -21,7 +21,7 @@ export type LateTextsPorts = Pick<LateArrivalsPorts, 'selfId' | 'documents' | 'w
 /**
  * Rewrites the texts that a rename has missed. The device that renames a tag rewrites the `#tags` in the texts that it has. When the
  * rename is applied, that device also rewrites what others have committed meanwhile, and every other device rewrites its own pending
- * edits. The filters of bases (saved views) are rewritten in the same way, for notebooks too.
+ * edits. The filters of view specs are rewritten in the same way, for notebooks too.
  */
 export class LateTexts {
   readonly #ports: LateTextsPorts
@@ -44,8 +44,8 @@ export class LateTexts {
       if (rename.index <= this.#last) continue
       this.#last = rename.index
       const ids = this.#missedNotes(rename)
-      const bases = this.#missedBases(rename)
-      if (bases.size > 0) void this.#followInBases(rename, bases)
+      const viewSpecs = this.#missedViewSpecs(rename)
+      if (viewSpecs.size > 0) void this.#followInViewSpecs(rename, viewSpecs)
       this.#madeAt.delete(rename.id)
       // If the write is refused, the note keeps the old name beside the new one, which loses nothing.
       queueMicrotask(() => {
@@ -89,14 +89,15 @@ export class LateTexts {
     return [...this.#ports.documents.withPending()].filter(isMissed).map(({ noteId }) => noteId)
   }
 
-  /** The bases to check, each with the text that the renaming device may have rewritten already. */
-  #missedBases(rename: Rename): ReadonlyMap<NoteId, string> {
+  /** The view specs to check, each with the text that the renaming device may have rewritten already. */
+  #missedViewSpecs(rename: Rename): ReadonlyMap<NoteId, string> {
     const { selfId, state, documents } = this.#ports
     if (rename.client === selfId) {
-      const isBase = (id: NoteId): boolean => dataKindOf(state().notes.get(id)?.fields) === 'base'
+      const isViewSpec = (id: NoteId): boolean =>
+        dataKindOf(state().notes.get(id)?.fields) === 'base'
       return new Map(
         this.#notesChangedByOthers(rename)
-          .filter(isBase)
+          .filter(isViewSpec)
           .map((id) => [id, '']),
       )
     }
@@ -106,18 +107,18 @@ export class LateTexts {
     return new Map(held.map(({ noteId, pending }) => [noteId, pending.baseText]))
   }
 
-  async #followInBases(rename: Rename, bases: ReadonlyMap<NoteId, string>): Promise<void> {
-    const { renameInBase } = await import('../../../logic/evaluator/renamed-names.ts')
+  async #followInViewSpecs(rename: Rename, viewSpecs: ReadonlyMap<NoteId, string>): Promise<void> {
+    const { renameInViewSpec } = await import('../../../logic/evaluator/renamed-names.ts')
     const rewrite = (yaml: string) => {
       let count = 0
-      const text = renameInBase(yaml, rename.what, (name) => {
+      const text = renameInViewSpec(yaml, rename.what, (name) => {
         const renamed = renameOnce(name, rename)
         if (renamed !== name) count++
         return renamed
       })
       return { text, count }
     }
-    for (const [id, known] of bases) {
+    for (const [id, known] of viewSpecs) {
       const edit: Edit = (document, at) => {
         const { text, count } = rewrite(document.text)
         return count > rewrite(known).count

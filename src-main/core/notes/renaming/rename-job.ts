@@ -81,7 +81,7 @@ const repair = z.discriminatedUnion('kind', [
 const plan = z.object({
   changes: z.array(pathChange).readonly(),
   repairs: z.array(repair).readonly(),
-  /** The new contents of the bases and canvases that are attachments. */
+  /** The new contents of the view specs and canvases that are attachments. */
   files: z.array(z.object({ path: z.string(), baseHash: z.string(), text: z.string() })).readonly(),
 })
 

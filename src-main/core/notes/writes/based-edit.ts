@@ -146,7 +146,7 @@ function sinceBase(
   }
 }
 
-/** Adds a rebased edit to the document's pending commands. Fails if it would make a canvas or a base unreadable. */
+/** Adds a rebased edit to the document's pending commands. Fails if it would make a canvas or a view spec unreadable. */
 export function pushEdit(document: Document, edit: Rebased, at: string): Edited {
   const after = pushUnchecked(document, edit, at)
   const error =
@@ -163,7 +163,7 @@ export function pushFrom(source: EditSource): typeof pushEdit {
   }
 }
 
-/** Like `pushEdit`, but may leave a canvas or a base unreadable. */
+/** Like `pushEdit`, but may leave a canvas or a view spec unreadable. */
 export function pushUnchecked(document: Document, edit: Rebased, at: string): Edited {
   const { changes, merged } = edit
   if (isIdle(changes)) return ok(document)

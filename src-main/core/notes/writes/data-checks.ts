@@ -1,4 +1,4 @@
-/** Keeps writes from making a canvas or a base unreadable. */
+/** Keeps writes from making a canvas or a view spec unreadable. */
 
 import { canvasLengthMax } from '../../../../src-shared/canvas/canvas.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'

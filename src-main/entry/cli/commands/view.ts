@@ -32,18 +32,18 @@ export const view: Command<{ language?: string; view?: string; this?: string; cs
     if (options.csv && out.isJson) throw usageError('Choose either --csv or --json.')
     const language = viewLanguages.find((each) => each === (options.language ?? 'base'))
     if (language === undefined) throw usageError('--language is base, dataview or tasks.')
-    const { findBase, findQuery, readLocal } = await import('../base-source.ts')
+    const { findViewSpec, findQuery, readLocal } = await import('../view-source.ts')
     const local = await readLocal(context, file)
     const result = await withDevice(context, async ({ api }) => {
       const find = () =>
-        language === 'base' ? findBase(api, file) : findQuery(api, file, language)
-      const base = local === null ? await find() : { source: local }
+        language === 'base' ? findViewSpec(api, file) : findQuery(api, file, language)
+      const spec = local === null ? await find() : { source: local }
       const self =
         options.this === undefined ? {} : { this: (await findNote(api, options.this)).id }
       const named = options.view === undefined ? {} : { view: options.view }
       // A device of an earlier release refuses the field.
       const other = language === 'base' ? {} : { language }
-      return api.call('POST /v1/views/query', {}, { ...base, ...self, ...named, ...other })
+      return api.call('POST /v1/views/query', {}, { ...spec, ...self, ...named, ...other })
     })
     const { columns, titles, rows, problems } = result
     const isRead = out.isTerminal && !options.csv

@@ -1,7 +1,7 @@
 /** Views and queries, stored in a note or given in the call. */
 import { z } from 'zod'
 import { baseLengthMax, viewLanguages } from '../../../../src-shared/ipc/views.ts'
-import { viewFencesIn } from '../../../../src-shared/markdown/base-fences.ts'
+import { viewFencesIn } from '../../../../src-shared/markdown/view-fences.ts'
 import type { ApiResult } from '../../serve/api-client.ts'
 import type { DeviceAccess } from '../device-access.ts'
 import { fetchNote, findNote } from '../notes.ts'

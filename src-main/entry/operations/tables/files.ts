@@ -140,13 +140,13 @@ export const fileOperations = [
   guest.call('files/info', namedFile, async ({ path }, { files }) => ({
     file: await files.infoAt(path),
   })),
-  // The file that a canvas or a base is; null for any other note.
+  // The file that a canvas or a view spec is; null for any other note.
   guest.call('files/of-note', z.strictObject({ id: note }), async ({ id }, device) => {
     const { attachments } = await device.member()
     const record = attachments.dataFiles.of(id)
     return { file: record && attachments.info(record) }
   }),
-  // `dataNotes`: the caller lists canvases and bases among its notes, so those that are notes are left out.
+  // `dataNotes`: the caller lists canvases and view specs among its notes, so those that are notes are left out.
   guest.call(
     'files/openable',
     z.strictObject({ dataNotes: z.boolean() }).nullable(),
@@ -179,7 +179,7 @@ export const fileOperations = [
       return added.ok ? ok(added.value.path) : added
     },
   ),
-  // Adds a canvas or a base. `note` is null if it is an attachment, because a member is too old; `noteOnly` refuses that.
+  // Adds a canvas or a view spec. `note` is null if it is an attachment, because a member is too old; `noteOnly` refuses that.
   guest.fallible('files/new-text', newDataFile, async ({ noteOnly, ...file }, device) => {
     const member = await device.member()
     return noteOnly && !usesDataNotes(member.machine.state)

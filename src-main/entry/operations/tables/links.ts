@@ -96,7 +96,7 @@ const undoToken = z.strictObject({ undo: string.max(64) })
 
 const linksOf = async (device: NotesDevice) => (await device.member()).links
 const indexOf = async (device: NotesDevice) => (await linksOf(device)).index
-const baseOf = async (device: NotesDevice, from: LinkOrigin) => ({
+const linkLocationOf = async (device: NotesDevice, from: LinkOrigin) => ({
   id: '',
   ...homeIn(await device.member(), from),
 })
@@ -106,13 +106,13 @@ export const linkOperations = [
   guest.call('links/resolve', linksFrom, async ({ from, links }, device) =>
     resolveLinks(
       await indexOf(device),
-      from === null || isNoteId(from) ? from : await baseOf(device, from),
+      from === null || isNoteId(from) ? from : await linkLocationOf(device, from),
       links,
     ),
   ),
   // What a card of this canvas names each note by; null where there is no such note.
   guest.call('links/card-paths', notesOnCanvas, async ({ from, ids }, device) =>
-    cardPaths(await indexOf(device), await baseOf(device, from), ids),
+    cardPaths(await indexOf(device), await linkLocationOf(device, from), ids),
   ),
   guest.call('links/backlinks', someNotes, async (request, device) =>
     findBacklinks(await linksOf(device), request, withSentences),

@@ -154,7 +154,7 @@ export const noteOperations = [
   guest
     .write(
       'notes/create',
-      // `dataKind`: for the copy of a canvas or a base.
+      // `dataKind`: for the copy of a canvas or a view spec.
       newNote.extend({ dataKind: z.enum(['canvas', 'base']).optional() }),
       (note, { notes }, { wait, within }) => {
         requireNotebook(within, note.notebook ?? null)

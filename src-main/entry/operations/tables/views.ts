@@ -18,7 +18,7 @@ import { within } from '../within.ts'
 const count = int.min(0)
 const language = z.enum(viewLanguages)
 const request = z.strictObject({
-  // Its limit is reported like any other fault of a base.
+  // Its limit is reported like any other fault of a view spec.
   source: string,
   language: z.enum([...viewLanguages, 'inline']).optional(),
   view: z.union([string, count]).optional(),

@@ -32,17 +32,18 @@ export function splitText(text: string): SplitText {
   return { text, passages, counts: countsOf(passages.map(({ key }) => key)) }
 }
 
-const baseRangeCache = new WeakMap<SplitText, readonly Span[]>()
+const viewSpecRangeCache = new WeakMap<SplitText, readonly Span[]>()
 
-/** Whether the range lies in an embedded base: a `base` code fence, whose YAML is merged by key. */
-export function isInEmbeddedBase(whole: SplitText, range: Span): boolean {
-  if (!baseRangeCache.has(whole))
-    baseRangeCache.set(
+/** Whether the range lies in an embedded view spec: a `base` code fence, whose YAML is merged by key. */
+export function isInViewSpecFence(whole: SplitText, range: Span): boolean {
+  if (!viewSpecRangeCache.has(whole))
+    viewSpecRangeCache.set(
       whole,
       /base\s/i.test(whole.text) ? outlineOf(whole.text).viewSpecs.filter(mergesByKey) : [],
     )
   return (
-    baseRangeCache.get(whole)?.some(({ from, to }) => from <= range.from && range.to <= to) === true
+    viewSpecRangeCache.get(whole)?.some(({ from, to }) => from <= range.from && range.to <= to) ===
+    true
   )
 }
 

@@ -10,7 +10,7 @@ import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
 import {
   editsOf,
-  isInEmbeddedBase,
+  isInViewSpecFence,
   type Passage,
   pairByWords,
   passagesIn,
@@ -59,7 +59,7 @@ export function swapsFor(parts: Parts, searchRange: Span): readonly Swap[] {
   // A value in YAML is replaced whole: lines of both sides would not be valid together.
   if (
     passagesOf(merged).some(({ form }) => form === 'field') ||
-    isInEmbeddedBase(merged.whole, merged.range)
+    isInViewSpecFence(merged.whole, merged.range)
   ) {
     return [{ rejected: all, chosen: textOf(chosen) }]
   }

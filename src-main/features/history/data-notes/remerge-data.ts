@@ -1,6 +1,6 @@
 /**
- * Finds the conflicts of a past merge of a canvas or a base, by merging its inputs again. They are nodes and edges in a canvas, and
- * lines in a base. The code is pure, so that a worker thread can run it.
+ * Finds the conflicts of a past merge of a canvas or a view spec, by merging its inputs again. They are nodes and edges in a canvas, and
+ * lines in a view spec. The code is pure, so that a worker thread can run it.
  */
 
 import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
@@ -16,12 +16,16 @@ import { mapRange } from '../../../logic/edits/map-range.ts'
 import { type MergedEdit, mergeEdit } from '../../../logic/edits/merge-edit.ts'
 import { differingPassages, removedItems, removedPassages } from '../../../logic/edits/removal.ts'
 import type { Rewrite } from '../../../logic/edits/rewrites/records.ts'
-import type { BaseConflict } from './base-review.ts'
 import { type CardConflict, cardConflicts } from './card-review.ts'
+import type { ViewSpecConflict } from './view-spec-review.ts'
 
 export type DataConflicts =
   | { readonly kind: 'canvas'; readonly conflicts: readonly CardConflict[] }
-  | { readonly kind: 'base'; readonly conflicts: readonly BaseConflict[]; readonly result: string }
+  | {
+      readonly kind: 'base'
+      readonly conflicts: readonly ViewSpecConflict[]
+      readonly result: string
+    }
 
 /**
  * What a conflict record is about: a merge, or a save by another app that removed text (`removal`) or brought deleted text back

@@ -29,7 +29,7 @@ import { type Reinsertion, reinsertPassage } from './reinsertion.ts'
 
 const separator = '\n\n'
 
-/** The texts, labels, paths and addresses of a canvas, as they were typed. A base has no words. */
+/** The texts, labels, paths and addresses of a canvas, as they were typed. A view spec has no words. */
 export function wordsOfData(kind: DataKind, text: string): string {
   const { nodes, edges } = (kind === 'canvas' ? readCanvas(text) : null) ?? emptyCanvas
   return [...nodes, ...edges].map(wordsOf).join(separator)

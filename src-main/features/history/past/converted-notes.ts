@@ -1,5 +1,5 @@
 /**
- * Finds the canvases and bases that may have been attachments at a past moment, and became notes only when the group was updated [H16].
+ * Finds the canvases and view specs that may have been attachments at a past moment, and became notes only when the group was updated [H16].
  * By the log alone they would look newer than the moment, and restoring would trash them. The table of attachments keeps no past, so
  * this goes by whether the group could have such notes then. In doubt a note counts, because restoring then leaves it alone.
  */

@@ -35,18 +35,18 @@ export type Address = Omit<ListedFile, 'entry'>
 
 /** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
 export class AttachmentImporter {
-  /** The canvases and bases that were added, or brought back from Trash. */
+  /** The canvases and view specs that were added, or brought back from Trash. */
   readonly newDataFiles: NewDataFile[] = []
-  /** The changes to canvases and bases that were notes outside Trash. */
+  /** The changes to canvases and view specs that were notes outside Trash. */
   readonly dataUpdates: DataUpdate[] = []
   /** The contents that got a new name. */
   readonly #addedHashes = new Set<string>()
   readonly #attachments: Attachments
   /** Files that are stored but not yet named, by `fileKey`. */
   readonly #waiting = new Map<string, NamedFile>()
-  /** The file times of the canvases and bases among them, which their notes will have. */
+  /** The file times of the canvases and view specs among them, which their notes will have. */
   readonly #times = new Map<NamedFile, string>()
-  /** The folded file names of the canvases and bases that were here before. */
+  /** The folded file names of the canvases and view specs that were here before. */
   readonly #dataNames: ReadonlySet<string>
   /** The keys of the files that this import has stored, and of those that it has named. */
   readonly #storedKeys = new Set<string>()
@@ -91,7 +91,7 @@ export class AttachmentImporter {
     return stored.value
   }
 
-  /** Null: it is no canvas or base, or an attachment has its name. */
+  /** Null: it is no canvas or view spec, or an attachment has its name. */
   async asDataNote(
     content: Content,
     address: Address,

@@ -119,7 +119,7 @@ export class AttachmentPlaces {
     return own ?? equal.find(isAlike) ?? equal[0] ?? unique
   }
 
-  /** For a canvas or a base that is an attachment. Its content says little, because it is edited on both sides. */
+  /** For a canvas or a view spec that is an attachment. Its content says little, because it is edited on both sides. */
   #canvasPathOf(path: string, hash: string): string {
     const taken = this.#byPath.get(nameKey(path)) ?? []
     return taken.some((each) => this.#hasLeft(each)) ? withHashSuffix(path, hash) : path

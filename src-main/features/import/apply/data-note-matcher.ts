@@ -1,4 +1,4 @@
-/** [I49] Says which canvas or base in Quire a file is. README.md has the order of the rules. */
+/** [I49] Says which canvas or view spec in Quire a file is. README.md has the order of the rules. */
 import { countsOf, pushTo } from '../../../../src-shared/base/collections.ts'
 import { folderOf } from '../../../../src-shared/base/paths.ts'
 import { readCanvas } from '../../../../src-shared/canvas/canvas.ts'

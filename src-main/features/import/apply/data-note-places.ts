@@ -1,5 +1,5 @@
 /**
- * [I49] Gives each canvas and base of an import the address of its own note. A note follows its file to another name, and a new file
+ * [I49] Gives each canvas and view spec of an import the address of its own note. A note follows its file to another name, and a new file
  * under a name that a note has or had becomes a new note.
  */
 
@@ -72,7 +72,7 @@ export class DataNotePlaces {
   readonly added: NewDataFile[] = []
   /** The notes that have followed their files. */
   readonly moved = new Set<NoteId>()
-  /** Whether there was a canvas or a base before this import. */
+  /** Whether there was a canvas or a view spec before this import. */
   readonly hasNotes: boolean
   readonly #parts: Parts
   readonly #writes: Pick<Writes, 'create' | 'change'>

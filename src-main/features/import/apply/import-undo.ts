@@ -40,7 +40,7 @@ type Change =
 
 type Metadata = Pick<NoteMetadata, 'title' | 'tags' | 'fields'>
 
-/** A canvas or a base is imported as an attachment. The leader creates its note later, with this `metadata`. */
+/** A canvas or a view spec is imported as an attachment. The leader creates its note later, with this `metadata`. */
 export interface NewDataFile extends NamedFile {
   readonly metadata: Metadata
 }
@@ -53,9 +53,9 @@ export interface UndoPorts {
   hasMirroredFile(id: NoteId): boolean
   /** Gives moved attachments their former names back. */
   restoreFileNames(): Promise<void>
-  /** The same for canvases and bases. Returns those that had followed their files. */
+  /** The same for canvases and view specs. Returns those that had followed their files. */
   restoreNoteNames(): Promise<readonly NoteId[]>
-  /** The import's new canvases and bases that have become notes. */
+  /** The import's new canvases and view specs that have become notes. */
   findDataNotes(): Promise<readonly (NewDataFile & { readonly id: NoteId })[]>
   /** Its changes to existing ones. */
   readonly dataUpdates: readonly DataUpdate[]

@@ -57,7 +57,7 @@ export interface ImporterPorts extends CopyPorts, DecodingPorts {
   readonly dataNotes?: Pick<DataNotePlaces, 'hasNotes' | 'place'>
   readonly control?: ImportControl
   readonly isUserTyping?: () => boolean
-  /** Whether canvases and bases are notes in this group. */
+  /** Whether canvases and view specs are notes in this group. */
   usesDataNotes(): boolean
 }
 

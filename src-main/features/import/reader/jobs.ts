@@ -79,7 +79,7 @@ class Jobs {
     const { bytes, ...file } = item.file
     await this.link.respond({ kind: 'attachment', item: { ...item, file: { ...file, bytes: [] } } })
     try {
-      // A preview counts the valid canvases and bases.
+      // A preview counts the valid canvases and view specs.
       for await (const chunk of withBytes || dataKindOfPath(file.path) !== null ? bytes : []) {
         for (let at = 0; at < chunk.length; at += chunkBytesMax) {
           // A copy, because Electron would send the whole buffer of a view.

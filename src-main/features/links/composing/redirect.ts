@@ -3,7 +3,7 @@ import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { noteLink } from '../../../../src-shared/ipc/note-link.ts'
 import { type Anchor, followChain, headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import { isPlainPath, pathLink, wikiLinkTo } from '../../../../src-shared/links/link-spelling.ts'
-import type { LinkBase, LinkName, NameTable } from '../../../../src-shared/links/name-table.ts'
+import type { LinkLocation, LinkName, NameTable } from '../../../../src-shared/links/name-table.ts'
 import { anchorOf, linkNameOf } from '../../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
 import { disjointEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
@@ -26,8 +26,8 @@ export interface TextMove {
 
 /** Where a text stands, before and after the move. */
 export interface Places {
-  readonly before: LinkBase
-  readonly after: LinkBase
+  readonly before: LinkLocation
+  readonly after: LinkLocation
   isFile(link: MarkdownLink): boolean
 }
 
@@ -66,7 +66,7 @@ function redirect(text: string, link: MarkdownLink, places: Places, move: TextMo
   return { from, to, insert: `${path}#${anchor}` }
 }
 
-function pathTo(names: NameTable, from: LinkBase, note: NoteNames, like: LinkName): string {
+function pathTo(names: NameTable, from: LinkLocation, note: NoteNames, like: LinkName): string {
   const isBare = splitNoteEnding(like.name).ending === ''
   if (like.form === 'wiki' && isBare && !like.name.includes('/'))
     return wikiLinkTo(names, from, note)

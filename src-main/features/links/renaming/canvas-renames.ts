@@ -14,7 +14,7 @@ import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { type FileNames, homeOf } from '../../../../src-shared/files/links.ts'
 import { planRepair } from '../../../../src-shared/links/link-repair.ts'
 import { pathLink, reaches } from '../../../../src-shared/links/link-spelling.ts'
-import type { LinkBase, NameTable } from '../../../../src-shared/links/name-table.ts'
+import type { LinkLocation, NameTable } from '../../../../src-shared/links/name-table.ts'
 import { linkNameOf } from '../../../../src-shared/links/note-links.ts'
 import { type NoteNames, pathOf } from '../../../../src-shared/links/note-names.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
@@ -36,9 +36,9 @@ export interface CardRenames {
 }
 
 /** Where the canvas is, before and after the rename. */
-interface Bases {
-  readonly before: LinkBase
-  readonly after: LinkBase
+interface Locations {
+  readonly before: LinkLocation
+  readonly after: LinkLocation
 }
 
 /** The key under which a node has a path. */
@@ -52,17 +52,17 @@ export function canvasRepairs(
   origin?: LinkHome,
 ): readonly (Repair & { readonly replacements: Replacements })[] {
   const { renaming, moves, files } = renames
-  const bases = { ...basesOf(file, moves), origin }
+  const locations = { ...locationsOf(file, moves), origin }
   const paths = new Set(readCanvas(text)?.nodes.map(pathIn))
   const cards = [...paths].flatMap((path) => {
     const isFile =
-      splitNoteEnding(path).ending === '' && files.find(`[[${path}]]`, bases.before) !== null
-    const ofNote = isFile ? null : renamePath(path, bases, renaming)
-    const after = ofNote ?? moves?.cardPath(path, bases) ?? path
+      splitNoteEnding(path).ending === '' && files.find(`[[${path}]]`, locations.before) !== null
+    const ofNote = isFile ? null : renamePath(path, locations, renaming)
+    const after = ofNote ?? moves?.cardPath(path, locations) ?? path
     return after === path ? [] : [[path, after] as const]
   })
   const id = file.note ?? ''
-  const inTexts = moves?.replacementsIn(asMarkdown('canvas', text), bases) ?? []
+  const inTexts = moves?.replacementsIn(asMarkdown('canvas', text), locations) ?? []
   const repairs = [
     { kind: 'files', id, replacements: inTexts },
     { kind: 'cards', id, replacements: cards },
@@ -96,7 +96,7 @@ export function textCardEdits(text: string, edits: readonly Edit[]): readonly Ed
 /** All of a rename, for a canvas that is an attachment. The link index does not have those. */
 export function rewriteCanvas(original: string, file: FileRecord, renames: CardRenames): string {
   const { renaming, files, moves } = renames
-  const { before, after } = basesOf(file, moves)
+  const { before, after } = locationsOf(file, moves)
   let text = applyEdits(original, headingEdits(original, before, renames))
   const { edits } = planRepair(asMarkdown('canvas', text), {
     before: { names: renaming.before, from: before },
@@ -118,7 +118,7 @@ export function rewriteCanvas(original: string, file: FileRecord, renames: CardR
 /** None if a link could not tell the new heading from another one. */
 function headingEdits(
   text: string,
-  from: LinkBase,
+  from: LinkLocation,
   { heading, renaming }: CardRenames,
 ): readonly Edit[] {
   if (heading === undefined) return []
@@ -129,9 +129,12 @@ function headingEdits(
   return edits.ok ? sourceEdits('canvas', text, edits.value) : []
 }
 
-function basesOf(file: FileRecord, moves: FileMoves | null): Bases {
-  const baseOf = ({ source, path }: FileRecord): LinkBase => ({ id: '', ...homeOf(source, path) })
-  return { before: baseOf(file), after: baseOf(moves?.after(file) ?? file) }
+function locationsOf(file: FileRecord, moves: FileMoves | null): Locations {
+  const linkLocationOf = ({ source, path }: FileRecord): LinkLocation => ({
+    id: '',
+    ...homeOf(source, path),
+  })
+  return { before: linkLocationOf(file), after: linkLocationOf(moves?.after(file) ?? file) }
 }
 
 /** "" for a node that has none. */
@@ -143,7 +146,7 @@ function pathIn(node: Item): string {
 /** The `file` of a card for each of the notes. Null: there is no such note. */
 export async function cardPaths(
   index: LinkIndex,
-  from: LinkBase,
+  from: LinkLocation,
   ids: readonly NoteId[],
 ): Promise<readonly (string | null)[]> {
   await index.waitForNames()
@@ -155,10 +158,14 @@ export async function cardPaths(
 }
 
 /** Other apps do not search for a card's note, so the path follows every move, also where Quire would still find it. Null: it means no note. */
-function renamePath(path: string, bases: Bases, { before, after }: Renaming): string | null {
-  const from = bases.after
+function renamePath(
+  path: string,
+  locations: Locations,
+  { before, after }: Renaming,
+): string | null {
+  const from = locations.after
   const link = { form: 'wiki', name: wikiNameOf(path) } as const
-  const old = path === '' ? undefined : before.resolve(bases.before, link)?.note
+  const old = path === '' ? undefined : before.resolve(locations.before, link)?.note
   const note = old && after.get(old.id)
   if (old === undefined || note === undefined) return null
   const oldPath = pathOf(old) + old.ending
@@ -171,6 +178,6 @@ function renamePath(path: string, bases: Bases, { before, after }: Renaming): st
   return isRight && note.name !== '' ? name : wholePath(after, from, note)
 }
 
-function wholePath(names: NameTable, from: LinkBase, note: NoteNames): string {
+function wholePath(names: NameTable, from: LinkLocation, note: NoteNames): string {
   return pathLink(names, from, note, { like: { form: 'wiki', name: '' }, ending: note.ending })
 }

@@ -79,8 +79,8 @@ export class FileMoves {
     return [...new Map(links.flatMap((link) => this.#replacementsOf(link, homes)))]
   }
 
-  /** For the name of a link in a base, which starts at the root of the moved files' import. */
-  nameInBase(name: string): string {
+  /** For the name of a link in a view spec, which starts at the root of the moved files' import. */
+  nameInViewSpec(name: string): string {
     const [moved] = this.#moved.values()
     const home = { source: moved?.source ?? '', folder: '' }
     return this.replacementsIn(`[[${name}]]`, { before: home, after: home })[0]?.[1] ?? name

@@ -143,7 +143,7 @@ export class NoteRenames {
     )
   }
 
-  /** Adds the links to files, the canvases and the bases. Fails if the whole would reach beyond the notebooks. */
+  /** Adds the links to files, the canvases and the view specs. Fails if the whole would reach beyond the notebooks. */
   async #complete(
     plan: RenamePlan,
     renaming: Renaming,

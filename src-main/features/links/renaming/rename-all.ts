@@ -30,7 +30,7 @@ export interface AllRenamesPorts extends RenamesPorts {
   proposalBlocker(): ApiError | null
   /** Resolves when this device has a leader; false: the membership has ended before. */
   led(): Promise<boolean>
-  planRestoringBases(change: NameChange): Promise<RenamePlan>
+  planRestoringViewSpecs(change: NameChange): Promise<RenamePlan>
 }
 
 /** `notes`: those that had the name on this device. `index`: the log has the rename up to here; null: it is only saved. */
@@ -123,7 +123,7 @@ export class AllRenames {
 
   restoreBases(change: NameChange): Promise<Updated> {
     return this.#runner.inTurn(async () =>
-      this.#runner.run(await this.#ports.planRestoringBases(change)),
+      this.#runner.run(await this.#ports.planRestoringViewSpecs(change)),
     )
   }
 
@@ -164,7 +164,7 @@ export class AllRenames {
       .filter(mayHaveLinks)
       .map((note) => ({ id: note.id, notebook: folderOf(note) }))
     const plan = await this.#renames.plan(moves, {}, onProgress)
-    // Bases and canvases may name any of the notes.
+    // View specs and canvases may name any of the notes.
     const moved = notes.map((note) => ({
       ...(plan.renaming.after.get(note.id) ?? note),
       folder: folderOf(note),

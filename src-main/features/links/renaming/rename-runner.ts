@@ -50,7 +50,7 @@ export interface RenamesPorts extends PlanPorts {
   readonly attachments: Attachments
   /** Resolves when the edit is saved here. */
   write(id: NoteId, edit: Edit, by?: AssistantConnection): Promise<Done>
-  /** The plan with what the rename changes in bases, in canvases and in the links to files. */
+  /** The plan with what the rename changes in view specs, in canvases and in the links to files. */
   withFiles(plan: RenamePlan, things: RenamedThings): Promise<RenamePlan>
   writeFile(file: NewText): Promise<Done>
   hashOf(path: string): string | undefined

@@ -12,7 +12,7 @@ import { namesOf, remembering } from '../../../../src-shared/links/note-names.ts
 import type { Edit } from '../../../../src-shared/markdown/edits.ts'
 import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
-import { baseFenceEdits } from '../../../../src-shared/views/editing/base-texts.ts'
+import { viewSpecFenceEdits } from '../../../../src-shared/views/editing/view-spec-texts.ts'
 import type { LinkIndex } from '../../../core/link-index/link-index.ts'
 import { readDocument } from '../../../core/link-index/note-reader.ts'
 import { settingEdit, withMetadataEdits } from '../../../core/notes/writes/metadata-edit.ts'
@@ -72,7 +72,7 @@ function markdownEdits(
     case 'heading':
       return replacementEdits(text, repair.replacements)
     case 'bases':
-      return baseFenceEdits(text, (yaml) => new Map(repair.replacements).get(yaml) ?? yaml)
+      return viewSpecFenceEdits(text, (yaml) => new Map(repair.replacements).get(yaml) ?? yaml)
     case 'tag':
       return retaggingEdits(text, retagging(repair), withInlineTags)
     case 'tag-undo':

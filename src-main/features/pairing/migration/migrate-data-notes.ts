@@ -1,5 +1,5 @@
 /**
- * Migrates canvases and bases into another group. Each group may hold such a file as an attachment, or may have converted it into a
+ * Migrates canvases and view specs into another group. Each group may hold such a file as an attachment, or may have converted it into a
  * note (a data note). So they are matched and merged here first, by `DataIntake`. Those that need no such treatment are left to the
  * ordinary migration of notes and attachments.
  */
@@ -68,7 +68,7 @@ export class DataMigration {
     }
   }
 
-  /** Migrates the data notes, and the canvases and bases among `attachments`, which are all files that the group may lack. */
+  /** Migrates the data notes, and the canvases and view specs among `attachments`, which are all files that the group may lack. */
   async run(attachments: readonly NamedFile[]): Promise<MigratedData> {
     const records = [...this.#files.records()]
     const shared = new Set<DataFile>()
@@ -84,7 +84,7 @@ export class DataMigration {
     return { records, arrived: this.#arrived, isDone: (file) => done.has(file) }
   }
 
-  /** The notes that have got a numbered name, because the group has another canvas or base under theirs. */
+  /** The notes that have got a numbered name, because the group has another canvas or view spec under theirs. */
   get numbered(): readonly NoteId[] {
     return this.#intake.numbered
   }

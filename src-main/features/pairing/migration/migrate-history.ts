@@ -88,7 +88,7 @@ export async function migrateDiverged(
   const mayShareFile = isFromFile(migrated) && !isOlder
   const common = descended ?? (mayShareFile ? commonFirstVersion(local.versions, history) : null)
   if (common === null) return false
-  // Without a common version, the notes were created independently from one file. The exception is a canvas or a base that related
+  // Without a common version, the notes were created independently from one file. The exception is a canvas or a view spec that related
   // groups have each converted from their shared attachment: it counts as one note, which either may have deleted.
   const isIndependent =
     descended === null && !(split.isRelated && dataKindOf(migrated.fields) !== null)

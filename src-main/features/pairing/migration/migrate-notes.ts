@@ -25,7 +25,7 @@ import type { MigratedNote, Migration, Sides } from './migration.ts'
 import type { NewGroup } from './new-group.ts'
 import { findSplit } from './split.ts'
 
-/** Whether the membership has a note with a title or text. Empty notes do not count, and neither do canvases and bases. */
+/** Whether the membership has a note with a title or text. Empty notes do not count, and neither do canvases and view specs. */
 export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'documents'>): boolean {
   const isWritten = (document: Document): boolean => {
     const migrated = shownNoteOf(document)
@@ -43,7 +43,7 @@ export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'doc
 
 /** What the user is told of a join. */
 export interface MigrationReport {
-  /** The canvases and bases that have got a numbered name. */
+  /** The canvases and view specs that have got a numbered name. */
   readonly numbered: readonly NoteId[]
   /** The notes that have got a new id, because the group had deleted theirs permanently. */
   readonly revived: readonly NoteId[]

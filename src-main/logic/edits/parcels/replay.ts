@@ -95,7 +95,7 @@ export function replayParcels(
         commands: commands.slice(at, end),
         textAfter: (last: number) => textAfterParcels({ start: before, parcels: rest }, last + 1),
       }
-      // A run without concurrent edits is proposed unmerged, even if it leaves a canvas or a base invalid. Show the same text.
+      // A run without concurrent edits is proposed unmerged, even if it leaves a canvas or a view spec invalid. Show the same text.
       const merged =
         before === text
           ? { text: reached, conflicts: [] }

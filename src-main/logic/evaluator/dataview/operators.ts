@@ -117,7 +117,7 @@ export function joinWithinLimit<Item>(
   return texts.join(separator)
 }
 
-/** A text joins with anything, and is never read as a number, a date or a duration. The rest is as in bases. */
+/** A text joins with anything, and is never read as a number, a date or a duration. The rest is as in view specs. */
 export function arithmetic(operator: Arithmetic, a: Value, b: Value, scope: Scope): Value {
   if (typeof a !== 'string' && typeof b !== 'string') {
     const isScaled = operator === '*' && is(b, 'duration')

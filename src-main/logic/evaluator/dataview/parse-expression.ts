@@ -1,4 +1,4 @@
-/** Parses Dataview's expressions into the tree that bases use. Each `at` is an offset in the whole query. */
+/** Parses Dataview's expressions into the tree that view specs use. Each `at` is an offset in the whole query. */
 import { expressionDepthMax } from '../../../../src-shared/views/limits.ts'
 import { type Expression, type Operator, tooDeep } from '../expression.ts'
 import { keyword, name, type Scanner, unsupportedFault } from './scanner.ts'

@@ -119,7 +119,7 @@ function taskRows(table: QueryTable, vault: Vault) {
   return { rows, groups }
 }
 
-/** A note's first row has the note's id as its key, as in a base. */
+/** A note's first row has the note's id as its key, as in a view spec. */
 function addRowKeys(rows: QueryTable['rows'], vault: Vault): ShownQuery['rows'] {
   const counts = new Map<string, number>()
   return rows.map(({ row, values }) => {

@@ -76,7 +76,7 @@ function childrenOf({ line }: QueriedTask, file: VaultFile): readonly QueryRow[]
 
 type FileField = (file: VaultFile, scope: Scope) => Value
 
-const asInBases =
+const asInViewSpecs =
   (name: string): FileField =>
   (file, { vault }) =>
     fileFields.get(name)?.(file, vault) ?? null
@@ -105,10 +105,10 @@ function dayOfNote(file: VaultFile, { budget, vault }: Scope): Value {
 
 const queryFileFields = new Map<string, FileField>([
   ...['name', 'path', 'folder', 'ext', 'size', 'ctime', 'mtime'].map(
-    (name) => [name, asInBases(name)] as const,
+    (name) => [name, asInViewSpecs(name)] as const,
   ),
-  ['cday', dayIn(asInBases('ctime'))],
-  ['mday', dayIn(asInBases('mtime'))],
+  ['cday', dayIn(asInViewSpecs('ctime'))],
+  ['mday', dayIn(asInViewSpecs('mtime'))],
   ['day', dayOfNote],
   ['link', (file) => linkToFile(file)],
   ['outlinks', (file) => file.links],

@@ -62,7 +62,7 @@ export const globalFunctions: Rows<null> = {
   icon: convert((value) => ({ kind: 'icon', text: textOf(value) })),
   html: convert((value) => ({ kind: 'html', text: textOf(value) })),
   escapeHTML: convert((value) => textOf(value).replace(/[&<>"']/g, (sign) => entities[sign] ?? '')),
-  // The spellings of the first bases.
+  // The spellings of the first view specs.
   not: row(1, 1, (_, [value = null]) => !isTruthy(value)),
   empty: row(1, 1, (_, [value = null]) => isEmpty(value)),
 }

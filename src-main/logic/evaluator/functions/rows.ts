@@ -53,7 +53,7 @@ export function textIn(value: Value | undefined): string {
   return textOf(value ?? null)
 }
 
-/** Flattens list arguments and drops nulls. Real bases pass a list where the documentation shows several arguments. */
+/** Flattens list arguments and drops nulls. Real view specs pass a list where the documentation shows several arguments. */
 export function spread(args: readonly Value[]): readonly Value[] {
   if (!args.some((arg) => arg === null || isList(arg))) return args
   const items: Value[] = []

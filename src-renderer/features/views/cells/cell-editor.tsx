@@ -1,6 +1,6 @@
 /**
  * The field in which a cell is edited. It floats over the cell and belongs to a note and a property, not to a row on the screen,
- * so neither scrolling, a new order nor a change of the base can take it away or give its text to another note.
+ * so neither scrolling, a new order nor a change of the view spec can take it away or give its text to another note.
  */
 
 import {

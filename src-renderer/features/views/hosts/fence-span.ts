@@ -4,7 +4,7 @@ import type { EditorState, Line, SelectionRange, Text } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { closestNode } from '../../../../src-shared/markdown/syntax-nodes.ts'
-import { isViewFence } from '../../../editor/preview/bases.ts'
+import { isViewFence } from '../../../editor/preview/view-fence.ts'
 
 export interface Fence extends Span {
   readonly node: SyntaxNode

@@ -6,14 +6,14 @@ import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { closestNode } from '../../../../src-shared/markdown/syntax-nodes.ts'
 import { fenceEdits } from '../../../../src-shared/views/editing/fence-edits.ts'
-import { isViewFence } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { isLocked, modeOf, setMode } from '../../../editor/preview/mode.ts'
+import { isViewFence } from '../../../editor/preview/view-fence.ts'
 import { undoWithGroups } from '../../../session/undo-groups.ts'
 import { undoStepsMax } from '../../../ui/announce.ts'
-import { applyBaseChange, type BaseWriter, cannotChange } from './base-writer.ts'
 import { fenceStart } from './fence-ids.ts'
 import { endOf } from './fence-span.ts'
+import { applyViewSpecChange, cannotChange, type ViewSpecWriter } from './view-spec-writer.ts'
 
 const parseMsMax = 1_000
 
@@ -28,7 +28,7 @@ function find(state: EditorState, fence: number) {
 }
 
 /** Each change is one step of the note's undo history. Like a checkbox, a view can be changed in the reading view. */
-export function fenceWriter(view: EditorView, fence: number): BaseWriter {
+export function fenceWriter(view: EditorView, fence: number): ViewSpecWriter {
   /** For the reading view, where the note's history is out of reach. */
   let steps: { readonly before: string; readonly after: string }[] = []
   const write = (change: (source: string) => Outcome<string, string>): string | null => {
@@ -54,7 +54,7 @@ export function fenceWriter(view: EditorView, fence: number): BaseWriter {
   return {
     change: (change) =>
       write((before) => {
-        const after = applyBaseChange(before, change)
+        const after = applyViewSpecChange(before, change)
         if (after.ok && after.value !== before)
           steps = [...steps, { before, after: after.value }].slice(-undoStepsMax)
         return after

@@ -15,19 +15,19 @@ import { useNoteText } from '../../../workspace/data-text/note-text.ts'
 import { ConflictCopies, SaveFailure } from '../../../workspace/data-text/notices.tsx'
 import { useFileText } from '../../../workspace/data-text/use-file-text.ts'
 import { openSource } from '../overlays.tsx'
-import { applyBaseChange, type BaseWriter } from './base-writer.ts'
 import { SourceDialog } from './source-dialog.tsx'
 import { ViewFrame, type ViewFrameProps } from './view-frame.tsx'
+import { applyViewSpecChange, type ViewSpecWriter } from './view-spec-writer.ts'
 
 type FrameProps = Omit<ViewFrameProps, 'source' | 'writer'> & { readonly path: string }
 
 interface FileViewProps extends FrameProps {
-  /** Undefined: the base is an attachment. */
+  /** Undefined: the view spec is an attachment. */
   readonly dataNote: NoteId | undefined
   readonly isHere: boolean
 }
 
-interface BaseViewProps extends FrameProps {
+interface SpecViewProps extends FrameProps {
   readonly text: DataText
   readonly canWrite: boolean
 }
@@ -40,7 +40,7 @@ const absences: Readonly<Record<Exclude<FileText['kind'], 'text'>, string>> = {
   'not-text': t('This base can’t be read, because it isn’t UTF-8 text.'),
 }
 
-/** The views of a base that a link has found, or why they cannot be shown. It may become a note while it is shown. */
+/** The views of a view spec that a link has found, or why they cannot be shown. It may become a note while it is shown. */
 export function FileView({ dataNote, isHere, ...view }: FileViewProps) {
   const { path, onSettled } = view
   const ofNote = useNoteText(dataNote, 'base')
@@ -66,7 +66,7 @@ export function FileView({ dataNote, isHere, ...view }: FileViewProps) {
     )
   }
   return (
-    <BaseView
+    <SpecView
       {...view}
       text={text}
       // A phone cannot replace an attachment.
@@ -94,14 +94,14 @@ export function FileView({ dataNote, isHere, ...view }: FileViewProps) {
   )
 }
 
-export function BaseView({ path, text, canWrite, children, ...frame }: BaseViewProps) {
+export function SpecView({ path, text, canWrite, children, ...frame }: SpecViewProps) {
   const source = useStore(text)
   const { canUndo } = useStore(text.history)
   const writer = useMemo(() => writerOf(text), [text])
   if (source === null) return null
   const showSource = (line = 1): void =>
     openSource.set(
-      <SourceDialog path={path} base={text} line={line} onClose={() => openSource.set(null)} />,
+      <SourceDialog path={path} spec={text} line={line} onClose={() => openSource.set(null)} />,
     )
   return (
     <ViewFrame
@@ -121,13 +121,13 @@ export function BaseView({ path, text, canWrite, children, ...frame }: BaseViewP
   )
 }
 
-function writerOf(text: DataText): BaseWriter {
+function writerOf(text: DataText): ViewSpecWriter {
   return {
     undo: text.undo,
     change: (change) => {
       const source = text.get()
       if (source === null) return t('File not found')
-      const after = applyBaseChange(source, change)
+      const after = applyViewSpecChange(source, change)
       if (after.ok) text.write(after.value)
       return after.ok ? null : after.error
     },

@@ -13,7 +13,7 @@ import { replaceFile, saveFailure } from '../../../workspace/data-text/use-file-
 
 interface SourceDialogProps extends DialogProps {
   readonly path: string
-  readonly base: DataText
+  readonly spec: DataText
   /** Where the cursor starts, counted from 1. */
   readonly line: number
 }
@@ -27,7 +27,7 @@ function goToLine(field: HTMLTextAreaElement | null, line: number): void {
 }
 
 /** Edits the YAML of a `.base` file. It stays until the text is saved or given up. */
-export function SourceDialog({ path, base, line, onClose }: SourceDialogProps) {
+export function SourceDialog({ path, spec, line, onClose }: SourceDialogProps) {
   const bridge = useBridge()
   const notices = useNotices()
   const name = nameOf({ path })
@@ -42,7 +42,7 @@ export function SourceDialog({ path, base, line, onClose }: SourceDialogProps) {
   const [failure, setFailure] = useState<string | null>(null)
   useEffect(() => {
     const load = async (): Promise<void> => {
-      await base.attached?.flush()
+      await spec.attached?.flush()
       const file = await bridge.call('files/text', { path })
       if (file.kind === 'text') setStart(file)
       else onClose()
@@ -51,7 +51,7 @@ export function SourceDialog({ path, base, line, onClose }: SourceDialogProps) {
       notices.notify(errorMessage(error))
       onClose()
     })
-  }, [bridge, notices, path, base, onClose])
+  }, [bridge, notices, path, spec, onClose])
   useEffect(() => {
     if (start !== null) goToLine(field.current, line)
   }, [start, line])
@@ -68,13 +68,13 @@ export function SourceDialog({ path, base, line, onClose }: SourceDialogProps) {
     // A text area gives its line ends as LF.
     const lines = start.text.includes('\r\n') ? text.replace(/\r?\n/g, '\r\n') : text
     if (typed === null) return close()
-    // The text may have been open for long. The device lists a conflict, and takes the base out of Trash.
+    // The text may have been open for long. The device lists a conflict, and takes the view spec out of Trash.
     const saved = await replaceFile(
       { bridge, notices },
       { path, text: lines, baseHash: start.hash },
     )
     if (!saved.ok) return setFailure(saved.error)
-    base.record(start.text, lines)
+    spec.record(start.text, lines)
     close()
   }
   const status = (): string | null => {

@@ -2,7 +2,7 @@ import { useMemo, useRef } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { setProperty } from '../../../../src-shared/properties/set-property.ts'
-import type { BaseChange } from '../../../../src-shared/views/editing/rewrite.ts'
+import type { ViewSpecChange } from '../../../../src-shared/views/editing/rewrite.ts'
 import {
   columnsIn,
   inView,
@@ -25,17 +25,21 @@ import { keysWaitFor } from '../../../ui/held-keys/held-keys.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
 import type { ViewActions } from '../layouts/view-actions.ts'
 import type { View } from '../use-view.ts'
-import type { BaseWriter } from './base-writer.ts'
+import type { ViewSpecWriter } from './view-spec-writer.ts'
 
 export interface FrameActions extends ViewActions {
   /** False if it failed, which the user is told. */
-  changeBase(change: BaseChange): boolean
+  changeSpec(change: ViewSpecChange): boolean
   changeView(change: ViewChange): boolean
   changeColumns(change: (ids: readonly string[]) => readonly string[]): void
 }
 
 /** The same object on every render. `index`: the position of the view that is changed. */
-export function useViewActions(view: View, index: number, writer: BaseWriter | null): FrameActions {
+export function useViewActions(
+  view: View,
+  index: number,
+  writer: ViewSpecWriter | null,
+): FrameActions {
   const bridge = useBridge()
   const notices = useNotices()
   const store = useNoteStore()
@@ -43,21 +47,21 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
   const latest = useRef({ view, index, writer })
   latest.current = { view, index, writer }
   return useMemo(() => {
-    /** For each change of the base, the latest step of the window's undo stack at that time. */
+    /** For each change of the view spec, the latest step of the window's undo stack at that time. */
     const changes: number[] = []
-    const changeBase = (change: BaseChange): boolean => {
+    const changeSpec = (change: ViewSpecChange): boolean => {
       const { writer } = latest.current
       let isDifferent = false
-      const watched: BaseChange = (base) => {
-        const after = change(base)
-        isDifferent = !isSameData(base, after)
+      const watched: ViewSpecChange = (spec) => {
+        const after = change(spec)
+        isDifferent = !isSameData(spec, after)
         return after
       }
       const isDone = writer !== null && notices.report(writer.change(watched))
       if (isDone && isDifferent) changes.push(notices.nextUndo())
       return isDone
     }
-    const changeView = (change: ViewChange) => changeBase(inView(latest.current.index, change))
+    const changeView = (change: ViewChange) => changeSpec(inView(latest.current.index, change))
     const changeColumns: FrameActions['changeColumns'] = (change) => {
       const shown = latest.current.view.result?.columns.map(({ id }) => id) ?? []
       changeView((fields) => setColumns(change(columnsIn(fields, shown)))(fields))
@@ -106,7 +110,7 @@ export function useViewActions(view: View, index: number, writer: BaseWriter | n
       return null
     }
     return {
-      changeBase,
+      changeSpec,
       changeView,
       changeColumns,
       undo: () => {

@@ -25,7 +25,7 @@ export type Origin =
   | {
       readonly kind: 'file'
       readonly path: string
-      /** Undefined: the base is an attachment. */
+      /** Undefined: the view spec is an attachment. */
       readonly dataNote: NoteId | undefined
       readonly isHere: boolean
       readonly view: string

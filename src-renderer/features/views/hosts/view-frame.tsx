@@ -14,16 +14,16 @@ import { createStoredList } from '../../../ui/stored.ts'
 import { ViewBody } from '../layouts/view-body.tsx'
 import { Toolbar, type ToolbarPorts } from '../toolbar/toolbar.tsx'
 import { useView } from '../use-view.ts'
-import type { BaseWriter } from './base-writer.ts'
 import { hashOf, isPair } from './hashed-keys.ts'
 import { useViewActions } from './use-view-actions.ts'
 import { Problem, problemsShownMax } from './view-problems.tsx'
+import type { ViewSpecWriter } from './view-spec-writer.ts'
 import './view-frame.css'
 
 export interface ViewFrameProps extends ToolbarPorts {
   readonly source: string
-  /** Null: the base cannot be changed from here. */
-  readonly writer: BaseWriter | null
+  /** Null: the view spec cannot be changed from here. */
+  readonly writer: ViewSpecWriter | null
   /** The name of the view to start with. Empty: the first. */
   readonly firstView?: string
   /** Frames with the same key start with the view that was chosen last. */
@@ -44,7 +44,7 @@ export interface ViewFrameProps extends ToolbarPorts {
 const chosenViews = new Map<string, number>()
 const chosenViewsMax = 500
 
-/** A base: its toolbar, what is wrong with it, and the rows of one of its views. */
+/** A view spec: its toolbar, what is wrong with it, and the rows of one of its views. */
 export function ViewFrame(props: ViewFrameProps) {
   const { source, writer, subject, firstView, memoryKey, isEmbedded, onSettled, onShowSource } =
     props
@@ -153,7 +153,7 @@ export function ViewFrame(props: ViewFrameProps) {
 
 const choicesMax = 500
 
-/** Which of its views each embedded base showed last on this device. The most recent comes last. */
+/** Which of its views each embedded view spec showed last on this device. The most recent comes last. */
 const choices = createStoredList('quire.chosen-views', isPair)
 
 function storedChoice(key: string): number | undefined {

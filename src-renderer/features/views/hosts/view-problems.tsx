@@ -26,7 +26,7 @@ interface ProblemProps {
   readonly problem: ViewProblem
   /** The view has no rows because of it. */
   readonly isFailure?: boolean
-  /** False: it lies nowhere in the YAML, like the name of a view that the base lacks. */
+  /** False: it lies nowhere in the YAML, like the name of a view that the view spec lacks. */
   readonly hasPosition?: boolean
   /** What `onShowSource` does. */
   readonly editLabel?: string

@@ -2,12 +2,12 @@ import type { Extension } from '@codemirror/state'
 import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { isSameValue } from '../../../../src-shared/base/json.ts'
-import { baseDrawer, isViewFence, viewLanguageOf } from '../../../editor/preview/bases.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { construct } from '../../../editor/preview/construct.ts'
 import { inlineQueryOf } from '../../../editor/preview/inline-queries.ts'
 import { isLocked } from '../../../editor/preview/mode.ts'
 import { revealingRanges } from '../../../editor/preview/revealing.ts'
+import { isViewFence, viewDrawer, viewLanguageOf } from '../../../editor/preview/view-fence.ts'
 import { enterOnClick, PropsWidget } from '../../../editor/preview/widgets.ts'
 import { noteOf } from '../../../session/note-of.ts'
 import { fenceIdAt, fenceIds } from './fence-ids.ts'
@@ -101,7 +101,7 @@ export const inlineValues: Extension = construct.of({
 })
 
 /** Draws a fence as its view: instead of the source, or below it while the cursor is inside. */
-export const baseFences: Extension = [
+export const viewFences: Extension = [
   fenceIds,
   construct.of({
     nodes: ['FencedCode'],
@@ -140,7 +140,7 @@ export const baseFences: Extension = [
       return draw.add(below, draw.state.doc.lineAt(node.to).to)
     },
   }),
-  baseDrawer.of((source, note, language) =>
+  viewDrawer.of((source, note, language) =>
     viewElement({ origin: { kind: 'quoted', source, language }, note }, null),
   ),
 ]

@@ -35,7 +35,7 @@ const summariesOf: Readonly<Record<ValueType, readonly string[]>> = {
   list: [],
 }
 
-/** A base's own summary keeps its name. */
+/** A view spec's own summary keeps its name. */
 export function summaryLabel(name: string): string {
   return summaryLabels.get(name) ?? name
 }

@@ -38,11 +38,11 @@ function fitWidth({ title, type }: ViewColumn, cells: readonly Cell[]): number {
 
 interface Resized {
   readonly px: number
-  /** The width in the base at the time. When that changes, it counts again. */
+  /** The width in the view spec at the time. When that changes, it counts again. */
   readonly stored: number | null
 }
 
-/** A column without a width in the base is fitted to its first rows once, so that edits do not move the columns. */
+/** A column without a width in the view spec is fitted to its first rows once, so that edits do not move the columns. */
 export function useColumnWidths({ columns, rows, summaries }: ViewResult) {
   const fitted = useRef(new Map<string, number>())
   const [resized, setResized] = useState<ReadonlyMap<string, Resized>>(new Map())
@@ -68,7 +68,7 @@ export function useColumnWidths({ columns, rows, summaries }: ViewResult) {
     )
     return { least, most: Math.max(least, width) }
   })
-  /** Shows a width until the base has it. Null: the former one. */
+  /** Shows a width until the view spec has it. Null: the former one. */
   const preview = ({ id, width }: ViewColumn, px: number | null): void =>
     setResized((old) => {
       if (old.get(id)?.px === px) return old

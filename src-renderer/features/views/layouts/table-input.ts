@@ -72,7 +72,7 @@ export function useTableInput(
     grid.markEdited()
     if (editable.isCheckbox) return editable.toggle()
     grid.reveal()
-    // A change of the base may still move the cell.
+    // A change of the view spec may still move the cell.
     const anchor = (): Element | null => {
       const { grid, result } = latest.current
       const isShown = result.columns[grid.cursor.column]?.id === column?.id

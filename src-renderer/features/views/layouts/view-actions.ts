@@ -3,7 +3,7 @@ import type { CardField } from '../../../../src-shared/ipc/drafts.ts'
 import type { ViewGroup } from '../../../../src-shared/ipc/views.ts'
 import type { PropertyValue } from '../../../../src-shared/properties/property-change.ts'
 
-/** What a layout asks of the frame around it, which edits the base. A `columnId` is a `ViewColumn`'s `id`. */
+/** What a layout asks of the frame around it, which edits the view spec. A `columnId` is a `ViewColumn`'s `id`. */
 export interface ViewActions {
   /** Null: no longer by this column. */
   sortBy(columnId: string, direction: 'ASC' | 'DESC' | null): void
@@ -14,7 +14,7 @@ export interface ViewActions {
   groupBy(columnId: string | null): void
   /** The values that a board keeps columns for, in their order. */
   orderGroups(values: readonly PropertyValue[]): void
-  /** Takes back the latest change to the base. False if there is none, or the window has a newer step to undo. */
+  /** Takes back the latest change to the view spec. False if there is none, or the window has a newer step to undo. */
   undo(): boolean
   summarize(columnId: string, name: string | null): void
   /** The group need not have rows. */

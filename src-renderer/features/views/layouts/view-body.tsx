@@ -18,7 +18,7 @@ export interface ViewBodyProps {
   /** In a note, it grows with its rows up to a maximum. Otherwise it fills its parent, a flex column. */
   readonly isEmbedded: boolean
   readonly isInert?: boolean | undefined
-  /** Null: the base cannot be changed. Cells still edit their notes. */
+  /** Null: the view spec cannot be changed. Cells still edit their notes. */
   readonly actions: ViewActions | null
 }
 

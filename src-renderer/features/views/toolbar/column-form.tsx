@@ -22,13 +22,13 @@ interface ColumnFormProps extends PanelProps {
 }
 
 /** A column's heading, and its expression if it is a formula. Expressions keep using a formula's first name. */
-export function ColumnForm({ id, base, view, subject, actions, onDone }: ColumnFormProps) {
+export function ColumnForm({ id, spec, view, subject, actions, onDone }: ColumnFormProps) {
   const isNew = id === ''
   const isFormula = id === '' || id.startsWith('formula.')
-  const formulas = fieldsIn(base.formulas)
+  const formulas = fieldsIn(spec.formulas)
   const stored = isNew ? '' : (fieldOf(formulas, bareName(id)) ?? '')
   const written = typeof stored === 'string' ? stored : inlineText(stored)
-  const [typed, setTyped] = useState(isNew ? '' : displayNameIn(base, id))
+  const [typed, setTyped] = useState(isNew ? '' : displayNameIn(spec, id))
   const [expression, setExpression] = useState(written)
   const title = typed.trim()
   const name = isNew ? title : bareName(id)
@@ -41,7 +41,7 @@ export function ColumnForm({ id, base, view, subject, actions, onDone }: ColumnF
       : null
   const save = (): void => {
     if (blocked !== null) return
-    const isSaved = actions.changeBase((before) => {
+    const isSaved = actions.changeSpec((before) => {
       const next =
         isFormula && expression !== written ? setFormula(name, expression.trim())(before) : before
       return isNew || title === displayNameIn(next, id) ? next : setDisplayName(id, title)(next)
@@ -94,7 +94,7 @@ export function ColumnForm({ id, base, view, subject, actions, onDone }: ColumnF
             />
           </label>
           <ExpressionCheck
-            base={base}
+            spec={spec}
             subject={subject}
             text={expression}
             name={name || undefined}
@@ -106,7 +106,7 @@ export function ColumnForm({ id, base, view, subject, actions, onDone }: ColumnF
           <Action
             label={t('Delete')}
             icon={Trash2}
-            onClick={() => actions.changeBase(removeFormula(name)) && onDone()}
+            onClick={() => actions.changeSpec(removeFormula(name)) && onDone()}
           />
         ) : null}
         <Button onClick={onDone}>{t('Cancel')}</Button>

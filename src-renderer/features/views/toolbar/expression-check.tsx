@@ -6,7 +6,7 @@ import { useCall } from '../../../bridge/use-call.ts'
 import { MarkedExpression } from '../hosts/view-problems.tsx'
 import type { PanelProps } from './panel-props.ts'
 
-interface ExpressionCheckProps extends Pick<PanelProps, 'base' | 'subject'> {
+interface ExpressionCheckProps extends Pick<PanelProps, 'spec' | 'subject'> {
   readonly text: string
   /** The formula that it is meant for, so that a cycle is found. */
   readonly name?: string
@@ -16,11 +16,11 @@ interface ExpressionCheckProps extends Pick<PanelProps, 'base' | 'subject'> {
 const rowsTried = 5
 
 /** Tries an expression on the device while it is typed, and shows its fault. */
-export function ExpressionCheck({ base, subject, text: typed, name = '?' }: ExpressionCheckProps) {
+export function ExpressionCheck({ spec, subject, text: typed, name = '?' }: ExpressionCheckProps) {
   const text = useDeferredValue(typed.trim())
-  const formulas = { ...fieldsIn(base.formulas), [name]: text }
+  const formulas = { ...fieldsIn(spec.formulas), [name]: text }
   const views = [{ type: 'table', name, order: [`formula.${name}`] }]
-  const source = blockText({ filters: base.filters, formulas, views }, '\n')
+  const source = blockText({ filters: spec.filters, formulas, views }, '\n')
   const enabled = text !== '' && source.length <= baseLengthMax
   const { data } = useCall(
     'views/query',

@@ -17,8 +17,8 @@ import {
   writeFilters,
 } from '../../../../src-shared/views/editing/filter-tree.ts'
 import {
-  type BaseFilters,
   joinFilters,
+  type SharedFilters,
   splitFilters,
 } from '../../../../src-shared/views/editing/notes-only.ts'
 import { setFilters } from '../../../../src-shared/views/editing/view-changes.ts'
@@ -45,22 +45,22 @@ function newRow(): FilterNode {
 }
 
 export function FilterPanel(props: PanelProps) {
-  const { base, view, actions } = props
+  const { spec, view, actions } = props
   const choices = useChoices(props)
-  const [scope, setScope] = useState<'view' | 'base'>('view')
-  const shared = splitFilters(base.filters)
+  const [scope, setScope] = useState<'view' | 'spec'>('view')
+  const shared = splitFilters(spec.filters)
   const options = {
     view: t('This view ({count, number})', { count: countFilters(view.filters) }),
-    base: t('All views ({count, number})', { count: countFilters(shared.others) }),
+    spec: t('All views ({count, number})', { count: countFilters(shared.others) }),
   }
-  const changeShared = (change: Partial<BaseFilters>): boolean =>
-    actions.changeBase((now) =>
+  const changeShared = (change: Partial<SharedFilters>): boolean =>
+    actions.changeSpec((now) =>
       setFilters(joinFilters({ ...splitFilters(now.filters), ...change }))(now),
     )
   return (
     <>
       <Segments label={t('Filters for')} options={options} value={scope} onChange={setScope} />
-      {scope === 'base' ? (
+      {scope === 'spec' ? (
         <div className="base-item">
           <label>
             <input
@@ -87,17 +87,17 @@ export function FilterPanel(props: PanelProps) {
   )
 }
 
-interface Shared extends Pick<PanelProps, 'base' | 'subject'> {
+interface Shared extends Pick<PanelProps, 'spec' | 'subject'> {
   readonly choices: Choices
 }
 
 interface FiltersProps extends Shared {
   readonly filters: unknown
-  /** False if the base could not be changed. */
+  /** False if the view spec could not be changed. */
   readonly onChange: (filters: unknown) => boolean
 }
 
-/** Holds the rows that are not complete yet. The base gets only the others. */
+/** Holds the rows that are not complete yet. The view spec gets only the others. */
 function Filters({ filters, onChange, ...shared }: FiltersProps) {
   const read = () => (filters === undefined ? newGroup('and', [newRow()]) : readFilters(filters))
   const [tree, setTree] = useState(read)

@@ -4,7 +4,7 @@ import type { FrameActions } from '../hosts/use-view-actions.ts'
 
 /** What every panel gets. A panel shows the YAML's data, which is there at once; the result follows later. */
 export interface PanelProps {
-  readonly base: Fields
+  readonly spec: Fields
   /** The data of the view that is shown. */
   readonly view: Fields
   readonly result: ViewResult | null

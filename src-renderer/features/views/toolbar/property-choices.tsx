@@ -14,9 +14,12 @@ export interface Choices {
   of(id: string): Choice
 }
 
-/** A file's fields, the base's formulas, and the properties that notes use, the most frequent first: in the rows of `request`, if given. */
+/**
+ * A file's fields, the view spec's formulas, and the properties that notes use, the most frequent first: in the rows of `request`, if
+ * given.
+ */
 export function useChoices(
-  { base, result }: Pick<PanelProps, 'base' | 'result'>,
+  { spec, result }: Pick<PanelProps, 'spec' | 'result'>,
   request: ViewRequest | null = null,
 ): Choices {
   const caching = request === null ? { gcTime: Number.POSITIVE_INFINITY } : {}
@@ -25,17 +28,17 @@ export function useChoices(
   return useMemo(() => {
     const choice = (id: string, type?: ValueType): Choice => ({
       id,
-      title: escapeBidi(displayNameIn(base, id) || usualTitle(id)),
+      title: escapeBidi(displayNameIn(spec, id) || usualTitle(id)),
       type: type ?? columns?.find((column) => column.id === id)?.type ?? 'text',
     })
     const all = [
-      ...keysOf(fieldsIn(base.formulas)).map((name) => choice(`formula.${name}`)),
+      ...keysOf(fieldsIn(spec.formulas)).map((name) => choice(`formula.${name}`)),
       ...(used ?? []).map(({ name, type }) => choice(`note.${name}`, type)),
       ...fileChoices.map(({ id, type }) => choice(id, type)),
     ]
     const byId = new Map(all.map((each) => [each.id, each]))
     return { all, of: (id) => byId.get(id) ?? choice(id) }
-  }, [base, used, columns])
+  }, [spec, used, columns])
 }
 
 interface PropertySelectProps {

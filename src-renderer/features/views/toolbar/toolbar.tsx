@@ -12,10 +12,10 @@ import {
 import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { t, tIn } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRequest, ViewResult } from '../../../../src-shared/ipc/views.ts'
-import { layoutOf } from '../../../../src-shared/views/base.ts'
 import { countFilters } from '../../../../src-shared/views/editing/filter-tree.ts'
 import { groupIn, sortIn, viewsIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { fieldsIn, readData } from '../../../../src-shared/views/editing/yaml-data.ts'
+import { layoutOf } from '../../../../src-shared/views/view-spec.ts'
 import { Button, classes, IconButton } from '../../../ui/button.tsx'
 import { escapeBidi } from '../../../ui/number-format.ts'
 import type { FrameActions } from '../hosts/use-view-actions.ts'
@@ -31,7 +31,7 @@ import './toolbar.css'
 export interface ToolbarPorts {
   /** What `this` means. */
   readonly subject: ViewRequest['this']
-  /** The base is a `.base` file. */
+  /** The view spec is a `.base` file. */
   readonly isFile?: boolean
   /** Stands beside the number of results. */
   readonly status?: string | null
@@ -46,7 +46,7 @@ interface ToolbarProps extends ToolbarPorts {
   readonly source: string
   readonly result: ViewResult | null
   readonly index: number
-  /** Null: the base cannot be changed. */
+  /** Null: the view spec cannot be changed. */
   readonly actions: FrameActions | null
   readonly search: string
   readonly onChoose: (index: number) => void
@@ -84,17 +84,17 @@ export function countText({ total, matching }: ViewResult): string {
 
 export function Toolbar(props: ToolbarProps) {
   const { source, result, index, actions, subject, search, onSearch, takeIsNew } = props
-  const base = useMemo(() => readData(source), [source])
-  const all = base === null ? [] : viewsIn(base).map(fieldsIn)
+  const spec = useMemo(() => readData(source), [source])
+  const all = spec === null ? [] : viewsIn(spec).map(fieldsIn)
   const views =
-    base === null
+    spec === null
       ? (result?.views ?? [])
       : all.map(({ name, type }, at) => ({
           name: String(name ?? result?.views[at]?.name ?? ''),
           type: String(type ?? 'table'),
         }))
   const view = all[index]
-  const editing = base && view && actions ? { base, view, result, subject, actions } : null
+  const editing = spec && view && actions ? { spec, view, result, subject, actions } : null
 
   const [open, setOpen] = useState<PanelName | null>(null)
   const [isGuided, setGuided] = useState(false)

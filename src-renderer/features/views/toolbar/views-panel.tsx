@@ -15,7 +15,6 @@ import {
 } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { layoutOf } from '../../../../src-shared/views/base.ts'
 import {
   freeName,
   insertView,
@@ -25,6 +24,7 @@ import {
   setOption,
 } from '../../../../src-shared/views/editing/view-changes.ts'
 import type { Fields } from '../../../../src-shared/views/editing/yaml-data.ts'
+import { layoutOf } from '../../../../src-shared/views/view-spec.ts'
 import { undoAction, useNotices } from '../../../ui/announce.ts'
 import { IconButton } from '../../../ui/button.tsx'
 import { escapeBidi } from '../../../ui/number-format.ts'
@@ -55,7 +55,7 @@ interface ViewsPanelProps {
   readonly onShowSource: (() => void) | undefined
 }
 
-/** The base's views, and the settings of one. */
+/** The view spec's views, and the settings of one. */
 export function ViewsPanel({
   views,
   index,
@@ -71,7 +71,7 @@ export function ViewsPanel({
   const names = views.map(({ name }) => name)
   const add = (at: number, name: string, view: Fields): void => {
     const added = { ...view, name: freeName(name, names), formerNames: undefined }
-    if (!editing?.actions.changeBase(insertView(at, added))) return
+    if (!editing?.actions.changeSpec(insertView(at, added))) return
     onChoose(at)
     setShown('new')
   }
@@ -84,10 +84,10 @@ export function ViewsPanel({
       actions.changeView(isFile && shown !== 'new' ? renameView(name, to) : setOption('name', to))
     }
     const remove = (): void => {
-      if (!actions.changeBase(removeView(index))) return
+      if (!actions.changeSpec(removeView(index))) return
       onChoose(Math.max(0, index - 1))
       setShown('list')
-      const restore = undoAction(() => void actions.changeBase(insertView(index, view)))
+      const restore = undoAction(() => void actions.changeSpec(insertView(index, view)))
       notices.notify(t('Deleted the view “{name}”.', { name }), restore)
     }
     return (
@@ -112,7 +112,7 @@ export function ViewsPanel({
             <Action
               label={t('Show first')}
               icon={ArrowUpToLine}
-              onClick={() => actions.changeBase(moveView(index, 0)) && onChoose(0)}
+              onClick={() => actions.changeSpec(moveView(index, 0)) && onChoose(0)}
             />
           )}
           {views.length < 2 ? null : <Action label={t('Delete')} icon={Trash2} onClick={remove} />}

@@ -2,11 +2,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseExpression } from '../../../../src-main/logic/evaluator/expression.ts'
-import { renameInBase } from '../../../../src-main/logic/evaluator/renamed-names.ts'
+import { renameInViewSpec } from '../../../../src-main/logic/evaluator/renamed-names.ts'
 import { fillTemplate } from '../../../../src-shared/daily/templates.ts'
-import { baseFencesIn } from '../../../../src-shared/markdown/base-fences.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
-import { baseFenceEdits } from '../../../../src-shared/views/editing/base-texts.ts'
+import { viewSpecFencesIn } from '../../../../src-shared/markdown/view-fences.ts'
+import { viewSpecFenceEdits } from '../../../../src-shared/views/editing/view-spec-texts.ts'
 import { readData } from '../../../../src-shared/views/editing/yaml-data.ts'
 
 const renamed = (name: string) => (name === 'x' ? 'y' : name)
@@ -24,18 +24,18 @@ test.each([
     const view = { name: 'link("x")', filters: { or: [{ not: [text] }] } }
     return { filters: text, formulas: { x: text }, summaries: { x: text }, views: [view] }
   }
-  expect(readData(renameInBase(JSON.stringify(base('x')), what, renamed))).toEqual(base('y'))
+  expect(readData(renameInViewSpec(JSON.stringify(base('x')), what, renamed))).toEqual(base('y'))
 })
 
 test('a board’s columns follow a note, and no tag of its name', () => {
   const base = (name: string) => `views:\n  - groupOrder: ["[[${name}]]", x, ""]\n`
-  expect(renameInBase(base('x'), 'note', renamed)).toBe(base('y'))
-  expect(renameInBase(base('x'), 'tag', renamed)).toBe(base('x'))
+  expect(renameInViewSpec(base('x'), 'note', renamed)).toBe(base('y'))
+  expect(renameInViewSpec(base('x'), 'tag', renamed)).toBe(base('x'))
 })
 
 test.each(['a: [', 'filters: file.hasTag("x"', 'a: &a file.hasTag("x")\nb: *a\nfilters: *a\nc: ['])(
   'what cannot be read stays: %s',
-  (source) => expect(renameInBase(source, 'tag', renamed)).toBe(source),
+  (source) => expect(renameInViewSpec(source, 'tag', renamed)).toBe(source),
 )
 
 const names = fc
@@ -65,7 +65,7 @@ const notes = fc
   })
 
 function read(note: string) {
-  const [{ from, to, yaml }] = baseFencesIn(note)
+  const [{ from, to, yaml }] = viewSpecFencesIn(note)
   const { filters, views } = readData(yaml)
   const around = [note.slice(0, from), note.slice(to), yaml.match(/# (?:Kept|too)/g)]
   return { folder: parseExpression(filters).value.args[0].value, view: views[0].name, around }
@@ -75,7 +75,9 @@ test('[Y5] any new name reads as itself, and nothing else changes', () => {
   fc.assert(
     fc.property(notes, names, (note, name) => {
       const before = note('x')
-      const edits = baseFenceEdits(before, (yaml) => renameInBase(yaml, 'notebook', () => name))
+      const edits = viewSpecFenceEdits(before, (yaml) =>
+        renameInViewSpec(yaml, 'notebook', () => name),
+      )
       expect(read(applyEdits(before, edits))).toEqual({ ...read(before), folder: name })
     }),
   )

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
-import { type BaseChange, rewrite } from '../../../../src-shared/views/editing/rewrite.ts'
+import { rewrite, type ViewSpecChange } from '../../../../src-shared/views/editing/rewrite.ts'
 import {
   columnsIn,
   insertView,
@@ -67,7 +67,7 @@ const forms = [
   'display:\n  year: When\nformulas:\n  x: year + 1\nviews:\n  - name: A\n    order:\n      - formula.x',
 ]
 
-const changed = (change: BaseChange, from: string, to: string) =>
+const changed = (change: ViewSpecChange, from: string, to: string) =>
   expect(rewrite(books, change)).toBe(books.replace(from, to))
 
 test('a change touches only its own text, and keeps old spellings', () => {
@@ -156,7 +156,7 @@ const viewChanges = fc.oneof(
   fc.uniqueArray(ids, { maxLength: 4 }).map(setColumns),
   fc.constant((view) =>
     setColumns(columnsIn(view, []).toReversed())(view),
-  ) as fc.Arbitrary<BaseChange>,
+  ) as fc.Arbitrary<ViewSpecChange>,
   fc.tuple(ids, fc.nat(500)).map((args) => setColumnSize(...args)),
   fc.tuple(ids, fc.option(texts)).map((args) => setSummary(...args)),
   fc.option(ids).map((id) => setGroup(id === null ? null : { id, direction: 'ASC' })),
@@ -164,9 +164,9 @@ const viewChanges = fc.oneof(
   fc.option(fc.nat(), { nil: undefined }).map((limit) => setOption('limit', limit)),
   fc.array(texts, { maxLength: 3 }).map((or) => setFilters({ and: ['year > 1900', { or }] })),
 )
-const atView = (make: (index: number) => BaseChange) =>
+const atView = (make: (index: number) => ViewSpecChange) =>
   fc.nat().map(
-    (number): BaseChange =>
+    (number): ViewSpecChange =>
       (base) =>
         make(number % viewsIn(base).length)(base),
   )
@@ -184,7 +184,7 @@ const changes = fc.oneof(
   ),
 )
 
-function holds(source: string, lineEnd: string, steps: readonly BaseChange[]): void {
+function holds(source: string, lineEnd: string, steps: readonly ViewSpecChange[]): void {
   let text = source.replace(/\r?\n/g, lineEnd)
   for (const change of steps) {
     const before = text
@@ -218,7 +218,7 @@ testIf(existsSync(folder), missingData(folder))(
     for (const source of sources) {
       const views = viewsIn(readData(source) ?? {})
       const last = views.length - 1
-      const there = (change: BaseChange, back: BaseChange) =>
+      const there = (change: ViewSpecChange, back: ViewSpecChange) =>
         expect(rewrite(rewrite(source, change) ?? '', back)).toBe(source)
       there(moveView(last, 0), moveView(0, last))
       there(inView(last, setOption('extra', [1])), inView(last, setOption('extra', undefined)))

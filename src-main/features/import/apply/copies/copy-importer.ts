@@ -33,7 +33,7 @@ export interface CopyPorts extends WriterPorts, BasePorts {
 
 export interface CopiedFile extends KnownFile {
   readonly entry: ManifestEntry & { readonly copy: Lineage }
-  /** Of a canvas or a base. `namesake`: the note that has its path here. */
+  /** Of a canvas or a view spec. `namesake`: the note that has its path here. */
   readonly data?: { readonly kind: DataKind; readonly namesake: NoteId | undefined }
 }
 

@@ -10,11 +10,11 @@ import type { DataNoteProps, DataVersionProps } from '../../../workspace/feature
 import type { FileViewProps } from '../../../workspace/file-viewer.ts'
 import type { FilePage, NotePage } from '../../../workspace/tabs.ts'
 import { useWorkspace } from '../../../workspace/workspace.ts'
-import { BaseView, FileView } from './file-view.tsx'
+import { FileView, SpecView } from './file-view.tsx'
 import { ViewFrame } from './view-frame.tsx'
 
-/** A base in its note's pane. */
-export function BaseNote(props: DataNoteProps) {
+/** A view spec in its note's pane. */
+export function ViewSpecNote(props: DataNoteProps) {
   const { page, isWritable } = props
   const text = usePaneText(props)
   const source = useStore(text)
@@ -31,14 +31,14 @@ export function BaseNote(props: DataNoteProps) {
         </div>
       )}
       <Body>
-        <BaseView key={key} {...frame} text={text} canWrite={isWritable} />
+        <SpecView key={key} {...frame} text={text} canWrite={isWritable} />
       </Body>
     </>
   )
 }
 
-/** A base that is an attachment, in a tab. */
-export function BasePage({ file, page, before, after }: FileViewProps) {
+/** A view spec that is an attachment, in a tab. */
+export function ViewSpecPage({ file, page, before, after }: FileViewProps) {
   useTabText(page, file, 'base')
   const { key, ...frame } = useTabView(page, file.path)
   return (
@@ -54,8 +54,8 @@ export function BasePage({ file, page, before, after }: FileViewProps) {
   )
 }
 
-/** A former text of a base, with today's notes as its rows. */
-export function BaseVersion({ note, text }: DataVersionProps) {
+/** A former text of a view spec, with today's notes as its rows. */
+export function ViewSpecVersion({ note, text }: DataVersionProps) {
   const path = useNotePath(note)
   return path === null ? null : (
     <div className="base-page is-version">
@@ -64,7 +64,7 @@ export function BaseVersion({ note, text }: DataVersionProps) {
   )
 }
 
-/** The base is drawn anew when a link opens another view, but not when the tab records the user's choice. */
+/** The view spec is drawn anew when a link opens another view, but not when the tab records the user's choice. */
 function useTabView(page: FilePage | NotePage, path: string) {
   const workspace = useWorkspace()
   const { view = '' } = page

@@ -8,12 +8,12 @@ import type { PrintPicture } from '../media/file-embedder.ts'
 import { codeOf } from './code-text.ts'
 import type { Construct } from './construct.ts'
 
-type DrawBase = (source: string, note: NoteId, language: ViewLanguage) => Node
+type DrawView = (source: string, note: NoteId, language: ViewLanguage) => Node
 
 /** Draws the views of a fence inside other content, such as an embedded note. `note`: whose fence it is. */
-export const baseDrawer = Facet.define<DrawBase, DrawBase | undefined>({ combine: ([one]) => one })
+export const viewDrawer = Facet.define<DrawView, DrawView | undefined>({ combine: ([one]) => one })
 
-export type PrintBase = (
+export type PrintView = (
   source: string,
   note: NoteId,
   picture: PrintPicture,
@@ -21,7 +21,7 @@ export type PrintBase = (
 ) => Promise<Node>
 
 /** The same for paper and HTML files. */
-export const basePrinter = Facet.define<PrintBase, PrintBase | undefined>({
+export const viewPrinter = Facet.define<PrintView, PrintView | undefined>({
   combine: ([one]) => one,
 })
 
@@ -42,10 +42,10 @@ export function isViewFence(node: SyntaxNode, read: Read): boolean {
   return viewLanguageOf(node, read) !== null
 }
 
-export const bases: Construct = {
+export const viewFence: Construct = {
   nodes: ['FencedCode'],
   html: ({ ports, read }, node) => {
     const language = viewLanguageOf(node, read)
-    return language === null ? undefined : ports.base?.(codeOf(read, node), language)
+    return language === null ? undefined : ports.view?.(codeOf(read, node), language)
   },
 }

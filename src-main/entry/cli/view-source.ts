@@ -1,17 +1,17 @@
-/** Finds the base or the query that `quire view` is asked for. */
+/** Finds the view spec or the query that `quire view` is asked for. */
 import { createReadStream, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
-import { isBase } from '../../../src-shared/files/media.ts'
+import { isViewSpec } from '../../../src-shared/files/media.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
-import { baseFencesIn, viewFencesIn } from '../../../src-shared/markdown/base-fences.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
+import { viewFencesIn, viewSpecFencesIn } from '../../../src-shared/markdown/view-fences.ts'
 import type { ApiClient } from '../serve/api-client.ts'
 import { CommandError, type Context } from './command.ts'
 import { findNote, readNote } from './notes.ts'
 import { formatCount, printableField, quoteTitle } from './printable.ts'
 
-interface FoundBase {
+interface FoundViewSpec {
   readonly source: string
   readonly view?: string | undefined
   readonly this?: string
@@ -21,10 +21,10 @@ const wikiEmbed = /!\[\[([^[\]#|]+\.base)(?:#([^[\]|]+?))?\\?[\]|]/i
 const markdownEmbed = /!\[[^[\]]*\]\(<?([^<>#\n]{1,1024}?\.base)(?:#([^<>()\n]+))?[>)]/i
 
 /** An attachment, or the first view of a note. */
-export async function findBase(api: ApiClient, name: string): Promise<FoundBase> {
-  if (isBase({ path: name })) return { source: await readAttachment(api, name) }
+export async function findViewSpec(api: ApiClient, name: string): Promise<FoundViewSpec> {
+  if (isViewSpec({ path: name })) return { source: await readAttachment(api, name) }
   const { id, title, body } = await readNote(api, (await findNote(api, name)).id)
-  const [fence] = baseFencesIn(body)
+  const [fence] = viewSpecFencesIn(body)
   const embed = firstEmbed(body.slice(0, fence?.from))
   if (embed !== undefined)
     return { source: await readAttachment(api, embed.path, id), view: embed.view, this: id }
@@ -37,7 +37,7 @@ export async function findQuery(
   api: ApiClient,
   name: string,
   language: 'dataview' | 'tasks',
-): Promise<FoundBase> {
+): Promise<FoundViewSpec> {
   const { id, title, body } = await readNote(api, (await findNote(api, name)).id)
   const fence = viewFencesIn(body).find((each) => each.language === language)
   const kind = language === 'tasks' ? 'tasks' : 'Dataview'
@@ -54,12 +54,12 @@ function firstEmbed(text: string): { path: string; view: string | undefined } | 
 
 /** Null: there is no such file on this computer. */
 export async function readLocal(context: Context, file: string): Promise<string | null> {
-  if (file === '-') return readBase(context.stdin(), 'The input')
+  if (file === '-') return readViewSpec(context.stdin(), 'The input')
   const path = resolve(context.cwd, file)
   const found = statSync(path, { throwIfNoEntry: false })
   if (found?.isDirectory())
     throw new CommandError(`${quoteTitle(file)} is a folder, not a .base file.`)
-  return found === undefined ? null : readBase(createReadStream(path), quoteTitle(file))
+  return found === undefined ? null : readViewSpec(createReadStream(path), quoteTitle(file))
 }
 
 /** With a `note`, only the files that it links to count. */
@@ -77,13 +77,13 @@ async function readAttachment(api: ApiClient, name: string, note?: string): Prom
       `${found.length} attachments match ${quoteTitle(name)}:${paths.join('')}`,
     )
   }
-  return readBase(
+  return readViewSpec(
     await api.stream('GET', `/v1/files/${encodeURIComponent(file.path)}`),
     quoteTitle(name),
   )
 }
 
-async function readBase(bytes: AsyncIterable<Uint8Array>, name: string): Promise<string> {
+async function readViewSpec(bytes: AsyncIterable<Uint8Array>, name: string): Promise<string> {
   const chunks: Uint8Array[] = []
   let size = 0
   for await (const chunk of bytes) {

@@ -2,7 +2,7 @@
 import type { Span } from './span.ts'
 
 /** From the start of its first line to the end of its last. */
-export interface BaseFence extends Span {
+export interface ViewFence extends Span {
   readonly language: 'base' | 'dataview' | 'tasks'
   /** Or the query. */
   readonly yaml: string
@@ -10,14 +10,14 @@ export interface BaseFence extends Span {
 
 const fenceLine = /^([-+*>\d.) \t]*)(`{3,}(?![^`\n]*`)|~{3,})[ \t]*(\S*).*/gm
 
-export function baseFencesIn(text: string): readonly BaseFence[] {
+export function viewSpecFencesIn(text: string): readonly ViewFence[] {
   return viewFencesIn(text).filter(({ language }) => language === 'base')
 }
 
 /** The closed ones, outside other fences. */
-export function viewFencesIn(text: string): readonly BaseFence[] {
+export function viewFencesIn(text: string): readonly ViewFence[] {
   if (!/[`~]{3}[ \t]*(?:base|dataview|tasks)\s/i.test(text)) return []
-  const fences: BaseFence[] = []
+  const fences: ViewFence[] = []
   let opening: RegExpExecArray | null = null
   for (const line of text.matchAll(fenceLine)) {
     if (opening === null) {
@@ -40,7 +40,7 @@ export function viewFencesIn(text: string): readonly BaseFence[] {
 }
 
 /** Removes the fences of views, because a reader sees rows there and not their source. */
-export function withoutBaseFences(text: string): string {
+export function withoutViewFences(text: string): string {
   return viewFencesIn(text).reduceRight(
     (rest, { from, to }) => rest.slice(0, from) + rest.slice(to),
     text,

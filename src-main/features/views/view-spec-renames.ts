@@ -1,12 +1,12 @@
-/** Works out what the rename of a notebook, a tag, a note or a file changes in bases. */
+/** Works out what the rename of a notebook, a tag, a note or a file changes in view specs. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
-import { isBase } from '../../../src-shared/files/media.ts'
+import { isViewSpec } from '../../../src-shared/files/media.ts'
 import { pathLink, reaches, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
-import { baseFenceEdits } from '../../../src-shared/views/editing/base-texts.ts'
+import { viewSpecFenceEdits } from '../../../src-shared/views/editing/view-spec-texts.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { type DataFile, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { planTexts } from '../../core/attachments/text-files.ts'
@@ -15,28 +15,28 @@ import type { Renaming } from '../../core/link-index/name-changes.ts'
 import { emptyPlan, type RenamePlan, type Repair } from '../../core/notes/renaming/rename-job.ts'
 import { UndoTable } from '../../core/undoing/undo-table.ts'
 
-export interface BaseRenamesPorts {
+export interface ViewSpecRenamesPorts {
   readonly links: IndexedNotes
   readonly attachments: Attachments
   warn(error: unknown): void
 }
 
 interface MovedFiles {
-  nameInBase(name: string): string
+  nameInViewSpec(name: string): string
 }
 
 /** `home` is a note's id or a file's path. A file keeps it when it becomes a note. */
 type Change = (yaml: string, home: string) => string
 
-/** The bases of older renames can no longer be restored. */
+/** The view specs of older renames can no longer be restored. */
 export const restorableMax = 20
 
-export class BaseRenames {
-  readonly #ports: BaseRenamesPorts
+export class ViewSpecRenames {
+  readonly #ports: ViewSpecRenamesPorts
   /** For each rename, the former YAML by its home and the new one. */
   readonly #former = new UndoTable<ReadonlyMap<string, string>>(restorableMax)
 
-  constructor(ports: BaseRenamesPorts) {
+  constructor(ports: ViewSpecRenamesPorts) {
     this.#ports = ports
   }
 
@@ -46,25 +46,27 @@ export class BaseRenames {
     change?: NameChange,
     files?: MovedFiles | null,
   ): Promise<RenamePlan> {
-    if (this.#notes().length === 0 && ![...this.#ports.attachments.records()].some(isBase))
+    if (this.#notes().length === 0 && ![...this.#ports.attachments.records()].some(isViewSpec))
       return emptyPlan
-    const { renameInBase } = await import('../../logic/evaluator/renamed-names.ts')
+    const { renameInViewSpec } = await import('../../logic/evaluator/renamed-names.ts')
     const former = new Map<string, string>()
     if (change !== undefined) this.#former.add(keyOf(change), former)
     const ofNote = renaming && linkRenamer(renaming)
-    const renamedLink = files ? (name: string) => files.nameInBase(ofNote?.(name) ?? name) : ofNote
+    const renamedLink = files
+      ? (name: string) => files.nameInViewSpec(ofNote?.(name) ?? name)
+      : ofNote
     return this.#plan((yaml, home) => {
       const filed = change
-        ? renameInBase(yaml, change.what, (name) => nameAfterRename(name, change, isSameName))
+        ? renameInViewSpec(yaml, change.what, (name) => nameAfterRename(name, change, isSameName))
         : yaml
-      const linked = renamedLink ? renameInBase(filed, 'note', renamedLink) : filed
+      const linked = renamedLink ? renameInViewSpec(filed, 'note', renamedLink) : filed
       // An undo moves the notes back first, which may restore the links.
       if (filed !== yaml) for (const after of [filed, linked]) former.set(`${home}\n${after}`, yaml)
       return linked
     })
   }
 
-  /** Takes a rename back in the bases that have not changed since. The reverse rename would not undo a merge. */
+  /** Takes a rename back in the view specs that have not changed since. The reverse rename would not undo a merge. */
   async planRestoring(change: NameChange): Promise<RenamePlan> {
     const former = this.#former.take(keyOf(change))
     return former?.size
@@ -80,12 +82,12 @@ export class BaseRenames {
 
   async #plan(change: Change): Promise<RenamePlan> {
     const { links, attachments, warn } = this.#ports
-    await attachments.conversion.awaitDue(isBase)
+    await attachments.conversion.awaitDue(isViewSpec)
     const slice = links.slices()
     const repairs: Repair[] = []
     const inNote = async (id: NoteId): Promise<void> => {
       const replacements: [string, string][] = []
-      baseFenceEdits((await links.notes.text(id)) ?? '', (yaml) => {
+      viewSpecFenceEdits((await links.notes.text(id)) ?? '', (yaml) => {
         const after = change(yaml, id)
         if (after !== yaml) replacements.push([yaml, after])
         return yaml
@@ -96,7 +98,7 @@ export class BaseRenames {
       await inNote(names.id).catch(warn)
       await slice()
     }
-    const inBase = async (file: DataFile): Promise<void> => {
+    const inViewSpec = async (file: DataFile): Promise<void> => {
       const yaml = attachments.dataFiles.textOf(file) ?? ''
       const { origin } = attachments.dataWriter.metadataOf(file.note)
       const after = change(
@@ -107,12 +109,12 @@ export class BaseRenames {
         repairs.push({ kind: 'bases', id: file.note, replacements: [[yaml, after]] })
     }
     for (const file of [...attachments.dataFiles.records()]) {
-      if (isBase(file) && file.state === 'active') await inBase(file).catch(warn)
+      if (isViewSpec(file) && file.state === 'active') await inViewSpec(file).catch(warn)
       await slice()
     }
     const files = await planTexts(
       attachments,
-      (file) => isBase(file) && !isDataFile(file),
+      (file) => isViewSpec(file) && !isDataFile(file),
       (yaml, file) => change(yaml, addressOf(file)),
       warn,
     )
@@ -120,7 +122,7 @@ export class BaseRenames {
   }
 }
 
-/** A link in a base that meant one of the notes, and no longer finds it by its name, gets the new one. */
+/** A link in a view spec that meant one of the notes, and no longer finds it by its name, gets the new one. */
 function linkRenamer({ notes, before, after }: Renaming): (name: string) => string {
   const ids = new Set(notes.map(({ id }) => id))
   const from = { id: '', source: notes[0]?.source ?? '', folder: '' }

@@ -1,5 +1,5 @@
 /**
- * Shows and resolves the conflicts of a base, a note whose text is the YAML of a view [H17]. The chosen side is put into the text that
+ * Shows and resolves the conflicts of a note whose text is a view spec [H17]. The chosen side is put into the text that
  * the merge produced. That edit is then merged by key into the current text, which keeps later edits and valid YAML.
  */
 
@@ -12,18 +12,18 @@ import { mapRange } from '../../../logic/edits/map-range.ts'
 import type { RemovedPassage } from '../../../logic/edits/removal.ts'
 
 /** Its range covers whole lines of the merge's result. */
-export interface BaseConflict extends RemovedPassage {
+export interface ViewSpecConflict extends RemovedPassage {
   readonly original?: string
 }
 
-interface MergedBase {
+interface MergedViewSpec {
   readonly result: string
-  readonly conflicts: readonly BaseConflict[]
+  readonly conflicts: readonly ViewSpecConflict[]
 }
 
 /** Locates the conflicts in the current `text`, with what each would become if either side were chosen. */
-export function basePlaces(
-  { result, conflicts }: MergedBase,
+export function viewSpecPlaces(
+  { result, conflicts }: MergedViewSpec,
   text: string,
 ): readonly ReviewConflict[] {
   const since = diff(result, text)
@@ -32,7 +32,7 @@ export function basePlaces(
     const now = text.slice(range.from, range.to)
     const textIfChosen = (side: 'mine' | 'theirs'): string => {
       if (now === result.slice(conflict.from, conflict.to)) return conflict[side]
-      const chosen = withBaseChoices({ result, conflicts: [conflict] }, text, [side]) ?? text
+      const chosen = withViewSpecChoices({ result, conflicts: [conflict] }, text, [side]) ?? text
       const { from, to } = mapRange(range, diff(text, chosen))
       return chosen.slice(from, to)
     }
@@ -48,9 +48,9 @@ export function basePlaces(
   })
 }
 
-/** Returns `text` with one choice applied for each conflict, or null if the base would be unreadable. */
-export function withBaseChoices(
-  { result, conflicts }: MergedBase,
+/** Returns `text` with one choice applied for each conflict, or null if the view spec would be unreadable. */
+export function withViewSpecChoices(
+  { result, conflicts }: MergedViewSpec,
   text: string,
   choices: readonly ConflictChoice[],
 ): string | null {

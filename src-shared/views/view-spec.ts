@@ -1,4 +1,4 @@
-/** Reads a base's YAML. It is lenient: what is wrong in one view, filter or formula shows only where that is used. */
+/** Reads a view spec's YAML. It is lenient: what is wrong in one view, filter or formula shows only where that is used. */
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode, parseDocument } from 'yaml'
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import { message } from '../i18n/message.ts'
@@ -18,7 +18,7 @@ export interface ColumnName {
   /** As it is written, and with its prefix. */
   readonly key: string
   readonly id: string
-  /** In the base. */
+  /** In the view spec. */
   readonly offset: number
 }
 
@@ -46,7 +46,7 @@ export interface View {
   readonly options: ViewOptions
 }
 
-export interface Base {
+export interface ViewSpec {
   readonly filter: Filter | null
   readonly formulas: ReadonlyMap<string, Source>
   /** By the column's id. */
@@ -68,7 +68,7 @@ const noBreakSpace = new RegExp(
   'mu',
 )
 
-export function readBase(source: string): Outcome<Base, Fault> {
+export function readViewSpec(source: string): Outcome<ViewSpec, Fault> {
   const text = withoutLoneCr(source)
   if (text.length > baseLengthMax) return fail(overLimit('baseLengthMax', baseLengthMax, 0))
   if (isNestedDeeper(text, yamlDepthMax)) return fail(overLimit('yamlDepthMax', yamlDepthMax, 0))
@@ -77,8 +77,8 @@ export function readBase(source: string): Outcome<Base, Fault> {
     const cause = message('view.no-break-space', 'Replace this no-break space with a plain one.')
     return fail(new Fault('written', cause, odd.index + odd[0].length - 1))
   }
-  const base = attempt(() => new Reader(text).base())
-  return base instanceof Fault ? fail(base) : ok(base)
+  const spec = attempt(() => new Reader(text).spec())
+  return spec instanceof Fault ? fail(spec) : ok(spec)
 }
 
 type Node = ParsedNode | null | undefined
@@ -98,7 +98,7 @@ class Reader {
     this.#document = parseDocument<ParsedNode>(text, { ...options, logLevel: 'silent' })
   }
 
-  base(): Base {
+  spec(): ViewSpec {
     const { errors, contents } = this.#document
     const [error] = errors
     if (error !== undefined) {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { baseFencesIn, withoutBaseFences } from '../../../src-shared/markdown/base-fences.ts'
+import { viewSpecFencesIn, withoutViewFences } from '../../../src-shared/markdown/view-fences.ts'
 import { outlineOf } from '../../../src-shared/merging/outline.ts'
 
 test('the fences and their YAML are those that a parse finds', () => {
@@ -27,7 +27,7 @@ test('the fences and their YAML are those that a parse finds', () => {
   )
   const holds = (blocks: string[], end: string): void => {
     const text = `${blocks.join('\n\nMore\n\n')}\n`.replaceAll('\n', end)
-    expect(baseFencesIn(text).map(({ yaml }) => yaml.split(end).slice(0, -1))).toEqual(
+    expect(viewSpecFencesIn(text).map(({ yaml }) => yaml.split(end).slice(0, -1))).toEqual(
       outlineOf(text).viewSpecs.map(({ lines }) => lines.slice(1, -1)),
     )
   }
@@ -38,7 +38,7 @@ test('the fences and their YAML are those that a parse finds', () => {
 })
 
 test('the text around closed fences stays, and so does an open one', () => {
-  expect(withoutBaseFences('a\n~~~base\nx: 1\n~~~\nb\n> ```base\n> ```\n```base\nc')).toBe(
+  expect(withoutViewFences('a\n~~~base\nx: 1\n~~~\nb\n> ```base\n> ```\n```base\nc')).toBe(
     'a\n\nb\n\n```base\nc',
   )
 })

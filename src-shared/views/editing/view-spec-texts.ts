@@ -1,14 +1,15 @@
-/** Changes the texts in a base, and the bases in a note, without an editor. */
-import { baseFencesIn } from '../../markdown/base-fences.ts'
+/** Changes the texts in a view spec, and the view specs in a note, without an editor. */
+
 import { applyEdits, type Edit } from '../../markdown/edits.ts'
+import { viewSpecFencesIn } from '../../markdown/view-fences.ts'
 import { fenceEdits } from './fence-edits.ts'
 import { type Fields, fieldsIn, isFields, isSameData, readData } from './yaml-data.ts'
 
 const expressionPaths = /^\.(?:views\.filters|filters|formulas|summaries)(?:\.|$)/
 
-/** The base with each text changed. Keys stay. */
+/** The view spec with each text changed. Keys stay. */
 export function withTexts(
-  base: Fields,
+  spec: Fields,
   change: (text: string, isExpression: boolean) => string,
 ): Fields {
   const changeValue = (value: unknown, path: string): unknown => {
@@ -20,18 +21,21 @@ export function withTexts(
       entries.map(([key, item]) => [key, changeValue(item, `${path}.${key}`)]),
     )
   }
-  return fieldsIn(changeValue(base, ''))
+  return fieldsIn(changeValue(spec, ''))
 }
 
 /** The edits after which each fence of a note holds what `change` makes of its YAML. A fence that would not read as that stays. */
-export function baseFenceEdits(note: string, change: (yaml: string) => string): readonly Edit[] {
-  return baseFencesIn(note).flatMap(({ from, to, yaml }) => {
+export function viewSpecFenceEdits(
+  note: string,
+  change: (yaml: string) => string,
+): readonly Edit[] {
+  return viewSpecFencesIn(note).flatMap(({ from, to, yaml }) => {
     const before = yaml.replace(/\r\n/g, '\n').replace(/\n$/, '')
     const after = change(before)
     if (after === before) return []
     const text = note.slice(from, to)
     const edits = fenceEdits({ text, markAt: text.search(/[`~]/) }, before, after)
-    const [fence] = baseFencesIn(applyEdits(text, edits))
+    const [fence] = viewSpecFencesIn(applyEdits(text, edits))
     if (fence === undefined || !isSameData(readData(fence.yaml), readData(`${after}\n`))) return []
     return edits.map((edit) => ({ ...edit, from: from + edit.from, to: from + edit.to }))
   })
