@@ -101,7 +101,7 @@ export const guestsMutants: readonly Mutant[] = [
   },
   {
     name: '[V21] after a fork a guest brings only its pending edits',
-    file: `${guest}/fork/lost-parcels.ts`,
+    file: `${guests}/fork/lost-parcels.ts`,
     from: 'sides.mine === null ? none',
     to: 'true ? none',
     world,

@@ -1,27 +1,44 @@
 /** Moves what only a guest has, from a log that its host has lost into the host's present one [V21]. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
 import { type FileRecord, fileKey, toNamedFile } from '../../../../src-shared/files/file.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { migrateFiles, type Relink } from '../../../core/attachments/migrate-files.ts'
 import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
-import type { Brought } from '../../../features/guests/guest-table.ts'
-import { moveFiles, moveParcels } from '../../../features/guests/moving.ts'
+import type { Documents } from '../../../core/notes/documents/documents.ts'
+import type { StateMachine } from '../../../core/state/machine.ts'
+import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
-import type { GuestMembership } from '../guest-membership.ts'
+import type { Contents } from '../../../storage/contents/contents.ts'
+import type { History } from '../../../storage/history-files/history.ts'
+import type { Brought } from '../guest-table.ts'
+import { type MovingGuest, moveFiles, moveParcels } from '../moving.ts'
 import { lostParcels } from './lost-parcels.ts'
+
+/** A guest's membership on either log. */
+interface ForkedGuest extends MovingGuest {
+  readonly hostId: DeviceId
+  readonly identity: { readonly clusterId: ClusterId }
+  readonly options: { readonly contents: Pick<Contents, 'hashes'> }
+  readonly machine: Pick<StateMachine, 'state' | 'index'>
+  readonly documents: MovingGuest['documents'] & Pick<Documents, 'pending' | 'find' | 'edit'>
+  readonly texts: Pick<TextEviction, 'load' | 'note'>
+  readonly history: Pick<History, 'frames'>
+  readonly fetcher: { fetch(id: NoteId): Promise<boolean> }
+  readonly network: { isOnline(id: DeviceId): boolean }
+}
 
 /** A history that does not come in this many rounds is one that the host lacks. Each round follows an answered greeting. */
 export const historyRoundsMax = 3
 
 /** In its methods, `shared` is an index up to which the host is known to have had the lost log. */
 export class LostLog {
-  readonly #from: GuestMembership
-  readonly #to: GuestMembership
+  readonly #from: ForkedGuest
+  readonly #to: ForkedGuest
   readonly #failedRounds = new Map<NoteId, number>()
 
-  constructor(from: GuestMembership, to: GuestMembership) {
+  constructor(from: ForkedGuest, to: ForkedGuest) {
     this.#from = from
     this.#to = to
   }
@@ -159,7 +176,7 @@ export class LostLog {
 }
 
 async function readSide(
-  { history, texts, machine }: GuestMembership,
+  { history, texts, machine }: ForkedGuest,
   id: NoteId,
 ): Promise<NoteSide | null> {
   const frames = await history.frames(id)
