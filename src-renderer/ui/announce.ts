@@ -1,7 +1,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { Lock } from '../../src-shared/base/lock.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { escapeBidi } from './number-format.ts'
+import { escapeBidi } from './bidi.ts'
 import { createService } from './service.ts'
 import { createStore, type Readable } from './store.ts'
 

@@ -1,5 +1,5 @@
 import { t } from '../../src-shared/i18n/translate.ts'
-import { escapeBidi } from './number-format.ts'
+import { escapeBidi } from './bidi.ts'
 import './suggestion-list.css'
 
 interface SuggestionListProps<Option> {

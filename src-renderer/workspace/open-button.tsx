@@ -1,7 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { escapeBidi } from '../ui/number-format.ts'
+import { escapeBidi } from '../ui/bidi.ts'
 import { middleButton, type Target, whereFor } from './open-options.ts'
 import { useRouter } from './router.ts'
 

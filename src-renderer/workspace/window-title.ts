@@ -1,5 +1,5 @@
 import { collectionName, collectionsState } from '../bridge/collections-state.ts'
-import { escapeBidi } from '../ui/number-format.ts'
+import { escapeBidi } from '../ui/bidi.ts'
 import type { Services } from './services.ts'
 
 /** Keeps the open note's title and the collection's name in the window or tab title. */

@@ -6,7 +6,7 @@ import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { attempt, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
 import { createLinkLookup } from '../../bridge/link-lookup.ts'
 import { base64Of, type NamedBytes, uploadBatchBytes } from '../../bridge/upload.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import type { Readable } from '../../ui/store.ts'
 import { convertHeic } from './heic-photos.ts'
 

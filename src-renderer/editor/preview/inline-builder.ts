@@ -12,7 +12,7 @@ import {
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Read, Span } from '../../../src-shared/markdown/span.ts'
 import { noteOf } from '../../session/note-of.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { construct, type InlineDraw } from './construct.ts'
 import { editedBlock } from './edited-block.ts'
 import { addLayout, emptyLayout, type LineLayout } from './line-layout.ts'

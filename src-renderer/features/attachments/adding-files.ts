@@ -16,7 +16,7 @@ import { type FilesView, nameByTime } from '../../editor/media/file-store.ts'
 import { isOnWeb } from '../../editor/media/web-picture-widget.ts'
 import { element, PropsWidget } from '../../editor/preview/widgets.ts'
 import type { NoteSession } from '../../session/session.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 
 interface Waiting {
   readonly id: string

@@ -4,8 +4,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { VaultSetting } from '../../../src-shared/ipc/periodic.ts'
 import { type ErrorMessage, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
-import { escapeBidi } from '../../ui/number-format.ts'
 import { exampleOf } from './setting-form.tsx'
 
 interface VaultOfferProps {

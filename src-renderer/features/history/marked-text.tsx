@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import './answers.css'
 
 /** A quotation from a note. `spans` are in order, and are highlighted. */

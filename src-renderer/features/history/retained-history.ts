@@ -3,7 +3,7 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { RetainedHistory } from '../../../src-shared/ipc/history.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
 import type { VersionGroup } from './version-groups.ts'
 

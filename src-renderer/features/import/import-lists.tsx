@@ -1,7 +1,7 @@
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 
 /** Limits the size of the DOM; users do not read longer lists. */
 const listedMax = 500

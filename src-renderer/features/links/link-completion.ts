@@ -29,7 +29,7 @@ import { acceptingEarly } from '../../editor/early-accept.ts'
 import { isInCard, noteOf } from '../../session/note-of.ts'
 import { randomHex } from '../../session/sessions.ts'
 import type { Notices } from '../../ui/announce.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import type { LinkStore } from './link-store.ts'
 
 const optionsMax = 50

@@ -1,10 +1,10 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { destination, safeLink } from '../../markdown/safe-link.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import type { Dialogs } from '../../ui/dialogs.tsx'
-import { escapeBidi } from '../../ui/number-format.ts'
 
 /** Asks before an address is opened in another program. */
 export function confirmAddress(dialogs: Dialogs, address: string): void {

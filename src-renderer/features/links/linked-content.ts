@@ -28,7 +28,7 @@ import { element } from '../../editor/preview/widgets.ts'
 import { withoutTitleLine } from '../../editor/title/title-display.ts'
 import { foundLink } from '../../markdown/file-links.ts'
 import type { Embed, EmbeddedTaskPort, RenderPorts } from '../../markdown/rendering.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import type { Following, Gesture } from './following.ts'
 import type { LinkStore } from './link-store.ts'
 

@@ -1,6 +1,6 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useStatusStore } from '../../bridge/status.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { useSelected } from '../../ui/store.ts'
 
 /** Shown while the device renames a large notebook or a much used tag, whoever has asked for it. */

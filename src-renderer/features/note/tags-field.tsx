@@ -25,7 +25,7 @@ import './tags-field.css'
 import { useBrowse } from '../../notes/browse-store.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { useNotices } from '../../ui/announce.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { useRouter } from '../../workspace/router.ts'
 import { usePane } from '../../workspace/workspace.ts'
 

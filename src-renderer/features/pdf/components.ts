@@ -11,7 +11,7 @@ import {
 } from 'pdfjs-dist/legacy/web/pdf_viewer.mjs'
 import { withAccentsJoined, withAccentsOnLetters } from '../../../src-shared/files/pdf-accents.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { assetsAt } from './open-document.ts'
 
 /** A larger page is drawn coarsely, and sharply only where it is visible. pdf.js keeps about ten pages. */

@@ -1,8 +1,8 @@
 import { ChevronRight } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { escapeBidi } from '../../ui/number-format.ts'
 
 /** An entry of a PDF's table of contents. It leads to a place, to an address, or nowhere. */
 export interface OutlineEntry {

@@ -5,7 +5,7 @@ import { parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { markupOf } from '../../../src-shared/markdown/plain-text.ts'
 import { renderMath } from '../../editor/preview/render-math.ts'
 import { element } from '../../markdown/element.ts'
-import { escapeBidi } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 
 /** A task's plain words, with their formulas drawn. They stand in a button, which can hold no links. */
 export function TaskWords({ task: { words, markdown } }: { readonly task: ListedTask }) {

@@ -8,7 +8,8 @@ import type {
   UndoResult,
 } from '../../../../src-shared/ipc/assistants.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
-import { escapeBidi, formatList } from '../../../ui/number-format.ts'
+import { escapeBidi } from '../../../ui/bidi.ts'
+import { formatList } from '../../../ui/number-format.ts'
 
 export function stateLabel({ undo, isCreated }: ChangedNote, isTrashed: boolean): string {
   switch (undo) {

@@ -3,7 +3,7 @@
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ActionKind, Burst } from '../../../../src-shared/ipc/past.ts'
-import { escapeBidi } from '../../../ui/number-format.ts'
+import { escapeBidi } from '../../../ui/bidi.ts'
 import { calendarDate, clockTimeWithSeconds } from '../../../ui/time.ts'
 
 /** Gives only the burst's start, because choosing it leads to the moment just before that. */

@@ -14,7 +14,7 @@ import {
 import { SidebarRow, type SidebarRowProps } from '../../../notes/sidebar-row.tsx'
 import { SidebarSection } from '../../../notes/sidebar-section.tsx'
 import { type TreeRow, visibleRows } from '../../../notes/sidebar-tree.ts'
-import { escapeBidi } from '../../../ui/number-format.ts'
+import { escapeBidi } from '../../../ui/bidi.ts'
 
 /** Which notes of the moment are listed. */
 export type PastFilter = Filter | { readonly kind: 'changed' }

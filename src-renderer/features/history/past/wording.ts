@@ -7,7 +7,8 @@ import type {
   MissingCause,
   PastChange,
 } from '../../../../src-shared/ipc/past.ts'
-import { escapeBidi, formatList } from '../../../ui/number-format.ts'
+import { escapeBidi } from '../../../ui/bidi.ts'
+import { formatList } from '../../../ui/number-format.ts'
 import { exactTime } from '../../../ui/time.ts'
 
 export interface ChosenMoment {

@@ -4,7 +4,7 @@ import type { ValueType, ViewRequest } from '../../../../src-shared/ipc/views.ts
 import { displayNameIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { fieldsIn, keysOf } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { useCall } from '../../../bridge/use-call.ts'
-import { escapeBidi } from '../../../ui/number-format.ts'
+import { escapeBidi } from '../../../ui/bidi.ts'
 import { type Choice, fileChoices, usualTitle } from '../column-titles.ts'
 import type { PanelProps } from './panel-props.ts'
 

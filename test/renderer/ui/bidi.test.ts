@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { escapeBidi } from '../../../src-renderer/ui/number-format.ts'
+import { escapeBidi } from '../../../src-renderer/ui/bidi.ts'
 
 test('bidi control characters are made visible, and nothing else changes', () => {
   expect(escapeBidi('invoice\u202efdp.exe')).toBe('invoice•fdp.exe')
