@@ -8,7 +8,8 @@ test('a web page is clipped into the selected notebook; a refusal is explained, 
 }) => {
   const site = await startSite()
   try {
-    device.api.files.setAddressRules(addressRules)
+    device.web = addressRules
+    await device.restart()
     site.routes['/login'] = '<form>Sign in</form>'
     site.routes['/harbor'] = pageOf('<img src="ice.png" alt="Ice"><img src="gone.jpg">')
     const isCanceled = new Promise((resolve) => {

@@ -14,6 +14,7 @@ import { Assistants } from '../../features/assistants/assistants.ts'
 import { BackupApi } from '../../features/backup/backup-api.ts'
 import { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
 import { FileApi } from '../../features/files/file-api.ts'
+import type { WebOptions } from '../../features/files/web/web-request.ts'
 import { GuestHost } from '../../features/guests/guest-host.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { StartListener } from '../../features/guests/phones/listener-port.ts'
@@ -78,6 +79,7 @@ export interface DevicePorts
   /** The address that the user has named for the peer listener. */
   readonly peerHost: string | null
   readonly importing?: ImportOptions | undefined
+  readonly web?: Partial<WebOptions> | undefined
   mcpLaunch(): McpLaunch
   collectionName(): string | null
   otherCollections(): readonly string[]
@@ -164,7 +166,7 @@ export class DeviceParts {
     const current = () => memberships.current
     const member = () => memberships.settled()
     const name = () => settings.current.name
-    this.files = new FileApi(member)
+    this.files = new FileApi(member, ports.web)
     this.notes = new NotesApi({
       clock,
       member,

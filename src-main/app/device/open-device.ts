@@ -18,6 +18,7 @@ import { newerFile } from '../../core/data-dir/recover.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
 import { type StartProcess, startNodeProcess } from '../../core/subprocess/parent.ts'
 import type { RestoreOptions } from '../../features/backup/restore.ts'
+import type { WebOptions } from '../../features/files/web/web-request.ts'
 import type { GuestTable } from '../../features/guests/guest-table.ts'
 import type { StartListener } from '../../features/guests/phones/listener-port.ts'
 import { StoredPhones } from '../../features/guests/phones/phones-file.ts'
@@ -119,6 +120,8 @@ export interface DeviceOptions {
   readonly startProcess?: StartProcess
   /** The limits of the process that reads imports, and the size of a batch. */
   readonly importing?: ImportOptions
+  /** Replaces how the names of web servers are resolved, and which addresses are public. */
+  readonly web?: Pick<WebOptions, 'scopeOf' | 'resolve'> | undefined
   /** A lower cost for the passphrase of backups. */
   readonly workFactor?: number
   /** A shorter Raft tick. */
@@ -240,6 +243,7 @@ export async function openLocked(parts: {
     workFactor: options.workFactor,
     startProcess,
     importing: { start: startProcess, ...options.importing },
+    web: options.web,
     tickMs: options.tickMs,
     limits: options.limits,
     measureSpace: options.measureSpace,

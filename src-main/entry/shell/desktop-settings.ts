@@ -59,10 +59,6 @@ export function parseShortcuts(value: unknown): ChangedShortcuts {
 
 export const defaultSettings: DesktopSettings = schema.parse({})
 
-export function parseSettings(value: unknown): DesktopSettings {
-  return schema.safeParse(value).data ?? defaultSettings
-}
-
 const file: JsonFile<DesktopSettings> = {
   path: 'desktop.json',
   version: 2,

@@ -87,13 +87,14 @@ export interface AttachmentChunk extends UploadChunk {
 const uploadsMax = 64
 
 export class FileApi {
-  #web: Partial<WebOptions> = {}
+  #web: Partial<WebOptions>
   readonly requested = new RequestedImages()
   readonly #parts: () => Promise<FileParts>
   readonly #uploads: Uploads<AttachmentChunk, AddedFile>
 
-  constructor(parts: () => Promise<FileParts>) {
+  constructor(parts: () => Promise<FileParts>, web: Partial<WebOptions> = {}) {
     this.#parts = parts
+    this.#web = web
     this.#uploads = new Uploads({
       consume: (bytes, { note, name }) => this.add(note, name, bytes),
       atOnceMax: uploadsMax,
@@ -222,11 +223,6 @@ export class FileApi {
   /** For a shell that knows the system's proxy settings. */
   setProxyResolver(proxyFor: ProxyResolver): void {
     this.#web = { ...this.#web, proxyFor }
-  }
-
-  /** For tests, whose servers are all on this machine. */
-  setAddressRules(rules: Pick<WebOptions, 'scopeOf' | 'resolve'>): void {
-    this.#web = { ...this.#web, ...rules }
   }
 
   /** Fetches a web picture without storing it. Call only at the user's request. */

@@ -43,12 +43,3 @@ export interface GuestTable {
   /** `get` and `all` show the record at once. Resolves when it is durable. */
   put(record: GuestRecord): Promise<void>
 }
-
-export function guestTableInMemory(): GuestTable {
-  const records = new Map<DeviceId, GuestRecord>()
-  return {
-    get: (id) => records.get(id),
-    all: () => [...records.values()],
-    put: async (record) => void records.set(record.id, record),
-  }
-}

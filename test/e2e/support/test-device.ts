@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from 'node:crypto'
 import { ChangeSet, Text } from '@codemirror/state'
-import type { Device } from '../../../src-main/app/device/open-device.ts'
+import type { Device, DeviceOptions } from '../../../src-main/app/device/open-device.ts'
 import {
   decodeData,
   isReadableFile,
@@ -45,6 +45,8 @@ export class TestDevice {
   wallTime: string | null = null
   /** The build that it serves to phones, from its next start on. */
   phoneAssets = windowUnderTest
+  /** How it finds and judges web servers, from its next start on. */
+  web: DeviceOptions['web']
   readonly #household: Household
   /** All devices of the group, the founder first. */
   readonly #group: TestDevice[]
@@ -257,6 +259,7 @@ export class TestDevice {
       offload: noOffload,
       startProcess: startBuiltReader,
       startPhoneListener,
+      web: this.web,
       mcpProgram: () => ['/opt/My Apps/quire'],
     }
     const device = await this.#household.start(this.name, this.#dataDir, options)

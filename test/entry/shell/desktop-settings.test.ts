@@ -3,11 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { autostartEntry } from '../../../src-main/entry/shell/autostart-entry.ts'
-import {
-  defaultSettings,
-  parseSettings,
-  SettingsFile,
-} from '../../../src-main/entry/shell/desktop-settings.ts'
+import { defaultSettings, SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 
 const folders: string[] = []
 afterEach(() => {
@@ -57,7 +53,9 @@ test('unreadable or unwritable settings do not stop the app', () => {
   const folder = newFolder()
   writeFileSync(join(folder, 'desktop.json'), '{"spelling": tr')
   expect(new SettingsFile(folder).get()).toEqual(defaultSettings)
-  expect(parseSettings({ spelling: 'yes', colours: 'pink', windows: [7] })).toEqual(defaultSettings)
+  const invalid = { spelling: 'yes', colours: 'pink', windows: [7] }
+  writeFileSync(join(folder, 'desktop.json'), JSON.stringify({ ...invalid, language: 'de' }))
+  expect(new SettingsFile(folder).get()).toEqual({ ...defaultSettings, language: 'de' })
   const nowhere = new SettingsFile(join(folder, 'missing'))
   nowhere.change({ spelling: true })
   expect(nowhere.get().spelling).toBe(true)

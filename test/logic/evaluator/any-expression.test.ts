@@ -2,10 +2,11 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { functionNames, overloadsOf } from '../../../src-main/logic/evaluator/functions/table.ts'
+import { overloadsOf } from '../../../src-main/logic/evaluator/functions/table.ts'
 import { plainView } from '../../../src-main/logic/evaluator/plain-result.ts'
 import { prefillFor } from '../../../src-main/logic/evaluator/prefill.ts'
 import { pageOf } from '../../../src-main/logic/evaluator/result.ts'
+import { functionNames } from './function-names.ts'
 import { environmentOf, finish, open } from './vault.ts'
 
 const numRuns = Number(process.env.RUNS ?? 1_500)

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { functionNames } from '../../../src-main/logic/evaluator/functions/table.ts'
+import { functionNames } from './function-names.ts'
 import { environmentOf, evaluate } from './vault.ts'
 
 const environment = environmentOf(

@@ -1,10 +1,10 @@
 /** Hosts that are put back from a system backup, restored from Quire's own, erased or removed. */
 import { foundFrom } from '../../../src-main/core/data-dir/founding.ts'
-import { guestTableInMemory } from '../../../src-main/features/guests/guest-table.ts'
 import { lastStateOf } from '../../../src-main/features/pairing/migration/last-state.ts'
 import { createIdentity, soloIdentity } from '../../../src-main/network/identity/identity.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { membersOn } from '../../app/support/operations.ts'
+import { guestTableInMemory } from '../../support/guest-table.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { hasBadges, quietMsMax } from './checks.ts'
 import type { Phone } from './phone.ts'

@@ -1,7 +1,7 @@
 /** The whole devices of the joining world. One of them is the host of phones. */
 import type { Membership } from '../../../src-main/app/membership/membership.ts'
-import { guestTableInMemory } from '../../../src-main/features/guests/guest-table.ts'
 import { membersOn } from '../../app/support/operations.ts'
+import { guestTableInMemory } from '../../support/guest-table.ts'
 import type { Machine } from '../joining/machine.ts'
 import { JoiningWorld } from '../joining/world.ts'
 import { limits, Phone } from './phone.ts'

@@ -78,7 +78,7 @@ const objectFunctions: Rows<ObjectValue> = {
 
 type Receiver = TypeName | 'global' | 'any'
 
-const table: { readonly [On in Receiver]?: Rows<never> } = {
+export const functionTable: { readonly [On in Receiver]?: Rows<never> } = {
   global: globalFunctions,
   any: anyFunctions,
   string: stringFunctions,
@@ -94,7 +94,7 @@ const table: { readonly [On in Receiver]?: Rows<never> } = {
 export type Overloads = ReadonlyMap<Receiver, Row<Value>>
 
 const byName = new Map<string, Map<Receiver, Row<Value>>>()
-for (const [on, rows] of Object.entries(table) as [Receiver, Rows<Value>][]) {
+for (const [on, rows] of Object.entries(functionTable) as [Receiver, Rows<Value>][]) {
   for (const [name, each] of Object.entries(rows))
     byName.set(name, (byName.get(name) ?? new Map()).set(on, each))
 }
@@ -102,10 +102,6 @@ for (const [on, rows] of Object.entries(table) as [Receiver, Rows<Value>][]) {
 /** The rows with this name: either the global one, or those that are called on a value. */
 export function overloadsOf(name: string, isGlobal: boolean): Overloads {
   return new Map([...(byName.get(name) ?? [])].filter(([on]) => (on === 'global') === isGlobal))
-}
-
-export function functionNames(isGlobal: boolean): readonly string[] {
-  return [...byName.keys()].filter((name) => overloadsOf(name, isGlobal).size > 0)
 }
 
 /** Converts a value whose type lacks a function to a type that has it. Undefined if there is none. */

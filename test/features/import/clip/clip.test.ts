@@ -26,8 +26,7 @@ const start: typeof startNodeProcess = (file, args, events) => {
 
 const house = new Household()
 const dataDir = await house.newDir()
-const device = await house.start('Laptop', dataDir, { importing: { start } })
-device.files.setAddressRules(addressRules)
+const device = await house.start('Laptop', dataDir, { importing: { start }, web: addressRules })
 const options = { device, port: 0, token: 'secret', assets: '', log: device.log }
 const server = await startServer({ ...options, beforeResponse: () => undefined })
 const web = await startSite('127.0.0.1')
