@@ -41,7 +41,8 @@ class LongestFirst extends BaseSequencer {
 
 /** Each source file is transformed once, for all projects and for later runs. The key is its content. */
 const experimental = {
-  fsModuleCache: true,
+  // Vitest may replace an entry that a worker is reading, which Windows refuses.
+  fsModuleCache: process.platform !== 'win32',
   fsModuleCachePath: join(import.meta.dirname, '.data/vitest-modules'),
 }
 
