@@ -209,6 +209,27 @@ test('offered text outlasts other notices, and later text joins it', async ({
   await expect(offer(page).getByRole('textbox')).toHaveValue('Call the plumber\nand the roofer')
 })
 
+test('offered text can be corrected in its middle, and discarded from its notice', async ({
+  page,
+  device,
+  note,
+}) => {
+  await note.open('See [[../../Fresh]]')
+  const release = holdBack(device, 'links/resolve')
+  await followLink(page)
+  await page.keyboard.type('Call Bo')
+  release()
+  await expect(offer(page).getByRole('textbox')).toBeFocused()
+  await press(page, 'ArrowLeft', 'ArrowLeft')
+  await page.keyboard.type('Al and ')
+  await expect(offer(page).getByRole('textbox')).toHaveValue('Call Al and Bo')
+  await press(page, 'Escape')
+  expect(await asksBeforeClosing(page)).toBe(true)
+  await page.locator('.offer').getByRole('button', { name: 'Discard' }).click()
+  await expect(page.locator('.offer')).toHaveCount(0)
+  await expect.poll(() => asksBeforeClosing(page)).toBe(false)
+})
+
 test('Enter takes a link’s first suggestion when that comes, and the keys after it follow', async ({
   page,
   device,

@@ -104,7 +104,7 @@ export function expectStored(dataDir: string, cases: readonly Case[]): Promise<v
   return expectAll('stored', cases, read, ({ words }, texts) => countIn(texts, words) === 1)
 }
 
-export const offerIn = (page: Page) => page.locator('.draft-offer')
+export const offerIn = (page: Page) => page.locator('.offer')
 
 /** Expects an offer of exactly these drafts, and saves each. */
 export async function acceptOffers(

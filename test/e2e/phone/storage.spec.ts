@@ -69,6 +69,6 @@ test('text that is held or offered when the page ends is offered by the next pag
   await expect(phone.page.getByRole('textbox', { name: 'Typed text' })).toBeFocused()
   await phone.type(' tea')
   await phone.reopen()
-  await phone.page.locator('.draft-offer').getByRole('button', { name: 'Show' }).tap()
-  await expect(phone.page.locator('.offered-draft').filter({ hasText: 'buy tea' })).toBeVisible()
+  await phone.page.locator('.offer').getByRole('button', { name: 'Show' }).tap()
+  await expect(phone.page.locator('.offered-text').filter({ hasText: 'buy tea' })).toBeVisible()
 })
