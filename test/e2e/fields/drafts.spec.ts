@@ -241,6 +241,8 @@ test('typing goes on in a title, a tag and a property whose note is trashed else
   const body = '---\nstatus:\n---\n'
   const ids = await device.addAll(['A', 'B', 'C'].map((title) => ({ title, body })))
   await page.goto(device.open)
+  // The page must read the token in its address before `showNote` replaces it.
+  await expect(field(page, 'Title')).toBeVisible()
   const typeAroundTrashing = async (at: number, focus: () => Promise<void>): Promise<void> => {
     await showNote(page, ids[at], 'ABC'[at])
     await focus()
