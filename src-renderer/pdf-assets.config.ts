@@ -52,8 +52,8 @@ export function pdfAssets(): Plugin {
       this.emitFile({ type: 'asset', fileName: parser, source: exposeCatalog(script) })
       // The device extracts text with this, the worker's script and the character maps.
       copy('legacy/build/pdf.min.mjs', `${scripts}/pdf.js`)
-      // The content security policy allows no WebAssembly. The worker itself has the other decoders for scans as scripts.
-      copyAll('wasm', /^openjpeg_nowasm_fallback\.js$/, scripts)
+      // The content security policy allows no WebAssembly, so scans are decoded by scripts. The one for JBIG2 also reads faxes.
+      copyAll('wasm', /^(?:jbig2|openjpeg)_nowasm_fallback\.js$/, scripts)
       copyAll('cmaps', /\.bcmap$/, 'cmaps')
       // The system's fonts stand in for Helvetica, Times and Courier.
       copyAll('standard_fonts', /^Foxit(?:Symbol|Dingbats)\.pfb$/, 'fonts')

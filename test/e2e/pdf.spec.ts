@@ -163,7 +163,7 @@ test('Chinese is drawn and found with and without an embedded font, and scans ar
   )
 })
 
-test('CVE-2026-16633: the viewer has scripting and eval off, and the build has nothing that could run a script', async ({
+test('the viewer has scripting off, and the build has nothing that could run a script or compile code', async ({
   editor,
   page,
 }) => {
@@ -174,14 +174,10 @@ test('CVE-2026-16633: the viewer has scripting and eval off, and the build has n
   })
   await openWith(editor, '[[form.pdf]]\n\nEnd', { 'form.pdf': scriptedPdf() })
   const sent = await page.evaluateHandle(() => {
-    const messages: {
-      action?: string
-      data?: { enableXfa?: unknown; evaluatorOptions?: unknown }
-    }[] = []
+    const messages: { action?: string; enableXfa?: unknown }[] = []
     const { postMessage } = Worker.prototype
     Worker.prototype.postMessage = function (message, transfer) {
-      const { enableXfa, evaluatorOptions } = message.data ?? {}
-      messages.push({ action: message.action, data: { enableXfa, evaluatorOptions } })
+      messages.push({ action: message.action, enableXfa: message.data?.enableXfa })
       postMessage.call(this, message, transfer)
     }
     return messages
@@ -193,10 +189,7 @@ test('CVE-2026-16633: the viewer has scripting and eval off, and the build has n
   await button.click()
   await expect(button.locator('a')).toHaveCount(0)
   const messages = await sent.jsonValue()
-  expect(messages.find(({ action }) => action === 'GetDocRequest').data).toMatchObject({
-    enableXfa: false,
-    evaluatorOptions: { isEvalSupported: false },
-  })
+  expect(messages.find(({ action }) => action === 'GetDocRequest').enableXfa).toBe(false)
   expect(messages.filter(({ action }) => /^Get\w+JSActions$/.test(action))).toEqual([])
   expect(dialogs).toEqual([])
 
@@ -211,6 +204,13 @@ test('CVE-2026-16633: the viewer has scripting and eval off, and the build has n
   expect(scripts.filter((name) => hasSandbox(readFileSync(new URL(name, dist), 'utf8')))).toEqual(
     [],
   )
+  const ofLibrary = scripts.filter((name) => name.includes('pdfjs'))
+  expect(ofLibrary).toHaveLength(4)
+  for (const name of ofLibrary)
+    expect(
+      readFileSync(new URL(name, dist), 'utf8').match(/\b(?:new Function|eval)\(/),
+      name,
+    ).toBeNull()
 })
 
 test('the viewer does not walk a flat tree of pages anew for each page', async ({
@@ -359,6 +359,23 @@ test('an embed keeps its place while the note is edited, leaves the wheel to the
     .getByRole('button', { name: 'Open lease.pdf' })
     .click({ modifiers: ['ControlOrMeta'] })
   await expect(pageField(page.getByRole('region', { name: 'Second pane' }))).toHaveValue('1')
+})
+
+test('a selection of the note around an embed outlasts a change of the embed’s width', async ({
+  editor,
+  page,
+}) => {
+  await openWith(editor, 'Above\n\n![[manual.pdf]]\n\nEnd', { 'manual.pdf': manualPdf() })
+  const first = sheet(page, 1)
+  await expect(first).toContainText('The kettle')
+  await editor.line('Above').click()
+  await editor.press('ControlOrMeta+a')
+  const selected = () => page.evaluate(() => getSelection().toString())
+  await expect.poll(selected).toMatch(/^Above.*End$/s)
+  const { width } = await first.boundingBox()
+  await page.setViewportSize({ width: 900, height: 700 })
+  await expect.poll(async () => (await first.boundingBox()).width).not.toBe(width)
+  expect(await selected()).toMatch(/^Above.*End$/s)
 })
 
 test('a tab asks for a password, and follows a file that arrives, is replaced, damaged and deleted', async ({

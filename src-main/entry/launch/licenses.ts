@@ -64,6 +64,7 @@ function pdfNotices(mitTerms: string): readonly string[] {
     `Adobe character maps, in pdfjs-dist\n\n${read('cmaps/LICENSE')}`,
     `Foxit fonts, in pdfjs-dist\n\n${read('standard_fonts/LICENSE_FOXIT')}`,
     `OpenJPEG, in pdfjs-dist\n\n${read('wasm/LICENSE_OPENJPEG')}\n\n${read('wasm/LICENSE_PDFJS_OPENJPEG')}`,
+    `PDFium’s decoders for JBIG2 and faxes, in pdfjs-dist\n\n${read('wasm/LICENSE_JBIG2')}\n\n${read('wasm/LICENSE_PDFJS_JBIG2')}`,
     `core-js and Brotli, in pdfjs-dist\n\nCopyright (c) Denis Pushkarev (core-js)\nCopyright (c) the Brotli Authors\n\n${mitTerms}`,
   ]
 }

@@ -1,4 +1,4 @@
-/** Loads pdf.js into the reader's process, without a canvas, a network or evaluated code. It changes that process's globals. */
+/** Loads pdf.js into the reader's process, without a canvas or a network. It changes that process's globals. */
 import { readdir, readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
@@ -12,7 +12,7 @@ interface LibraryFiles {
   readonly parser: string
   /** A folder. */
   readonly cmaps: string
-  /** The folder with the decoder for JPEG 2000. */
+  /** The folder with the decoders for JPEG 2000, JBIG2 and faxes. */
   readonly decoders: string
 }
 
@@ -44,11 +44,22 @@ export function limitStreams(bytesMax: number, onTooLong: () => void): void {
   Object.assign(globalThis, { DecompressionStream: Inflater })
 }
 
+/** Node 20 lacks this method, with which pdf.js shortens a font's buffer. Without it, a scan that names a font has no picture. */
+function addBufferTransfer(): void {
+  if ('transferToFixedLength' in ArrayBuffer.prototype) return
+  Object.defineProperty(ArrayBuffer.prototype, 'transferToFixedLength', {
+    value(this: ArrayBuffer, length: number): ArrayBuffer {
+      return this.slice(0, length)
+    },
+  })
+}
+
 export async function loadLibrary(): Promise<OpenPdf> {
   const files = await (import.meta.url.endsWith('.ts') ? findInPackage() : findInBuild())
   // pdf.js makes one matrix as it loads, and looks for a native canvas. Only drawing would use them.
   Object.assign(globalThis, { DOMMatrix: class {}, fetch: undefined })
   Object.assign(process, { getBuiltinModule: undefined })
+  addBufferTransfer()
   // The parser announces itself in a global, and then runs in this thread.
   await import(/* @vite-ignore */ files.parser)
   const { getDocument }: typeof import('pdfjs-dist') = await import(/* @vite-ignore */ files.api)
@@ -66,7 +77,6 @@ export async function loadLibrary(): Promise<OpenPdf> {
       wasmUrl: files.decoders,
       BinaryDataFactory: CharacterMaps,
       useWorkerFetch: false,
-      isEvalSupported: false,
       useWasm: false,
       // pdf.js takes Electron's utility process for a browser.
       isOffscreenCanvasSupported: false,

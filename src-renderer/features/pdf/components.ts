@@ -41,7 +41,7 @@ export function createComponents(
   ports: ComponentPorts,
   signal: AbortSignal,
 ): Components {
-  const events = new EventBus()
+  const events = new Events()
   const links = new PDFLinkService({ eventBus: events, ignoreDestinationZoom: true })
   links.addLinkAttributes = (link, address) => {
     link.href = '#'
@@ -72,10 +72,14 @@ export function createComponents(
     annotationEditorMode: noEditors,
     imageResourcesPath: `${assetsAt}images/`,
     maxCanvasPixels: canvasPixelsMax,
+    // The browser draws the selection, as pdf-pages.css styles it.
+    enableSelectionRendering: false,
     // `labelPages` writes the few texts, from the app's catalog.
     l10n: { pause: nothing, resume: nothing, translate: nothing },
     // No `abortSignal`: the first viewer's would also end the handling of selections that all of them share.
   } as unknown as ConstructorParameters<typeof PDFViewer>[0])
+  // pdf.js would end a selection at each zoom and resize, even one of the note around an embed.
+  viewer.clearSelection = nothing
   links.setViewer(viewer)
   labelPages(viewer, events)
   return { viewer, events, links, hasText: () => finder.hasText }
@@ -137,6 +141,15 @@ interface PageEvent {
   readonly source: { readonly div: HTMLElement }
 }
 
+class Events extends EventBus {
+  /** pdf.js's own listeners run first, and one of them moves the focus to the text whenever a linked page is drawn again. */
+  override dispatch(name: string, event: object): void {
+    if (name === 'textlayerrendered')
+      (event as PageEvent).source.div.querySelector('.textLayer')?.removeAttribute('tabindex')
+    super.dispatch(name, event)
+  }
+}
+
 function labelPages(viewer: PDFViewer, events: EventBus): void {
   events.on('pagesinit', () => {
     for (let page = 1; page <= viewer.pagesCount; page += 1) {
@@ -145,10 +158,6 @@ function labelPages(viewer: PDFViewer, events: EventBus): void {
       div.ariaLabel = t('Page {page}', { page })
     }
   })
-  // Before pdf.js's own listeners, one of which moves the focus here whenever a linked page is drawn again.
-  events._on('textlayerrendered', ({ source }: PageEvent) =>
-    source.div.querySelector('.textLayer')?.removeAttribute('tabindex'),
-  )
   events.on('annotationlayerrendered', ({ source }: PageEvent) => {
     for (const link of source.div.querySelectorAll<HTMLElement>('.annotationLayer a'))
       link.title ||= t('Link within this PDF')

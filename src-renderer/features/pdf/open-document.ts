@@ -22,7 +22,6 @@ const scriptsAt = `${assetsAt}${version.replaceAll('.', '-')}/`
 const closingMsMax = 2_000
 
 const options = {
-  isEvalSupported: false,
   useWasm: false,
   enableXfa: false,
   // The desktop app's page may fetch nothing.

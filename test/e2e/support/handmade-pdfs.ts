@@ -87,14 +87,14 @@ const scans = [
   ],
 ] as const
 
-/** One page for each of CCITT fax, JBIG2 and JPEG 2000. The left half of each page is black. */
+/** One page for each of CCITT fax, JBIG2 and JPEG 2000. Each chooses a font but has no text, and its left half is black. */
 export function scansPdf(): Buffer {
   return pdfOfObjects([
     '<< /Type /Catalog /Pages 2 0 R >>',
     '<< /Type /Pages /Kids [4 0 R 6 0 R 8 0 R] /Count 3 >>',
-    stream('595 0 0 842 0 0 cm /Scan Do'),
+    stream('BT /F1 18 Tf ET 595 0 0 842 0 0 cm /Scan Do'),
     ...scans.flatMap(([entries, hex], at) => [
-      page(3, '', `/XObject << /Scan ${5 + 2 * at} 0 R >>`),
+      page(3, '', `${font} /XObject << /Scan ${5 + 2 * at} 0 R >>`),
       stream(
         Buffer.from(hex, 'hex').toString('latin1'),
         `/Subtype /Image /Width 32 /Height 32 /ColorSpace /DeviceGray ${entries}`,

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { scriptedPdf } from '../../e2e/support/handmade-pdfs.ts'
+import { scansPdf, scriptedPdf } from '../../e2e/support/handmade-pdfs.ts'
 import { pdfOf } from '../../support/sample-pdfs.ts'
 import type { Observed } from './observed-reading.ts'
 
@@ -23,7 +23,12 @@ test('[P16] four times the pages in a flat tree take about four times the steps,
   expect(long.mapLookups / short.mapLookups).toBeLessThan(4.5)
 })
 
-test('CVE-2026-16633: the reader neither runs a script of a PDF nor compiles any code', () => {
+test('the reader decodes a fax, JBIG2 and JPEG 2000, also after a font', () => {
+  const blackToWhite = [0, 255]
+  expect(observe(scansPdf()).scans).toEqual([blackToWhite, blackToWhite, blackToWhite])
+})
+
+test('the reader neither runs a script of a PDF nor compiles any code', () => {
   expect(observe(scriptedPdf())).toMatchObject({
     texts: ['Order form'],
     scripts: { OpenAction: [expect.stringContaining('app.alert')] },

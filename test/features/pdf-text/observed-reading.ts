@@ -1,9 +1,12 @@
 /** A program: reads the PDF on its standard input with the reader's pdf.js, and prints what the library did meanwhile. */
 import { buffer } from 'node:stream/consumers'
 import { loadLibrary } from '../../../src-main/features/pdf-text/library.ts'
+import { scanOf } from '../../../src-main/features/pdf-text/pictures/scanned-page.ts'
 
 export interface Observed {
   readonly texts: readonly string[]
+  /** Of each page without text, the gray of its first and last pixel. */
+  readonly scans: readonly (readonly number[])[]
   /** The parser keeps what it knows of each object in maps, so this counts its steps. */
   readonly mapLookups: number
   /** The source of the PDF's scripts, and of all that was compiled. */
@@ -36,16 +39,20 @@ for (const name of ['Function', 'eval'] as const) {
 
 const document = await open(bytes).promise
 const texts: string[] = []
+const scans: number[][] = []
 for (let number = 1; number <= document.numPages; number++) {
   const page = await document.getPage(number)
   const { items } = await page.getTextContent()
   texts.push(items.map((item) => ('str' in item ? item.str : '')).join(''))
   await page.getAnnotations()
+  const scan = items.length === 0 ? await scanOf(page) : null
+  if (scan !== null) scans.push([scan.pixels[0], scan.pixels.at(-1)])
 }
-// Only drawing would compile a function. The reader does not draw, but its options must forbid that too.
+// Only drawing would compile a function. The reader does not draw, but it lists the steps of a scan.
 await (await document.getPage(1)).getOperatorList()
 const observed: Observed = {
   texts,
+  scans,
   mapLookups,
   scripts: await document.getJSActions(),
   compiled,
