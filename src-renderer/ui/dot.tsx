@@ -13,7 +13,7 @@ export function Dot(device: DotProps) {
 }
 
 function kindOf({ isCatchingUp, isJoining, online, isSelf }: DotProps): string {
-  if (isJoining || (isCatchingUp && online !== false)) return 'is-syncing'
-  if (isSelf || online === true) return 'is-online'
+  if (isJoining) return 'is-syncing'
+  if (isSelf || online === true) return isCatchingUp ? 'is-syncing' : 'is-online'
   return online === null ? 'is-unknown' : 'is-offline'
 }
