@@ -254,7 +254,9 @@ export class DesktopApp {
       if (left === null) return true
       const question = new AbortController()
       this.#flushing.onLateReply = () => question.abort()
+      const stop = this.#flushing.whenSaved(windows, () => question.abort())
       const choice = await showQuestion(lossQuestion(left), windows[0], question.signal)
+      stop()
       if (choice !== 'wait' && !question.signal.aborted) return choice === 'lose'
     }
   }

@@ -7,6 +7,9 @@ import type { Question } from './question.ts'
 /** A page normally replies within a second. After this timeout it counts as hung, and its edits as unsaved. */
 const responseMsMax = 5_000
 
+/** The pause between requests while the user is asked about unsaved edits. */
+export const recheckMs = 1_000
+
 const describeStuckWindow = (): Unconfirmed => ({
   notes: 1,
   why: t('The window isn’t responding.'),
@@ -15,16 +18,37 @@ const describeStuckWindow = (): Unconfirmed => ({
 /** Asks pages to flush their edits before they close, and collects what is still not durable. */
 export class Flushing {
   readonly #waiting = new Map<number, (unconfirmed: Unconfirmed) => void>()
+  /** A reply does not name its request, so the next request waits for this one. */
+  #recheck: Promise<Unconfirmed> | null = null
   /** Called when a page replies after its timeout. */
   onLateReply: () => void = () => undefined
 
   async of(windows: readonly BrowserWindow[]): Promise<Unconfirmed> {
+    if (this.#recheck !== null) await this.#recheck
     const responses = await Promise.all(
       windows.map(({ webContents }) => this.#request(webContents)),
     )
     const left = responses.filter((response) => response !== null)
     const notes = left.reduce((sum, response) => sum + response.notes, 0)
     return left[0] === undefined ? null : { notes, why: left[0].why }
+  }
+
+  /** Asks the pages again until nothing is unsaved, or until the returned function is called. */
+  whenSaved(windows: readonly BrowserWindow[], onSaved: () => void): () => void {
+    let isStopped = false
+    const check = async (): Promise<void> => {
+      this.#recheck = this.of(windows.filter((window) => !window.isDestroyed()))
+      const left = await this.#recheck
+      this.#recheck = null
+      if (isStopped) return
+      if (left === null) onSaved()
+      else timer = setTimeout(check, recheckMs)
+    }
+    let timer = setTimeout(check, recheckMs)
+    return () => {
+      isStopped = true
+      clearTimeout(timer)
+    }
   }
 
   left(contentsId: number, unconfirmed: Unconfirmed): void {

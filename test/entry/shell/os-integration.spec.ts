@@ -154,8 +154,21 @@ test('closing a window with unsaved edits prompts, with options to wait or cance
   expect(await machine.display.windows()).toHaveLength(1)
   await shell.run(({ app }) => app.quit())
   await shell.question()
-  await holdNotes(page, 0)
+  await holdNotes(page, 1)
   await shell.answer('Wait')
+  expect(await shell.answer('Discard changes')).toBe('A note isn’t saved yet')
+  expect(await shell.app.ended).toBe(0)
+})
+
+test('the prompt about unsaved edits closes once they are saved, and the app quits', async ({
+  machine,
+}) => {
+  const shell = Shell.start(machine)
+  const page = await shell.opened()
+  await holdNotes(page, 1)
+  await shell.run(({ app }) => app.quit())
+  await machine.display.dialog()
+  await holdNotes(page, 0)
   expect(await shell.app.ended).toBe(0)
 })
 
