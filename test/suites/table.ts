@@ -34,6 +34,7 @@ export const quick = [
   'entry/shell/context-menu.test.ts',
   'entry/shell/desktop-settings.test.ts',
   'entry/shell/file-dialogs.test.ts',
+  'entry/shell/flushing.test.ts',
   'entry/shell/key-ring.test.ts',
   'entry/shell/linux-waits.test.ts',
   'entry/shell/login-item.test.ts',
