@@ -171,3 +171,37 @@ test('a card that a merge moved aside does not return when its author has delete
   expect(merge(added, both, canvasText([]), 'canvas').text).toBe(theirs)
   expect(merge(added, canvasText([]), both, 'canvas').text).toBe(theirs)
 })
+
+test('a canvas keeps the layout of a side that has all changes', () => {
+  const spaced = (text: string) => JSON.stringify(JSON.parse(text), null, 2)
+  const packed = spaced(board('Packed'))
+  expect(merge(board('Pack'), spaced(board('Pack')), packed, 'canvas').text).toBe(packed)
+  const moved = packed.replace('200', '300')
+  expect(merge(board('Pack'), moved, board('Packed'), 'canvas').text).toBe(moved)
+})
+
+test('a canvas keeps its byte order mark', () => {
+  const marked = (more: object) => `\ufeff${canvasText([card('a', more)])}`
+  expect(merge(marked({}), marked({ x: 9 }), marked({ color: '1' }), 'canvas').text).toBe(
+    marked({ x: 9, color: '1' }),
+  )
+})
+
+test('a new wording of a label beats its removal', () => {
+  const joined = (more: object) => canvasText([card('a'), card('b')], [edge('a', 'b', more)])
+  const reworded = joined({ label: 'later' })
+  expect(merge(joined({ label: 'then' }), reworded, joined({}), 'canvas').text).toBe(reworded)
+})
+
+test('a new group does not make room for a new card', () => {
+  const group = canvasText([card('g', { type: 'group' })])
+  expect(nodeValues(merge('', canvasText([card('a')]), group, 'canvas').text, 'y')).toEqual([0, 0])
+})
+
+test('[M5] several new lines of an unreadable canvas become one card, once', () => {
+  const base = board('Pack')
+  const damaged = `${base}\nCall Ann\nCall Bob\n`
+  const { text } = merge(base, base, damaged, 'canvas')
+  expect(nodeValues(text, 'text')).toEqual(['Pack', 'b', 'Call Ann\n\nCall Bob'])
+  expect(merge(base, text, damaged, 'canvas').text).toBe(text)
+})

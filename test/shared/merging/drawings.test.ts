@@ -78,6 +78,32 @@ test('a shape and its label come back together', () => {
     expect(namesIn(merged(removing(from, 'box', 'name'), edit, from))).toEqual(['box', 'name'])
 })
 
+test('an element that both only saved again keeps the higher version', () => {
+  const saved = (version: number, ...more: DrawingElement[]) =>
+    pluginFile([shape('box', { version }), ...more], {})
+  expect(elementIn(merged(saved(9), saved(5, stroke('one')), saved(1)), 'box')?.version).toBe(9)
+})
+
+test('a link that only the loser set is kept', () => {
+  const from = drawingOf([shape('box')])
+  const linked = changing(from, 'box', { link: '[[Map]]' })
+  const text = merged(linked, changing(from, 'box', { x: 5, version: 9 }), from)
+  expect(elementIn(text, 'box')).toMatchObject({ x: 5, link: '[[Map]]' })
+})
+
+test('a text that the loser emptied leaves no copy', () => {
+  const text = merged(retyping(base, 'day', ''), retyping(base, 'day', 'Friday', { version: 9 }))
+  expect(textsIn(text)).toEqual(['Friday'])
+})
+
+test('the comment begins once if one side moves its start above the sections', () => {
+  const from = drawingOf([shape('box')])
+  const hidden = adding(from, stroke('one'))
+    .replace('%%\n## Drawing', '## Drawing')
+    .replace('# Excalidraw Data', '%%\n$&')
+  expect(merged(hidden, adding(from, stroke('other')), from).match(/^%%$/gm)).toHaveLength(2)
+})
+
 test('arrows that both attached stay attached', () => {
   const attached = (id: string) => changing(base, 'box', { boundElements: [{ type: 'arrow', id }] })
   expect(elementIn(merged(attached('a'), attached('b')), 'box')?.boundElements).toHaveLength(2)

@@ -33,6 +33,20 @@ const stretched = (...days: number[]) => days.reduce((text, day) => check(text, 
 const tax = (start: number, due: number) => open(due, `Tax 🔁 every year 🛫 ${march(start)}`)
 const fleeting = open(1, `${pills} 🏁 delete`)
 const family = (anna: string, ben: string) => `# Anna\n${anna}# Ben\n${ben}`
+const indented = (text: string) => text.replace(/^-/gm, '  -')
+const inQuote = (text: string) => text.replace(/^-/gm, '> -')
+const inTheEvening = (text: string) => text.replaceAll('09:00', '21:00')
+const weekly = base.replace('day', 'week')
+const morning = `- [ ] ${pills}\n`
+const evening = inTheEvening(morning)
+const trained = (day: number, on = day) => done(day, on, 'Gym 🔁 every week')
+/** Anna and Ben have equal tasks. One side puts Ben first, and both check his. */
+const swapped = (of: (name: string, tasks: string, side: number) => string): Case => [
+  of('Anna', base, 0) + of('Ben', base, 0),
+  of('Ben', once, 1) + of('Anna', base, 1),
+  of('Anna', base, 0) + of('Ben', twice, 0),
+  of('Ben', twice, 1) + of('Anna', base, 1),
+]
 
 const clean: Record<string, Case> = {
   'checks on different days': bothCheck(base),
@@ -172,6 +186,90 @@ const clean: Record<string, Case> = {
   ],
   'an uncheck that left the next line': [base, open(2) + base, thrice, thrice],
   'two earlier done dates': [check(base, 3), check(base, 2), once, once],
+  'equal tasks under headings that swap': swapped((name, tasks) => `# ${name}\nDaily:\n${tasks}`),
+  'equal tasks under parents that swap and are ticked': swapped(
+    (name, tasks, side) => `- [${side === 1 ? 'x' : ' '}] ${name}\n${indented(tasks)}`,
+  ),
+  'one of two times is deleted, and the other checked': [
+    base + inTheEvening(base),
+    inTheEvening(once),
+    base + inTheEvening(twice),
+    inTheEvening(twice),
+  ],
+  'one of two times without a date is deleted, and the other checked': [
+    morning + evening,
+    check(evening),
+    morning + check(evening, 2),
+    check(check(evening), 2),
+  ],
+  'one of two rules is deleted, and the other checked': [
+    base + weekly,
+    check(weekly),
+    base + check(weekly, 2),
+    check(weekly),
+  ],
+  'one of two equal tasks is deleted, and the other checked': [
+    `${base}- Tea\n- Jam\n${base}`,
+    `- Tea\n- Jam\n${once}`,
+    `${base}- Tea\n- Jam\n${twice}`,
+    `- Tea\n- Jam\n${twice}`,
+  ],
+  'two tasks that swap and are reworded': [
+    worded(base, 'Water the roses') + worded(base, 'Feed the cat'),
+    worded(base, 'Feed the old cat') + worded(base, 'Water the red roses'),
+    worded(once, 'Water the roses') + worded(base, 'Feed the cat'),
+    worded(base, 'Feed the old cat') + worded(once, 'Water the red roses'),
+  ],
+  'a check, and a move with more words': [
+    family(base, '- Tea\n'),
+    family('', `- Tea\n${worded(base, 'Pills with food')}`),
+    family(once, '- Tea\n'),
+    family('', `- Tea\n${worded(once, 'Pills with food')}`),
+  ],
+  'a check, and an older done line that is filed away': [
+    family(once, '- Tea\n'),
+    family(open(2), `- Tea\n${done(1)}`),
+    family(twice, '- Tea\n'),
+    family(open(3) + done(2), `- Tea\n${done(1)}`),
+  ],
+  'a check, and a copy under another heading': [
+    family(base, ''),
+    family(once, ''),
+    family(base, open(2)),
+    family(once, open(2)),
+  ],
+  'the next occurrence below, and a new subtask': [
+    base,
+    done(1) + open(2),
+    `${base}  - [ ] Refill\n`,
+    `${done(1) + open(2)}  - [ ] Refill\n`,
+  ],
+  'the next occurrences of two equal tasks below': [
+    gym(1) + gym(4),
+    trained(1) + gym(8) + trained(4) + gym(11),
+    gym(1) + trained(4, 5) + gym(11),
+    trained(1) + gym(8) + trained(4) + gym(11),
+  ],
+  'an uncheck that left the next line, in the last line': [base, base + open(2), thrice, thrice],
+  'an uncheck that left the next line, in a quote': [
+    inQuote(`- Tea\n${base}`),
+    inQuote(`${open(2) + base}- Tea\n`),
+    inQuote(`- Tea\n${thrice}`),
+    inQuote(`${thrice}- Tea\n`),
+  ],
+  'a done line that is deleted, and gets a block id': [once, open(2), withId(once), withId(once)],
+  'a postponement that is removed, and changed': [
+    postpone(base, '10:00'),
+    worded(base),
+    postpone(base, '11:00'),
+    worded(postpone(base, '11:00')),
+  ],
+  'checks without a date, and a rewording of the next one': [
+    undated,
+    stretched(1).replace('Stretch', 'Stretch well'),
+    stretched(2),
+    stretched(2).replaceAll('Stretch', 'Stretch well') + stretched(1).replace(undated, ''),
+  ],
 }
 
 const listed: Record<string, readonly [base: string, one: string, other: string, kept: RegExp]> = {
@@ -196,6 +294,19 @@ const listed: Record<string, readonly [base: string, one: string, other: string,
   ],
   'two checks, and the old day again': [base, check(base, 2), open(1) + done(1), /\[ \].*03-01/],
   'further checks, and a day that is left out': [base, thrice, open(3) + done(1), /\[ \].*03-03/],
+  'a check taken back, and a later day': [once, base, open(5) + done(1), /\[ \].*03-01/],
+  'a check taken back, and a rewording of both lines': [
+    once,
+    base,
+    worded(once),
+    /^[^✅]*Vitamins[^✅]*$/,
+  ],
+  'a check, and a deletion with a similar task elsewhere': [
+    family(base, '- Tea\n'),
+    family('', `- Tea\n${open(20, 'Pills for the cat 🔁 every month')}`),
+    family(once, '- Tea\n'),
+    /\[x\] Pills ⏰/,
+  ],
   'two due dates': [base, open(5), open(7), /03-05/],
   'two starts': [tax(1, 20), tax(5, 20), tax(7, 20), /03-05/],
   'two new starts': [open(20, 'Tax 🔁 every year'), tax(5, 20), tax(7, 20), /03-05/],
@@ -259,4 +370,25 @@ test('tasks are compared up to `taskPairsMax` pairs', () => {
     return withSettledTasks(texts)[2] === texts[1]
   }
   expect([0, 1].map((more) => isSettled(Math.sqrt(taskPairsMax) + more))).toEqual([true, false])
+})
+
+test('a check and a rewording keep the spaces at the end of a line', () => {
+  const spaced = (text: string) => text.replaceAll('\n', '  \n')
+  expect(merge(spaced(base), spaced(once), spaced(worded(base)), null).text).toBe(
+    spaced(worded(once)),
+  )
+})
+
+test('a copy of a task stays when the other side starts the task', () => {
+  const started = base.replace('[ ]', '[/]')
+  expect(merge(base, started, base + base, null)).toEqual({ text: started + base, conflicts: [] })
+})
+
+test('new lines get the line ends that one side has changed to', () => {
+  const withCr = (text: string) => text.replaceAll('\n', '\r\n')
+  expect(merge(base, withCr(once), twice, null).text).toBe(withCr(twice))
+})
+
+test('the lines stay in the order of their days if only one side adds them below', () => {
+  expect(merge(base, twice, done(1) + open(2), null).text).toBe(done(1) + done(2) + open(3))
 })
