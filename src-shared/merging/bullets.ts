@@ -18,10 +18,10 @@ function withBullets(versions: TextVersions, side: Side, blocks: readonly Block[
   for (const { from, [side]: became, [rival]: other } of blocks) {
     if (became === null) continue
     isKnown.fill(1, became.from, became.to)
-    if (other === null || other.to - other.from !== 1) continue
+    if (other === null) continue
     const before = bulletOf(versions.base.segments[from]?.text)
     const after = bulletOf(versions[rival].segments[other.from]?.text)
-    if (before !== '' && after !== '' && before !== after) changed.set(became.from, after)
+    if (after !== '' && before !== after) changed.set(became.from, after)
   }
   if (changed.size === 0) return versions[side]
   const found = [...segments]

@@ -83,9 +83,7 @@ export function isBreakBefore(version: TextVersion, at: number): boolean {
 
 /** What a segment is a part of. */
 export function structureOf(segment: Segment): Segment['form'] {
-  return isListed(segment) || (segment.form === 'sentence' && segment.head >= 0)
-    ? 'item'
-    : segment.form
+  return isListed(segment) ? 'item' : segment.form
 }
 
 export function hasBlankLine(space: string): boolean {
@@ -129,7 +127,7 @@ function inOneList(
   const followsOld = () =>
     before.findLast((fragment) => fragment[other.side] !== null)?.base !== null
   const areEntries = isItem(above, one.to - 2) && isItem(below, other.from + 1) && followsOld()
-  return areEntries && other.from > 0 ? spaceBefore(below, other.from) : ''
+  return areEntries ? spaceBefore(below, other.from) : ''
 }
 
 /** The widest white space that either side has between `next` and the nearest earlier fragment from that side. */

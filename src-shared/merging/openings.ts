@@ -36,12 +36,9 @@ export interface Opening {
   readonly depth?: number
 }
 
-/** In columns. Items that are indented further count as equally deep. */
-export const itemDepthMax = 80
-
 export function openingAt(version: TextVersion, at: number): Opening {
   const segment = version.segments[at] as Segment
-  const item: Opening = { kind: 'item', depth: Math.min(segment.indent, itemDepthMax) }
+  const item: Opening = { kind: 'item', depth: segment.indent }
   if (sharesLineWith(version, at, at - 1)) return { kind: 'sentence' }
   switch (segment.form) {
     case 'row':

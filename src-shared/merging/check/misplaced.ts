@@ -3,7 +3,6 @@
  * not checked.
  */
 import type { Span } from '../../markdown/span.ts'
-import { likeness } from '../likeness.ts'
 import type { Outline, Structure } from '../outline.ts'
 import { counterpartsOf } from '../structures/counterparts.ts'
 import { listReadings, nameOf } from '../structures/list-readings.ts'
@@ -12,7 +11,6 @@ import type { Pairs } from '../structures/pairing.ts'
 import { rowOf, tableOf, tableReadings } from '../structures/table-readings.ts'
 import { columnsMax } from '../structures/tables.ts'
 import { mapThree, type Three } from '../three.ts'
-import { lowerCaseWordsIn } from '../tokens.ts'
 
 interface Fact {
   readonly value: string
@@ -71,10 +69,6 @@ export function misplacedCells(merged: Outline, versions: Three<Outline>): reado
       return [
         ...cellsOf(each[1], (at) => ours.head.values[there.get(at) ?? -1]),
         ...cellsOf(each[2], (at) => committed.head.values[here.get(at) ?? -1]),
-        // An edit brings back the cells of a deleted row or column.
-        ...cellsOf(each[0]),
-        ...cellsOf(each[0], (at) => committed.head.values[one.get(at) ?? -1]),
-        ...cellsOf(each[0], (at) => ours.head.values[other.get(at) ?? -1]),
       ]
     })
   const headers = versions.flatMap(({ tables }) =>
@@ -120,39 +114,29 @@ export function misplacedItems(merged: Outline, versions: Three<Outline>): reado
   const facts = merged.lists.flatMap((list) =>
     itemsOf(treeOf([list])).map((fact) => ({ ...fact, from: list.from, to: list.to })),
   )
-  const inferFacts = () => {
-    const lists = counterpartsOf(versions, 'lists')
-    const single = lists.map((each) => mapThree(each, (list) => treeOf([list])))
-    return [trees, ...single].flatMap(inferItemFacts)
-  }
   return findMisplaced(
     facts,
     [...itemsOf(trees[1]), ...itemsOf(trees[2])],
     trees.flat().map(parentWordsOf),
-    inferFacts,
+    () => inferItemFacts(trees),
   )
 }
 
-/** Each item with either side's text, under either side's name of its parent. A parent that was split is known by each part. */
+/** Each item with either side's text, under either side's name of its parent. */
 function inferItemFacts([base, committed, ours]: Three<List>): readonly Fact[] {
   const across = acrossSides(
     listReadings(base, committed)[0].pairs,
     listReadings(base, ours)[0].pairs,
   )
-  const old = new Set(base.map(parentWordsOf))
   return [committed, ours].flatMap((list, side) => {
     const other = side === 0 ? ours : committed
     const twinOf = ({ at }: Item) => other[across[side]?.get(at) ?? -1]
     return list.flatMap((parent) => {
       if (parent.items.length === 0) return []
       const twin = twinOf(parent)
-      const isPart = (item: Item | undefined) =>
-        item !== undefined &&
-        !old.has(parentWordsOf(item)) &&
-        likeness(lowerCaseWordsIn(item.text), lowerCaseWordsIn(parent.text)) > 0
-      const parts = twin === undefined ? [] : [twin, ...[other[twin.at + 1]].filter(isPart)]
+      const names = twin === undefined ? [parent] : [parent, twin]
       const texts = parent.items.flatMap((item) => [item.text, twinOf(item)?.text ?? item.text])
-      return [parent, ...parts].flatMap((each) =>
+      return names.flatMap((each) =>
         texts.map((text) => ({ value: firstLine(text), parent: parentWordsOf(each) })),
       )
     })

@@ -63,7 +63,6 @@ export function mergeCanvasFile(texts: Three<string>, mergeProse: MergeProse): M
   const [base, theirs, ours] = canvases
   if (isSameValue(theirs, base) || isSameValue(theirs, ours))
     return { text: texts[2], conflicts: [] }
-  if (isSameValue(ours, base)) return { text: texts[1], conflicts: [] }
   const disputed: string[] = []
   const canvas = mergeParsed(canvases, { mergeProse, disputed })
   const mark = pickChanged(mapThree(texts, (text) => text.startsWith('\ufeff'))) ? '\ufeff' : ''
@@ -172,8 +171,7 @@ function mergeCardText(
   const { text, conflicts } = mergeProse([before, theirs, ours])
   if (conflicts.length > 0 && losesWords([before, theirs, ours], text))
     return { value: `${theirs}\n\n${ours}`, hasConflict: true }
-  const isFilledTwice = before === '' && text !== theirs && text !== ours
-  return { value: text, hasConflict: conflicts.length > 0 || isFilledTwice }
+  return { value: text, hasConflict: conflicts.length > 0 }
 }
 
 /** Two devices choose the same free place for a new card. Ours moves, because others may have seen theirs. */

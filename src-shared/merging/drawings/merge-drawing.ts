@@ -70,7 +70,7 @@ function mergeData(
     return parsed?.ok ? parsed.value : null
   })
   if (committed === null || ours === null) {
-    const isOursKept = ours !== null || sources[1] === ''
+    const isOursKept = ours !== null
     return { data: sources[isOursKept ? 2 : 1], damaged: sources[isOursKept ? 1 : 2] }
   }
   const merged = mergeStored([base ?? withoutContent(ours), committed, ours], mergeMarkdown)
@@ -93,7 +93,7 @@ function mergeStored(all: Three<StoredDrawing>, mergeMarkdown: MergeMarkdown): S
     const versions = mapThree(all, ({ sections }) => sections[name])
     const entries = mapThree(versions, (each) => new Map(each.entries))
     return {
-      heading: versions[2].heading || versions[1].heading,
+      heading: versions[2].heading,
       entries: [...mergeByKey(entries, shown, (_, ours) => ours)],
       rest: mergeMarkdown(mapThree(versions, ({ rest }) => rest)).text,
     }

@@ -4,7 +4,7 @@ import type { Hunk, Pair } from '../align.ts'
 import { linesOf } from '../diff.ts'
 import { markUncrossed } from '../structures/order.ts'
 
-export interface LineChange extends Hunk {
+interface LineChange extends Hunk {
   readonly hasMoves: boolean
 }
 
@@ -38,7 +38,7 @@ const passes: readonly Pass[] = [
 ]
 
 /** In order. */
-export function lineChanges(base: Lines, side: Lines): readonly LineChange[] {
+export function lineChanges(base: Lines, side: Lines): readonly Hunk[] {
   const whole = { from: 0, to: base.texts.length, otherFrom: 0, otherTo: side.texts.length }
   let gaps: readonly LineChange[] = [{ ...whole, hasMoves: false }]
   for (const pass of passes)
@@ -69,32 +69,12 @@ function divide(base: Lines, side: Lines, range: Hunk, pass: Pass): readonly Lin
 function pairEqualKeys(base: Lines, side: Lines, range: Hunk, pass: Pass): readonly Pair[] {
   const inSide = positionsByKey(side, range.otherFrom, range.otherTo)
   const pairs: Pair[] = []
-  const copied = new Set<string>()
   for (const [key, positions] of positionsByKey(base, range.from, range.to)) {
     const others = inSide.get(key)
-    if (others === undefined) continue
-    if (others.length !== positions.length) copied.add(key)
-    else if (pass(key, others.length))
-      for (const [index, at] of positions.entries()) pairs.push([at, others[index] as number])
+    if (others?.length !== positions.length || !pass(key, others.length)) continue
+    for (const [index, at] of positions.entries()) pairs.push([at, others[index] as number])
   }
-  const doubtful = itemsOfCopiedLists(base, range, copied)
-  return pairs.filter(([at]) => !doubtful.has(at)).sort(([one], [other]) => one - other)
-}
-
-/** If half of a list's items gained or lost a copy, the others may only seem unique because their copy was reworded. */
-function itemsOfCopiedLists(
-  { keys }: Lines,
-  range: Hunk,
-  copied: ReadonlySet<string>,
-): ReadonlySet<number> {
-  const found = new Set<number>()
-  for (let at = range.from; at < range.to; at++) {
-    const list: number[] = []
-    while (at < range.to && /^(?:[-*+]|1\.) /.test(keys[at] as string)) list.push(at++)
-    const copies = list.filter((item) => copied.has(keys[item] as string))
-    if (2 * copies.length >= list.length) for (const item of list) found.add(item)
-  }
-  return found
+  return pairs.sort(([one], [other]) => one - other)
 }
 
 function positionsByKey({ keys }: Lines, from: number, to: number): ReadonlyMap<string, number[]> {
@@ -112,16 +92,14 @@ function withoutEqualEnds(base: Lines, side: Lines, gap: LineChange): LineChange
     while (count < shorter && holds(count)) count++
     return count
   }
-  const leading = (by: keyof Lines) =>
-    countWhile((count) => base[by][from + count] === side[by][otherFrom + count])
-  const trailing = (by: keyof Lines) =>
-    countWhile((count) => base[by][to - 1 - count] === side[by][otherTo - 1 - count])
-  // Only a change that adds or removes lines can be aligned in several ways.
-  const alike = to - from === otherTo - otherFrom ? 'texts' : 'keys'
+  const leading = countWhile((count) => base.texts[from + count] === side.texts[otherFrom + count])
+  const trailing = countWhile(
+    (count) => base.texts[to - 1 - count] === side.texts[otherTo - 1 - count],
+  )
   // Of several blank lines before a change, only the last is in doubt.
   const blanks = countWhile((count) => base.keys[from + count] === '')
-  const start = Math.min(leading('texts'), Math.max(shorter - trailing(alike), blanks - 1))
-  let end = Math.min(trailing('texts'), shorter - leading(alike))
+  const start = Math.min(leading, Math.max(shorter - trailing, blanks - 1))
+  let end = Math.min(trailing, shorter - leading)
   // Repeated lines belong to the date or heading above them, so they count as unchanged only from the start of a block on.
   while (end > 0 && !/^(?:$|#+ )/.test(base.keys[to - end] as string)) end--
   return {

@@ -13,7 +13,6 @@ interface Edit extends Span {
   readonly text: string
   /** The keys of the lines that it adds. */
   readonly added: readonly string[]
-  readonly hasMoves: boolean
   /** Whether its first line, or a blank last one, can be read as unchanged. */
   readonly keepsFirst: boolean
   readonly keepsLast: boolean
@@ -42,7 +41,7 @@ export function mergePlain(versions: Three<Outline>): string | null {
 function editsOf(base: Lines, changed: Lines, side: Side): readonly Edit[] {
   const starts = [0]
   for (const line of base.texts) starts.push((starts.at(-1) as number) + line.length)
-  return lineChanges(base, changed).map(({ from, to, otherFrom, otherTo, hasMoves }) => {
+  return lineChanges(base, changed).map(({ from, to, otherFrom, otherTo }) => {
     const before = base.texts.slice(from, to)
     const after = changed.texts.slice(otherFrom, otherTo)
     return {
@@ -51,7 +50,6 @@ function editsOf(base: Lines, changed: Lines, side: Side): readonly Edit[] {
       to: starts[to] as number,
       text: after.join(''),
       added: changed.keys.slice(otherFrom, otherTo).filter(hasWords),
-      hasMoves,
       keepsFirst: before[0] === after[0],
       keepsLast: before.at(-1) === after.at(-1) && base.keys[to - 1] === '',
     }
@@ -65,7 +63,7 @@ function hasWords(line: string): boolean {
 /** Whether an unchanged line stands between two edits. */
 function areApart(first: Edit, second: Edit): boolean {
   if (first.to !== second.from) return first.to < second.from
-  return !first.hasMoves && !second.hasMoves && (first.keepsLast || second.keepsFirst)
+  return first.keepsLast || second.keepsFirst
 }
 
 function wholeLines(text: string, { from, to }: Span): Span {

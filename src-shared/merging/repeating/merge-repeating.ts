@@ -64,7 +64,6 @@ function slotsOf(old: Occurrence, committed: Successors, ours: Successors): read
 
 /** A check can be taken back although its line has got an earlier done date, or a wording that an open line has too. */
 function yieldsToRemoval(line: Occurrence, old: Occurrence, open: readonly Occurrence[]): boolean {
-  if (line.text === old.text) return false
   const state = stateOf(old.text)
   const wording = withState(line.text, state)
   if (withState(line.text, { ...stateOf(line.text), done: state.done }) !== wording) return false
@@ -88,9 +87,7 @@ function replacementsFor(
   }
   const isReversed = addsBelow(slots, side) ?? addsBelow(slots, 1) ?? addsBelow(slots, 2)
   return [...groups].map(([{ from, to, prefix }, group]) => {
-    // An outer item's bullet stays on the first line.
-    const marks = prefix.replace(/[^\s>](?=\S*\s+\S)/g, ' ')
-    return { from, to, text: (isReversed ? group.reverse() : group).join(breakAt(to) + marks) }
+    return { from, to, text: (isReversed ? group.reverse() : group).join(breakAt(to) + prefix) }
   })
 }
 

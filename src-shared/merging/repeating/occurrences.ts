@@ -41,7 +41,7 @@ export function occurrencesIn(text: string): readonly Occurrence[] {
       above = [...above.filter(({ level }) => level < heading.level), heading]
     }
     const { rule, due, alarm, done, snooze } = task.fields
-    const leads = leadsOf(text, tree.resolveInner(from, 1), start)
+    const leads = leadsOf(text, tree.resolveInner(from, 1))
     // Without a date, an alarm is no field.
     const [bareAlarm = '', bareTime = ''] = / ?⏰\uFE0F? ?(\d\d:\d\d)/u.exec(task.words) ?? []
     return {
@@ -61,12 +61,12 @@ export function occurrencesIn(text: string): readonly Occurrence[] {
   })
 }
 
-/** The first lines of the blocks that lead into each list around the task, whose line begins at `start`. */
-function leadsOf(text: string, task: SyntaxNode, start: number): readonly string[] {
+/** The first lines of the blocks that lead into each list around the task. */
+function leadsOf(text: string, task: SyntaxNode): readonly string[] {
   const leads: string[] = []
   for (let node = task.parent; node !== null; node = node.parent) {
     const lead = node.name.endsWith('List') ? node.prevSibling : null
-    if (lead === null || lead.name === 'QuoteMark' || lead.from >= start) continue
+    if (lead === null || lead.name === 'QuoteMark') continue
     const line = text.slice(lineStart(text, lead.from), text.indexOf('\n', lead.from))
     leads.push(taskLineOf(line)?.words ?? line.trim())
   }

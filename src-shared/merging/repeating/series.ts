@@ -52,7 +52,7 @@ export function slotsOfOpen(
   })
   const remaining = mapBoth(open, (line, side) => (closing[side] ? undefined : line))
   const areBothClosed = closing.every(Boolean)
-  const latest = latestOf(old, areBothClosed ? open : remaining, checks.length > 0)
+  const latest = latestOf(areBothClosed ? open : remaining)
   const slots = checks.map((check, at): Slot => {
     const same = mapBoth(check.lines, (line, side) => (closing[side] === check ? open[side] : line))
     const { earliest } = check
@@ -133,15 +133,9 @@ function earliestOf(lines: readonly (Occurrence | undefined)[]): Occurrence | un
   return dated.sort((a, b) => compareCodeUnits(a.doneDay, b.doneDay))[0] ?? present[0]
 }
 
-/** Without a check, a day that only one side changed counts even if it is earlier. */
-function latestOf(
-  old: Occurrence,
-  lines: Both<Occurrence | undefined>,
-  isChecked: boolean,
-): Occurrence | undefined {
+function latestOf(lines: Both<Occurrence | undefined>): Occurrence | undefined {
   const open = lines.filter((line) => line !== undefined)
-  const moved = open.filter(({ day }) => isChecked || day !== old.day)
-  return (moved.length > 0 ? moved : open).sort((a, b) => compareCodeUnits(b.day, a.day))[0]
+  return open.sort((a, b) => compareCodeUnits(b.day, a.day))[0]
 }
 
 /** A missing line counts as unchanged. The parts of `settled` are not merged. */

@@ -97,7 +97,6 @@ function keyOf(line: string): string {
 export function crossingsIn(texts: Three<string>) {
   const keys = mapThree(texts, (text) => text.split('\n').map(keyOf))
   const totals = mapThree(keys, countsOf)
-  const exact = mapThree(texts, (text) => countsOf(text.split('\n').map((line) => line.trim())))
   return (
     versions: Three<Pick<Structure, 'lines'>>,
   ): readonly { readonly isContested: boolean }[] => {
@@ -105,13 +104,11 @@ export function crossingsIn(texts: Three<string>) {
     return ([1, 2] as const).flatMap((side) =>
       [...versions[0].lines, ...versions[side].lines].flatMap((line) => {
         const key = keyOf(line)
-        const growth = (counts: Three<ReadonlyMap<string, number>>, at: number, name = key) =>
-          (counts[at]?.get(name) ?? 0) - (counts[0].get(name) ?? 0)
+        const growth = (counts: Three<ReadonlyMap<string, number>>, at: number) =>
+          (counts[at]?.get(key) ?? 0) - (counts[0].get(key) ?? 0)
         const within = growth(inside, side)
         if (!/[\p{L}\p{N}]/u.test(key) || within * (growth(totals, side) - within) >= 0) return []
-        return {
-          isContested: growth(totals, 3 - side) < 0 || growth(exact, 3 - side, line.trim()) < 0,
-        }
+        return { isContested: growth(totals, 3 - side) < 0 }
       }),
     )
   }

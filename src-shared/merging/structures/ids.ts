@@ -3,7 +3,6 @@
  * be the same on both sides.
  */
 import type { Three } from '../three.ts'
-import { findMoved } from './order.ts'
 import type { Pairs } from './pairing.ts'
 
 export type Id = number | string
@@ -29,11 +28,10 @@ export function idsOf(
 export function findReplaced(base: readonly Id[], side: readonly Id[]): ReadonlySet<Id> {
   const isOld = new Set(base)
   const isLeft = new Set(side)
-  const moved = findMoved(base, side)
   const withGaps = (ids: readonly Id[]) => {
     let gap: Id = -1
     return ids.map((id) => {
-      if (isOld.has(id) && isLeft.has(id) && !moved.has(id)) gap = id
+      if (isOld.has(id) && isLeft.has(id)) gap = id
       return { id, gap }
     })
   }

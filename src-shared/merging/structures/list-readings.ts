@@ -52,11 +52,9 @@ export function listReadings(base: List, side: List): readonly [ListReading, ...
       const one = olds[old] as Known
       const other = news[now] as Known
       const isUnique = one.name === other.name && counts.every((each) => each.get(one.name) === 1)
-      const isChanged = one.key !== other.key || pairs.get(one.item.parent) !== other.item.parent
-      return old === 0 || isUnique ? [] : { name: `${old} ${now}`, isChanged }
+      return old === 0 || isUnique ? [] : `${old} ${now}`
     })
-    doubts.sort((a, b) => Number(b.isChanged) - Number(a.isChanged))
-    return { pairs, cost, doubts: doubts.map(({ name }) => name) }
+    return { pairs, cost, doubts }
   }
   const readings = readingsOf(base.length + side.length, read)
   // Two edits can make equally named siblings look swapped. People do that as readily as they move one past the other.
@@ -87,11 +85,10 @@ function swappedTwins(
 
 /** Among the sub-items of one parent, an item may be reworded, or wholly renamed if its own sub-items stay. */
 function scoreOf(one: Known, other: Known, isMoved: boolean): number {
-  if (one.key === other.key) return 4
   const below = shareOfBoth(one.below, other.below)
   const name = one.name === other.name ? 2 : likeness(one.words, other.words)
   const isKnown = isMoved ? name >= 0.65 : name > 0 || below >= 0.4
-  return isKnown ? name + below + (boxOf(one.item) === boxOf(other.item) ? 0.25 : 0) : 0
+  return isKnown ? name + below : 0
 }
 
 function pairItems(
@@ -128,14 +125,12 @@ function pairItems(
   for (const [old, now] of [...pairs]) descend(old, now)
   const left = [...olds.keys()].filter((at) => !pairs.has(at))
   const fresh = [...news.keys()].filter((at) => !taken.has(at))
-  // Parents come first, so that their sub-items are looked for under them.
-  const scoreMove = (old: number, now: number) =>
-    score(old, now, true) * (olds[old]?.below.length && news[now]?.below.length ? 4 : 1)
+  const scoreMove = (old: number, now: number) => score(old, now, true)
   for (const [old, now] of bestFirst(left, fresh, scoreMove)) add(old, now)
   return pairs
 }
 
-/** An item is deleted together with its sub-items. No change of one item is dearer than deleting it and adding another. */
+/** An item is deleted together with its sub-items. */
 function costOf(base: List, side: List, pairs: Pairs): number {
   const staying = new Set<number>([0])
   let cost = side.length - pairs.size
@@ -149,7 +144,7 @@ function costOf(base: List, side: List, pairs: Pairs): number {
     const one = base[old] as Item
     const other = side[now] as Item
     const changes = [boxOf(one) !== boxOf(other), nameOf(one) !== nameOf(other), !staying.has(now)]
-    cost += Math.min(2, changes.filter(Boolean).length)
+    cost += changes.filter(Boolean).length
   }
   return cost
 }

@@ -114,7 +114,7 @@ export function writeList(root: WrittenItem) {
     items.forEach((item, at) => {
       const marker = `${style.start === null ? '' : style.start + at * style.step}${style.marker}`
       const [first, ...more] = item.text.split('\n')
-      for (let gap = lines.length === 0 ? 0 : item.gap; gap > 0; gap--) lines.push('')
+      for (let gap = item.gap; gap > 0; gap--) lines.push('')
       ranges.set(item, [lines.length, lines.length + 1 + more.length])
       lines.push(indent + (item.isBare && first === '' ? marker.trimEnd() : marker + first))
       for (const line of more) lines.push(line === '' ? '' : indent + line)

@@ -190,7 +190,7 @@ function mergeStyle(items: Three<TreeItem | undefined>): Style | undefined {
 /** If a side made tasks of all sub-items, the other side's new ones become tasks too. */
 function boxForNew([base, ...sides]: Three<TreeItem | undefined>): string {
   const tasksOf = (item: TreeItem) => item.items.filter((each) => boxOf(each) !== '').length
-  if (base === undefined || base.items.length === 0 || tasksOf(base) > 0) return ''
+  if (base === undefined || tasksOf(base) > 0) return ''
   const isConverted = (side?: TreeItem) =>
     side !== undefined &&
     tasksOf(side) === side.items.length &&

@@ -163,7 +163,6 @@ function pairRows(olds: Cells, news: Cells, banned: ReadonlySet<string>, alike: 
   const pairs = pairsOf(applyNames(keys, 0), applyNames(otherKeys, 1), (old, now) => {
     if (banned.size > 0 && banned.has(`row ${old} ${now}`)) return 0
     if (olds[old]?.length === 0) return 0
-    if (keys[old] === otherKeys[now]) return 1.25
     const one = olds[old] as string[]
     const other = news[now] as string[]
     const shares = one.map((cell, at) => alike(cell, other[at] as string))

@@ -197,9 +197,8 @@ function mergeRow(
   return { lines: [lineOf(result, pickChangedOrKept(surplus))], isConflict: !isWhole || isMixed }
 }
 
-/** Whether a row says the same as `cells`, which are joined by bars. A short row stays short, and a line without a bar gets none. */
+/** Whether a row says the same as `cells`, which are joined by bars. A short row stays short. */
 function standsFor(row: Row, { head }: Table, cells: string): boolean {
-  if (!row.line.includes('|')) return cells.replaceAll('|', '').trim() === row.line.trim()
   const missing = Math.max(0, head.cells.length - row.cells.length)
   return `${row.cells.join('|')}|${'  |'.repeat(missing)}` === cells
 }

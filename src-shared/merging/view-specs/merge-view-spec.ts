@@ -209,7 +209,7 @@ function mergeValues(given: Versions, key: string | null, depth: number): Merged
       new Set([merged[0] === 0, sides[1][0] === parts[1]?.start, sides[2][0] === parts[2]?.start])
         .size > 1,
   )
-  const isRewritten = inFlow !== null || parts.some((part, side) => part !== given[side])
+  const isRewritten = parts.some((part, side) => part !== given[side])
   const keys = mapThree(parts, (part) => part?.key)
   const clashes =
     areAllDifferent(mapThree(opened, (each) => each?.remark ?? '')) ||

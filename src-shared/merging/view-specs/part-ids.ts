@@ -39,10 +39,10 @@ function itemIds(
     const one = olds[old] as Item
     const other = news[now] as Item
     if (one.name === other.name) return 2
-    const nearness = old === now ? 0.1 : 0
     // A column is never another one, changed. An expression is, if it tests the same thing.
     if (one.subject !== null || other.subject !== null)
-      return isGroupKey(parent) && one.subject === other.subject ? 0.5 + nearness : 0
+      return isGroupKey(parent) && one.subject === other.subject ? 0.5 : 0
+    const nearness = old === now ? 0.1 : 0
     const share = shareOfBoth(one.values, other.values)
     return (share >= 0.5 && parent !== 'sort' ? share : 0) + nearness
   }

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { movedPairsMax } from '../../../src-shared/merging/blocks.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
-import { itemDepthMax } from '../../../src-shared/merging/openings.ts'
 import { tokensOf } from '../../../src-shared/merging/tokens.ts'
 import { entries } from './entries.ts'
 import { everyday } from './everyday.ts'
@@ -29,13 +28,10 @@ test('a heading that both renamed: the committed name comes first, whatever the 
   expect(merge(base, other, one).text).toBe('## Journey\n# Trip\ntext\n')
 })
 
-test('of two new items the deeper one comes first, up to a limit of indentation', () => {
-  const isDeeperFirst = (depth: number) => {
-    const withItem = (indent: number, name: string) => `- trees\n${' '.repeat(indent)}- ${name}\n`
-    const { text } = merge('- trees\n', withItem(depth - 1, 'oak'), withItem(depth, 'elm'), null)
-    return text.indexOf('elm') < text.indexOf('oak')
-  }
-  expect([itemDepthMax, itemDepthMax + 1].map(isDeeperFirst)).toEqual([true, false])
+test.each([80, 81])('of two new items the deeper one comes first, at %i columns', (depth) => {
+  const withItem = (indent: number, name: string) => `- trees\n${' '.repeat(indent)}- ${name}\n`
+  const { text } = merge('- trees\n', withItem(depth - 1, 'oak'), withItem(depth, 'elm'), null)
+  expect(text).toMatch(/elm.*oak/s)
 })
 
 test('merging any three texts gives well-formed text and invents no word', () => {
