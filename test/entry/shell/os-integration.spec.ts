@@ -156,6 +156,7 @@ test('closing a window with unsaved edits prompts, with options to wait or cance
   await shell.question()
   await holdNotes(page, 1)
   await shell.answer('Wait')
+  await shell.until('the third question', ({ seen }) => seen.questions.length === 3)
   expect(await shell.answer('Discard changes')).toBe('A note isn’t saved yet')
   expect(await shell.app.ended).toBe(0)
 })
