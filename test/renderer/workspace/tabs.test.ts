@@ -25,6 +25,12 @@ test('Back skips deleted notes and tentative notes, and a new visit drops Forwar
   expect(visit(back, note(4)).forward).toEqual([])
 })
 
+test('a tentative note is stored under its released name, and opens as an empty page', () => {
+  const stored = serializeTabs(singleTab({ kind: 'tentative', tentative: 1 }))
+  expect(JSON.parse(stored).panes[0].tabs[0].page).toEqual({ kind: 'draft', draft: 1 })
+  expect(activePage(parseTabs(stored))).toEqual({ kind: 'empty' })
+})
+
 test('a tab remembers the newest pages up to its limit', () => {
   const pages = Array.from({ length: historyMax + 1 }, (_, n) => note(n + 1))
   const { back } = pages.reduce(visit, newTab(note(0)))
