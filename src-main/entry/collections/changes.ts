@@ -33,7 +33,8 @@ export async function changeCollections(
   change: CollectionChange,
 ): Promise<Result> {
   const list = readCollections(defaultDir)
-  if (list.problem === 'newer') return fail(listProblem(list) ?? '')
+  if (list.problem === 'newer' || list.problem === 'inaccessible')
+    return fail(listProblem(list) ?? '')
   if (change.kind === 'create') return create(list, change.name.trim())
   if (change.kind === 'add') return add(list, change.name.trim(), realPath(change.dataDir))
   const chosen = collectionAt(list, change.dataDir)

@@ -17,8 +17,8 @@ export interface CollectionList {
   readonly all: readonly [Collection, ...Collection[]]
   /** The folder of the collection that takes quick notes. */
   readonly quickNote: string
-  /** Why the list has only the default collection. */
-  readonly problem: 'newer' | 'unreadable' | null
+  /** Why the list has only the default collection. `inaccessible`: the file cannot be opened, and may well be whole. */
+  readonly problem: 'newer' | 'unreadable' | 'inaccessible' | null
 }
 
 /** The default collection's folder is not stored, so that it follows the home folder. */
@@ -61,7 +61,7 @@ export function readCollections(defaultDir: string): CollectionList {
     bytes = readFileSync(join(collectionsFolder(defaultDir), listFile.path))
   } catch (error) {
     const isAbsent = (error as NodeJS.ErrnoException).code === 'ENOENT'
-    return { ...alone, problem: isAbsent ? null : 'unreadable' }
+    return { ...alone, problem: isAbsent ? null : 'inaccessible' }
   }
   const stored = decodeJsonFile(listFile, bytes)
   if (!stored.ok) return { ...alone, problem: stored.error.kind }
@@ -147,6 +147,8 @@ export function listProblem({ problem, all }: CollectionList): string | null {
   if (problem === null) return null
   if (problem === 'newer')
     return t('A newer version of Quire stored the list of collections. Update Quire to open them.')
+  if (problem === 'inaccessible')
+    return t('The list of collections can’t be opened. Another program may be using it. Try again.')
   return t(
     'The list of collections is damaged. No notes are lost: add their folders again. Quire keeps new collections in {folder}.',
     { folder: collectionsFolder(all[0].dataDir) },

@@ -5,6 +5,7 @@ import {
   readdirSync,
   readFileSync,
   realpathSync,
+  renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs'
@@ -135,6 +136,17 @@ test('a missing folder, or the empty mount point of its drive, is reported and n
   await change({ kind: 'rename', dataDir, name: 'Former' })
   expect(await change({ kind: 'create', name: 'Work' })).not.toBe(dataDir)
   expect(existsSync(dataDir)).toBe(false)
+})
+
+test('a list that cannot be opened for now is not called damaged, and no change replaces it', async () => {
+  await change({ kind: 'create', name: 'Work' })
+  renameSync(listPath, `${listPath}.away`)
+  mkdirSync(listPath)
+  expect(find('Work')).toEqual(refusal(/can’t be opened/))
+  expect(await attempt({ kind: 'create', name: 'Club' })).toEqual(refusal(/can’t be opened/))
+  rmSync(listPath, { recursive: true })
+  renameSync(`${listPath}.away`, listPath)
+  expect(names()).toEqual([null, 'Work'])
 })
 
 test.each(['', '{"version":1,"collections":[', '{"version":1,"collections":[{"name":1}]}'])(
