@@ -45,6 +45,7 @@ export function askToExtract(services: Services): boolean {
     const announce = await prepareUndo(services, note.id)
     const result = await bridge.call('links/extract', { id: note.id, title, ...selection })
     if (!result.ok) return notices.report(errorText(result.error))
+    await catchUp(services, note.id)
     if (noteOf(view.state) === note.id) {
       const anchor = linkEndNear(view.state.doc.toString(), result.value.linkEnd)
       view.dispatch({ selection: { anchor }, scrollIntoView: true })
@@ -75,6 +76,11 @@ export function askToExtract(services: Services): boolean {
   })
   dialogs.open(dialog)
   return true
+}
+
+/** In Electron, a response can overtake the event that brings the device's edit. */
+function catchUp({ sessions }: Services, id: NoteId): Promise<void> {
+  return sessions.open(id).resume()
 }
 
 /** The link has moved if another device typed above it meanwhile. */
@@ -129,6 +135,7 @@ async function merge(services: Services, source: FirstRow, into: NoteId): Promis
   const announce = await prepareUndo(services, into)
   const result = await bridge.call('links/merge', { id: source.id, into })
   if (!result.ok) return notices.report(errorText(result.error))
+  await catchUp(services, into)
   layout.showNotes('main')
   router.open(into, isTouch() ? undefined : 'text')
   const done = t('Merged “{source}” into “{target}”.', {

@@ -15,8 +15,8 @@ type Responses = {
   [N in CallName]?: (request: Calls[N]['params']) => Response<N> | Promise<Response<N>>
 }
 
-/** Decides when something is passed on. */
-export type Delivery = (deliver: () => void) => void
+/** Decides when something is passed on. `name`: the event or the call, for what goes to the page. */
+export type Delivery = (deliver: () => void, name?: string) => void
 
 const atOnce: Delivery = (deliver) => deliver()
 
@@ -147,7 +147,7 @@ export class WindowProxy {
       const value = frame.event ?? frame.answer ?? {}
       if (name === 'status' || name === 'status/get') Object.assign(value, this.#status)
       if (name === 'pairing' || name === 'pairing/get') Object.assign(value, this.#pairing)
-      this.delivery.toPage(() => page.send(JSON.stringify(frame)))
+      this.delivery.toPage(() => page.send(JSON.stringify(frame)), name)
     })
   }
 
