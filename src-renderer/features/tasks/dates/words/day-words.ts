@@ -182,11 +182,20 @@ function inNextYear(date: string, context: Context): readonly WordedDay[] {
 /** `words` follow "every". */
 function repeating(words: string, today: string): readonly WordedDay[] {
   const rule = `every ${words}`
-    .replace(new RegExp(`^every (?:month )?${ordinal}$`), (_, number) => monthlyOn(Number(number)))
+    .replace(
+      new RegExp(`^every (?:month )?${ordinal}$`),
+      (_, number) => `every month on the ${ordinalOf(Number(number))}`,
+    )
+    .replace(/^every month last(?: day)?$/, 'every month on the last')
+    .replace(new RegExp(`^every month (?=(?:last|[1-5](?:st|nd|rd|th)) ${weekday}$)`), '$&on the ')
+    .replace(
+      new RegExp(`^every (${months.join('|')}) ${ordinal}$`),
+      (_, name, number) => `every ${capitalize(name)} on the ${ordinalOf(Number(number))}`,
+    )
     .replace(new RegExp(`(?<=day) (?:and )?(?=${weekday})`, 'g'), ', ')
     .replace(new RegExp(`(weeks?) (?=${weekday})`), '$1 on ')
     .replace('every week on', 'every')
-    .replace(new RegExp(weekday, 'g'), (name) => name.charAt(0).toUpperCase() + name.slice(1))
+    .replace(new RegExp(weekday, 'g'), capitalize)
   const isPlain = /^every (?:\d+ )?(?:day|week|month|year)s?(?: when done)?$/.test(rule)
   const isNamed = /^every (?:weekday$|month on the|(?:\d+ weeks on )?[A-Z])/.test(rule)
   if (!(isPlain || isNamed) || !isRuleUnderstood(rule, today)) return []
@@ -195,8 +204,12 @@ function repeating(words: string, today: string): readonly WordedDay[] {
   return day === null ? [] : [{ day, later: nextDay(rule, day, day), rule }]
 }
 
-function monthlyOn(number: number): string {
+function capitalize(name: string): string {
+  return name.charAt(0).toUpperCase() + name.slice(1)
+}
+
+function ordinalOf(number: number): string {
   const endings: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' }
   const kind = new Intl.PluralRules('en', { type: 'ordinal' }).select(number)
-  return `every month on the ${number}${endings[kind] ?? 'th'}`
+  return `${number}${endings[kind] ?? 'th'}`
 }
