@@ -135,7 +135,7 @@ function FileButtons({ file }: { readonly file: FileInfo }) {
 }
 
 function UsedIn({ path }: Pick<FileInfo, 'path'>) {
-  const { data } = useCall('files/list', null, { follows: { event: 'files' } })
+  const { data } = useCall('files/list', { dataNotes: true }, { follows: { event: 'files' } })
   useRefreshedUses()
   const file = data?.find((each) => each.path === path)
   return (

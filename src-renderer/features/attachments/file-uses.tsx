@@ -54,7 +54,7 @@ export function Uses({ file, versions }: UsesProps) {
   return (
     <div className="file-uses">
       {first === undefined ? (
-        <button type="button" className="file-note" onClick={firstCanvas?.run}>
+        <button type="button" className="open-button file-note" onClick={firstCanvas?.run}>
           {firstCanvas?.label}
         </button>
       ) : (

@@ -27,7 +27,11 @@ export function FilesPage({ before }: { readonly before: ReactNode }) {
   const { byId } = useStore(useNoteStore())
   const filter = useStore(attachmentFilter)
   const by = useStore(order)
-  const { data: files, error } = useCall('files/list', null, { follows: { event: 'files' } })
+  const { data: files, error } = useCall(
+    'files/list',
+    { dataNotes: true },
+    { follows: { event: 'files' } },
+  )
   const pastUses = useCall('files/past', null, { enabled: filter.choice === 'unused' }).data
   useRefreshedUses()
   const sorted = useMemo(() => sortFiles(files ?? [], by), [files, by])
