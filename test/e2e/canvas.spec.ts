@@ -425,6 +425,38 @@ test('a card is edited like a note, and Undo there keeps what another device has
   await expect(editor.content).toHaveCount(0)
 })
 
+test('a picture that is pasted while a card is typed in becomes a card, and the typing goes on', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Plans\n\nSee [[Ideas.canvas]]', ideas)
+  const id = await noteAt(device.api, 'Ideas.canvas')
+  await editor.content.getByText('Ideas.canvas').click()
+  await cardWith(page, 'Tent').focus()
+  await editor.press('Enter')
+  await page.getByLabel('Card text').evaluate(
+    (field, svg) => {
+      const clipboardData = new DataTransfer()
+      clipboardData.items.add(new File([svg], 'map.svg', { type: 'image/svg+xml' }))
+      field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+    },
+    String(svgPicture(60, 40)),
+  )
+  await expect(page.locator('.react-flow__node img')).toHaveJSProperty('naturalWidth', 60)
+  await editor.press('Backspace')
+  await page.keyboard.type(' and line')
+  await expect.poll(async () => (await cardTexts(device))[0]).toBe('Tent peg and line')
+  expect(await cardTexts(device)).toHaveLength(3)
+
+  await device.trash(id)
+  await page
+    .locator('[data-pane="sidebar"]')
+    .getByRole('button', { name: /^Attachments/ })
+    .click()
+  await expect(page.locator('.file-uses')).toHaveText('In Trash: Ideas')
+})
+
 test('a card is drawn only near the window, and large enough to have letters', async ({
   editor,
   page,

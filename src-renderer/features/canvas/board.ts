@@ -146,7 +146,10 @@ export function createBoard(source: DataText, notify: (text: string) => void) {
       const rest = (files.length - 1) * step
       const row = freeBox({ ...at, x: at.x + rest / 2 }, { ...size, width: size.width + rest })
       const boxAt = (index: number): Box => ({ x: row.x + index * step, y: row.y, ...size })
-      add(files.map((file, index) => newItem({ type: 'file', file, ...boxAt(index) })))
+      const nodes = files.map((file, index) => newItem({ type: 'file', file, ...boxAt(index) }))
+      // Typing goes on, or else its next keys would act on the new cards.
+      if (state.get().edited === null) add(nodes)
+      else change(adding(nodes, []))
     },
     /** `cards` has at least one node. */
     addCopies: (at: Point, cards: Canvas): void => {

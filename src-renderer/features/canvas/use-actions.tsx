@@ -48,6 +48,9 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
   return useMemo(() => {
     const from = originOfFile(path)
     const focus = (): void => surface.current?.focus()
+    const focusUnlessTyping = (): void => {
+      if (board.state.get().edited === null) focus()
+    }
     const center = (): Point => {
       const { x, y, width, height } = surface.current?.getBoundingClientRect() ?? new DOMRect()
       return flow.screenToFlowPosition({ x: x + width / 2, y: y + height / 2 })
@@ -78,7 +81,7 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
           paths.filter((each) => each !== null),
         )
         reveal(at)
-        focus()
+        focusUnlessTyping()
       } catch (error) {
         notify(errorMessage(error))
       }
@@ -94,7 +97,7 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
         board.addFiles(at, [added.value.path], isPicture ? await pictureCardSize(file) : undefined)
         reveal(at)
       }
-      focus()
+      focusUnlessTyping()
     }
     /** Edits a text or a label, and opens what another card shows. */
     const enter = (
