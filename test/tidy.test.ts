@@ -12,8 +12,8 @@ interface Rule {
   readonly packages: readonly string[]
 }
 
-const base = ['src-shared/base', 'src-shared/i18n']
-const raftLayer = [...base, 'src-main/consensus/raft']
+const basics = ['src-shared/basics', 'src-shared/i18n']
+const raftLayer = [...basics, 'src-main/consensus/raft']
 const scheduling = 'src-main/logic/scheduling'
 /** The note model, with what the main process adds to it. */
 const noteModel = [
@@ -23,7 +23,7 @@ const noteModel = [
   'src-main/logic/replicated',
   'src-main/logic/edits',
 ]
-const stores = [...base, scheduling, ...noteModel, 'src-main/storage/disk']
+const stores = [...basics, scheduling, ...noteModel, 'src-main/storage/disk']
 const windowPackages = [
   'react',
   'react-dom',
@@ -177,17 +177,17 @@ const networkLayer = [
 
 /** Everybody may import from the own folder. The most specific entry counts. */
 const rules: Readonly<Record<string, Rule>> = {
-  'src-shared/base': { modules: [], packages: [] },
+  'src-shared/basics': { modules: [], packages: [] },
   'src-shared/i18n': { modules: [], packages: ['intl-messageformat'] },
-  'src-shared/files': { modules: [...base, 'src-shared/markdown'], packages: [] },
+  'src-shared/files': { modules: [...basics, 'src-shared/markdown'], packages: [] },
   'src-shared/markdown': {
-    modules: [...base, 'src-shared/drawings/words.ts'],
+    modules: [...basics, 'src-shared/drawings/words.ts'],
     packages: ['@lezer/*', 'entities'],
   },
-  'src-shared/drawings': { modules: base, packages: ['lz-string'] },
+  'src-shared/drawings': { modules: basics, packages: ['lz-string'] },
   'src-shared/notes': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/members',
       'src-shared/files',
       'src-shared/markdown',
@@ -199,7 +199,7 @@ const rules: Readonly<Record<string, Rule>> = {
   // What runs on every member over the same log knows nothing of how one device edits and merges.
   'src-shared/notes/replicated': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/members',
       'src-shared/files',
       'src-shared/notes/evicted-text.ts',
@@ -207,7 +207,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['@noble/hashes'],
   },
   'src-shared/notes/search-regex.ts': {
-    modules: [...base, 'src-shared/markdown', 'src-shared/notes'],
+    modules: [...basics, 'src-shared/markdown', 'src-shared/notes'],
     packages: ['re2js'],
   },
   'src-shared/notes/preview-text.ts': {
@@ -215,11 +215,11 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-shared/notes/task-keys.ts': {
-    modules: [...base, 'src-shared/markdown', 'src-shared/notes', 'src-shared/tasks'],
+    modules: [...basics, 'src-shared/markdown', 'src-shared/notes', 'src-shared/tasks'],
     packages: [],
   },
   'src-shared/tasks': {
-    modules: [...base, 'src-shared/markdown', 'src-shared/time/local-time.ts'],
+    modules: [...basics, 'src-shared/markdown', 'src-shared/time/local-time.ts'],
     packages: [],
   },
   'src-shared/tasks/recurrence.ts': {
@@ -228,7 +228,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-shared/merging': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/tasks',
       'src-shared/canvas',
       'src-shared/notes/replicated/sha256.ts',
@@ -245,7 +245,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-shared/rebasing': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/drawings',
       'src-shared/markdown',
       'src-shared/merging',
@@ -255,12 +255,12 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-shared/markdown/yaml': {
-    modules: [...base, 'src-shared/markdown/span.ts'],
+    modules: [...basics, 'src-shared/markdown/span.ts'],
     packages: ['yaml'],
   },
   'src-shared/links': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/tasks/line.ts',
       'src-shared/files',
       'src-shared/ipc',
@@ -271,7 +271,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-shared/daily': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/ipc',
       'src-shared/markdown',
       'src-shared/notes',
@@ -289,22 +289,22 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['@lezer/common', 'yaml'],
   },
   'src-shared/properties': {
-    modules: [...base, 'src-shared/markdown', 'src-shared/notes'],
+    modules: [...basics, 'src-shared/markdown', 'src-shared/notes'],
     packages: [],
   },
   'src-shared/views': {
-    modules: [...base, 'src-shared/ipc', 'src-shared/markdown'],
+    modules: [...basics, 'src-shared/ipc', 'src-shared/markdown'],
     packages: ['yaml'],
   },
   'src-shared/canvas': {
-    modules: ['src-shared/base', 'src-shared/files', 'src-shared/markdown', 'src-shared/notes'],
+    modules: ['src-shared/basics', 'src-shared/files', 'src-shared/markdown', 'src-shared/notes'],
     packages: [],
   },
-  'src-shared/members': { modules: base, packages: [] },
+  'src-shared/members': { modules: basics, packages: [] },
   'src-shared/html': { modules: [], packages: ['turndown'] },
   'src-shared/ipc': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/notes',
       'src-shared/members',
       'src-shared/files',
@@ -312,10 +312,10 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['zod'],
   },
-  [scheduling]: { modules: base, packages: [] },
+  [scheduling]: { modules: basics, packages: [] },
   'src-main/logic/replicated': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/members',
       'src-shared/files',
       'src-shared/notes/replicated',
@@ -325,7 +325,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/logic/edits': {
     modules: [
-      ...base,
+      ...basics,
       ...noteModel,
       'src-shared/canvas',
       'src-shared/drawings',
@@ -338,7 +338,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-main/logic/edits/text.ts': {
-    modules: [...base, ...noteModel],
+    modules: [...basics, ...noteModel],
     packages: ['@codemirror/state'],
   },
   'src-main/logic/text': { modules: ['src-shared'], packages: [] },
@@ -346,7 +346,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/logic/matching': { modules: ['src-shared'], packages: [] },
   'src-main/logic/evaluator': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/time',
       'src-shared/ipc',
       'src-shared/links',
@@ -358,10 +358,10 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['jsep', '@jsep-plugin/regex', 're2js', 'yaml', 'chrono-node/en'],
   },
-  'src-main/consensus/raft': { modules: base, packages: [] },
+  'src-main/consensus/raft': { modules: basics, packages: [] },
   'src-main/consensus/raft/wire': { modules: raftLayer, packages: ['@bufbuild/protobuf'] },
   'src-main/consensus/replica': { modules: raftLayer, packages: [] },
-  'src-main/storage/disk': { modules: base, packages: [] },
+  'src-main/storage/disk': { modules: basics, packages: [] },
   'src-main/storage/framing': { modules: journalLayer, packages: ['node:zlib'] },
   'src-main/storage/snapshot': { modules: journalLayer, packages: ['node:zlib'] },
   'src-main/storage/wal': {
@@ -406,7 +406,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/storage/history-files': { modules: stores, packages: ['zod', 'node:zlib'] },
   'src-main/storage/contents': {
-    modules: [...base, 'src-shared/files', 'src-main/storage/disk'],
+    modules: [...basics, 'src-shared/files', 'src-main/storage/disk'],
     packages: ['node:crypto'],
   },
   'src-main/storage/outbox': { modules: stores, packages: ['node:zlib'] },
@@ -424,7 +424,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['zod'],
   },
   'src-main/storage/host': {
-    modules: [...base, 'src-main/storage/disk', 'src-main/consensus/replica/ports.ts'],
+    modules: [...basics, 'src-main/storage/disk', 'src-main/consensus/replica/ports.ts'],
     packages: ['node:*'],
   },
   'src-main/features/import': {
@@ -511,7 +511,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/app/threads': { ...deviceModule('app'), modules: below('app') },
   'src-main/entry/operations': deviceModule('operations', 'hono', '@hono/node-server'),
   'src-main/entry/collections': {
-    modules: [...base, 'src-shared/ipc', 'src-main/storage/disk', 'src-main/storage/host'],
+    modules: [...basics, 'src-shared/ipc', 'src-main/storage/disk', 'src-main/storage/host'],
     packages: ['node:*'],
   },
   'src-main/entry/serve': {
@@ -520,7 +520,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/entry/operations',
       'src-main/features/moving/move.ts',
       scheduling,
-      ...base,
+      ...basics,
       'src-shared/files',
       'src-shared/ipc',
       'src-main/app',
@@ -534,7 +534,7 @@ const rules: Readonly<Record<string, Rule>> = {
   // Phones reach neither the device nor the operations.
   'src-main/entry/serve/phones': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/ipc/phones.ts',
       'src-main/features/guests',
       'src-main/network',
@@ -545,7 +545,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/entry/phone': {
     modules: [
-      ...base,
+      ...basics,
       scheduling,
       'src-shared/ipc',
       'src-main/app/guest',
@@ -557,7 +557,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/entry/shell': {
     modules: [
-      ...base,
+      ...basics,
       'src-shared/files',
       'src-shared/ipc',
       'src-shared/notes/replicated/limits.ts',
@@ -621,7 +621,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/entry/cli/engine': {
     modules: [
-      ...base,
+      ...basics,
       'src-main/app',
       ...apiModules,
       ...['cli', 'serve', 'disk', 'wal', 'framing', 'host'].map(named),
@@ -641,7 +641,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/storage/host',
       'src-main/app',
       ...apiModules,
-      ...base,
+      ...basics,
     ],
     packages: ['vite', '@electron/get', '@resvg/resvg-js', '@shockpkg/icon-encoder', 'node:*'],
   },
@@ -654,7 +654,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-renderer/phone': { modules: ['src-shared', 'src-renderer'], packages: windowPackages },
   'src-renderer/phone/service-worker': { modules: ['src-shared'], packages: [] },
   'src-renderer/ui': {
-    modules: [...base, 'src-shared/time/local-time.ts', 'src-shared/time/weeks.ts'],
+    modules: [...basics, 'src-shared/time/local-time.ts', 'src-shared/time/weeks.ts'],
     packages: windowPackages,
   },
   ...windowRules,

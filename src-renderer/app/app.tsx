@@ -1,6 +1,6 @@
 import { ChevronLeft, List, Menu, MonitorSmartphone, PanelLeftOpen, Upload } from 'lucide-react'
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { listedMembers, useStatusStore } from '../bridge/status.ts'
 import { type Commands, provideCommands, useCommands, withKeys } from '../commands/commands.ts'

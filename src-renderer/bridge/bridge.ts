@@ -3,9 +3,9 @@
  * Only a phone loads the third, phone-bridge.ts.
  */
 
-import { toHex } from '../../src-shared/base/bytes.ts'
-import type { NoteId } from '../../src-shared/base/ids.ts'
-import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
+import { toHex } from '../../src-shared/basics/bytes.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
+import { fail, type Outcome } from '../../src-shared/basics/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened, mediaKindOf } from '../../src-shared/files/media.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'

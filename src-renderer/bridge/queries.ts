@@ -6,7 +6,7 @@ import {
   type QueryFilters,
   queryOptions,
 } from '@tanstack/react-query'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { CallName, Calls } from '../../src-shared/ipc/calls.ts'
 import { LostConnection, type WindowBridge, whenConnected } from './bridge.ts'
 

@@ -1,5 +1,5 @@
 import { replaceEqualDeep } from '@tanstack/react-query'
-import { isPhoneId } from '../../src-shared/base/ids.ts'
+import { isPhoneId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../src-shared/ipc/status.ts'
 import { countNotes } from '../../src-shared/ipc/status-counts.ts'

@@ -1,6 +1,6 @@
 /** What the commands of src-shared/ipc/commands.ts do: one table, for the keys, the palette, the buttons and the native menu. */
 
-import { assert } from '../../src-shared/base/assert.ts'
+import { assert } from '../../src-shared/basics/assert.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import {
   allCommands,

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { storedArray, tryToStore } from '../ui/storage.ts'
 
 /** Cursor and scroll position of a note. Stored locally, never replicated. */

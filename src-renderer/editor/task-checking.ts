@@ -1,7 +1,7 @@
 /** Checks tasks in the editor. The library for repeating ones loads when the first is drawn. */
 import type { ChangeSet, EditorState, Line, StateCommand } from '@codemirror/state'
 import { type EditorView, ViewPlugin } from '@codemirror/view'
-import { assert } from '../../src-shared/base/assert.ts'
+import { assert } from '../../src-shared/basics/assert.ts'
 import type { Span } from '../../src-shared/markdown/span.ts'
 import { type Calendar, checkEdits } from '../../src-shared/tasks/checking.ts'
 import { mayRepeat } from '../../src-shared/tasks/fields.ts'

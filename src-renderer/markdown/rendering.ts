@@ -1,5 +1,5 @@
 import type { SyntaxNode, Tree } from '@lezer/common'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { ViewLanguage } from '../../src-shared/ipc/views.ts'
 import type { Anchor } from '../../src-shared/links/anchors.ts'
 import type { Definitions, MarkdownLink } from '../../src-shared/markdown/links.ts'

@@ -1,5 +1,5 @@
-import { withoutAttachments } from '../../src-shared/base/mail-address.ts'
-import { percentDecodedOrNull } from '../../src-shared/base/utf8.ts'
+import { withoutAttachments } from '../../src-shared/basics/mail-address.ts'
+import { percentDecodedOrNull } from '../../src-shared/basics/utf8.ts'
 
 const schemes = new Set(['https:', 'http:', 'mailto:'])
 const addressLengthMax = 2_048

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { Text } from '../../src-shared/i18n/fields.ts'
 import { type SearchResult, searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import { highlightPatterns, readQuery } from '../../src-shared/notes/query.ts'

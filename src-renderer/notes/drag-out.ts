@@ -1,5 +1,5 @@
-import type { DataKind } from '../../src-shared/base/data-kind.ts'
-import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
+import type { DataKind } from '../../src-shared/basics/data-kind.ts'
+import { isNoteId, type NoteId } from '../../src-shared/basics/ids.ts'
 import { avoidReservedName } from '../../src-shared/notes/file-names.ts'
 
 /** A note dragged out of the window becomes a file where it is dropped, or its text in a text field. */

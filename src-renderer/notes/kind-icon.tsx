@@ -1,6 +1,6 @@
 import { LayoutDashboard, Table2 } from 'lucide-react'
 import { memo } from 'react'
-import type { DataKind } from '../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../src-shared/basics/data-kind.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 
 /** Marks a canvas or a view spec in a list of notes. */

@@ -1,5 +1,5 @@
 /** Ranks notes by title, path and alias for the quick switcher. It runs in the window, so Enter never acts on an outdated list. */
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { FirstRow } from '../../src-shared/ipc/contract.ts'
 import { nameRanker, searchForm } from '../../src-shared/links/name-ranking.ts'
 import { byAge, keepBest } from '../../src-shared/notes/list-order.ts'

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteEdit, NoteSummary, TagsEdit } from '../../src-shared/ipc/contract.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'

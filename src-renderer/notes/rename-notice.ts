@@ -1,4 +1,4 @@
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Renamed } from '../../src-shared/ipc/links.ts'
 import { errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'

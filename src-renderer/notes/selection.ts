@@ -1,4 +1,4 @@
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { Notices } from '../ui/announce.ts'

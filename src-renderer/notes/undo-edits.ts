@@ -1,5 +1,5 @@
 /** Takes edits of notes back. Invariant: a value that has changed again since the edit stays as it is. */
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteEdit, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { type FieldName, fieldsIn } from '../../src-shared/notes/fields.ts'

@@ -1,5 +1,5 @@
 /** Where each note's last edit is, in a phone's words. */
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Durability } from '../../src-shared/ipc/contract.ts'
 import type { GuestBadge, PairedGuest } from '../../src-shared/ipc/guest.ts'

@@ -1,5 +1,5 @@
 /** What Android's share sheet passes to the app, in the query of its address. */
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { randomHex } from '../session/sessions.ts'
 import { parseJson, tryToStore } from '../ui/storage.ts'
 

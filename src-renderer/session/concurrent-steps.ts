@@ -1,6 +1,6 @@
 /** Rebases an unconfirmed local step and a concurrent remote step over each other: by positions, or as data where that is needed. */
 import { ChangeSet, type Text } from '@codemirror/state'
-import type { DataKind } from '../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../src-shared/basics/data-kind.ts'
 import { insertsFirst } from '../../src-shared/rebasing/line-order.ts'
 import { mergeLiveData } from '../../src-shared/rebasing/live-data.ts'
 

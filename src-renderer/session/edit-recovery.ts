@@ -2,9 +2,9 @@
  * Keeps a page reload from losing keystrokes that the device has not confirmed. They are written to the browser's storage, and the
  * next page resends them. If their note was permanently deleted meanwhile, they become a new note.
  */
-import { pushTo } from '../../src-shared/base/collections.ts'
-import type { DataKind } from '../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import { pushTo } from '../../src-shared/basics/collections.ts'
+import type { DataKind } from '../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Status } from '../../src-shared/ipc/status.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'

@@ -1,5 +1,5 @@
 import { type EditorState, Text } from '@codemirror/state'
-import { runSlice } from '../../src-shared/base/time-slices.ts'
+import { runSlice } from '../../src-shared/basics/time-slices.ts'
 import { lineEndOf } from './difference.ts'
 import { sliceMs } from './parse-slices.ts'
 

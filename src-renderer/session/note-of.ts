@@ -1,7 +1,7 @@
 /** Lets an editor extension find out which note its state belongs to, and whether that is a canvas or a view spec. */
 import { type EditorState, Facet } from '@codemirror/state'
-import type { DataKind } from '../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { DataKind } from '../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { fileOfOrigin } from '../../src-shared/ipc/link-origin.ts'
 
 /** The value is a function, because a tentative note gets its id while its editor is open. */

@@ -1,6 +1,6 @@
 /** The types of a note session: its status, its dependencies, and the state that survives a reload. */
 import type { Extension, Transaction } from '@codemirror/state'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { Bridge } from '../../src-shared/ipc/calls.ts'
 import type { Changes } from '../../src-shared/notes/replicated/splice.ts'
 

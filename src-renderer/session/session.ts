@@ -6,7 +6,7 @@
  */
 
 import type { EditorState, Transaction } from '@codemirror/state'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import type { NoteSummary, StepBatch } from '../../src-shared/ipc/contract.ts'
 import type { Renamed } from '../../src-shared/ipc/links.ts'

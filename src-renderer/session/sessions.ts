@@ -3,8 +3,8 @@
  * A session with unsent edits is never dropped.
  */
 import type { EditorState, Extension, Transaction } from '@codemirror/state'
-import { toHex } from '../../src-shared/base/bytes.ts'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import { toHex } from '../../src-shared/basics/bytes.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { after, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable } from '../ui/store.ts'

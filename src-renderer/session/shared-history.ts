@@ -12,7 +12,7 @@ import {
   StateField,
   Transaction,
 } from '@codemirror/state'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { difference } from './difference.ts'
 import { noteOf } from './note-of.ts'
 

@@ -3,7 +3,7 @@
  * and catches up after a gap. A local step counts as confirmed only when the main process has made it durable.
  */
 import type { EditorState, Text } from '@codemirror/state'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import type { OpenedNote, StepBatch } from '../../src-shared/ipc/contract.ts'
 import { unlessLost } from '../bridge/bridge.ts'

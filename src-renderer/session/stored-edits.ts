@@ -1,5 +1,5 @@
 /** How edit-recovery.ts keeps unconfirmed edits in the browser's storage: one JSON entry for each session. */
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { tryToStore } from '../ui/storage.ts'
 import type { UnsentEdits } from './session-ports.ts'
 

@@ -2,7 +2,7 @@
  * Tracks everything in this window that the device has not confirmed as durable: typed steps, drafts in fields, and files. It
  * supplies the "Not saved yet" badge with its reason, and tells whether the window can close without a loss.
  */
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Unconfirmed } from '../../src-shared/ipc/desktop.ts'

@@ -14,7 +14,7 @@ import {
   type TransactionSpec,
 } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import type { DataKind } from '../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../src-shared/basics/data-kind.ts'
 import { merge } from '../../src-shared/merging/merge.ts'
 import { withConcurrentEdits } from '../../src-shared/merging/undoing.ts'
 import { difference, textOf } from './difference.ts'

@@ -1,5 +1,5 @@
-import type { NoteId } from '../../src-shared/base/ids.ts'
-import { Lock } from '../../src-shared/base/lock.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
+import { Lock } from '../../src-shared/basics/lock.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { escapeBidi } from './bidi.ts'
 import { createService } from './service.ts'

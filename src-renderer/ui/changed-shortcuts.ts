@@ -1,5 +1,5 @@
 /** The shortcuts that the user changed. They are kept on this device and shared by its windows. */
-import { isSafeShortcut } from '../../src-shared/base/shortcut-rules.ts'
+import { isSafeShortcut } from '../../src-shared/basics/shortcut-rules.ts'
 import { currentSystem, formatShortcut, isAccelerator } from './keys.ts'
 import { fieldsOf, parseJson } from './storage.ts'
 import { createStored } from './stored.ts'

@@ -1,6 +1,6 @@
 /** Matches, records and formats shortcuts written in Electron's accelerator syntax. */
 
-import type { System } from '../../src-shared/base/shortcut-rules.ts'
+import type { System } from '../../src-shared/basics/shortcut-rules.ts'
 import { tIn } from '../../src-shared/i18n/translate.ts'
 
 const platform = (): string => globalThis.navigator?.platform ?? ''

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { type ComponentType, type ReactNode, useEffect } from 'react'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type Notices, useNotices } from './announce.ts'
 import { listenForUndo } from './announce-keys.ts'

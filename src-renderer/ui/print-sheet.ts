@@ -1,5 +1,5 @@
 /** The print sheet: content that is printed instead of the window. */
-import type { Outcome } from '../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../src-shared/basics/outcome.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import './print-sheet.css'

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { NoteLink } from '../editor/preview/link-ports.ts'
 import { createService } from '../ui/service.ts'
 

@@ -1,5 +1,5 @@
 import type { MouseEvent, ReactNode } from 'react'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { escapeBidi } from '../ui/bidi.ts'
 import { middleButton, type Target, whereFor } from './open-options.ts'

@@ -1,6 +1,6 @@
 /** Gives each pane the session of its visible tab, and tracks the pane's editor. */
 import type { EditorView } from '@codemirror/view'
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { NoteSession } from '../session/session.ts'
 import { isDeleted } from '../session/session-ports.ts'
 import type { Sessions } from '../session/sessions.ts'

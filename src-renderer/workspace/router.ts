@@ -1,4 +1,4 @@
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import { markFound } from '../editor/found-marks.ts'

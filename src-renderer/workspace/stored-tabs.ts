@@ -1,5 +1,5 @@
 /** Keeps the tabs for a reload (sessionStorage) and for the next start (localStorage). */
-import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
+import { isNoteId, type NoteId } from '../../src-shared/basics/ids.ts'
 import { freshPage, noteInHash } from '../../src-shared/ipc/note-address.ts'
 import { fieldsOf, parseJson, tryToStore } from '../ui/storage.ts'
 import {

@@ -1,6 +1,6 @@
 import { Plus, X } from 'lucide-react'
 import type { DragEvent, KeyboardEvent } from 'react'
-import { fileNameOf } from '../../src-shared/base/paths.ts'
+import { fileNameOf } from '../../src-shared/basics/paths.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { useCommands } from '../commands/commands.ts'
 import { draggedNotes, isNotes } from '../notes/drag-out.ts'

@@ -1,5 +1,5 @@
 /** Panes, their tabs and each tab's history, as plain data. */
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import type { SavedPosition } from '../editor/cursor-memory.ts'
 

@@ -1,6 +1,6 @@
 /** Removes or archives notes, and decides which note is open instead, and at the start. */
 
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { listsArchived } from '../../src-shared/notes/scope.ts'

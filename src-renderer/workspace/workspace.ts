@@ -1,6 +1,6 @@
 /** What is open in the window: opening pages, Back and Forward, tabs and the second pane. */
 
-import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteEdit } from '../../src-shared/ipc/contract.ts'

@@ -1,5 +1,5 @@
 /** Reads and writes JSON Canvas 1.0. Items stay as they were stored, so that unknown keys survive an edit. */
-import { isFields, isWithinDepth, jsonIn } from '../base/json.ts'
+import { isFields, isWithinDepth, jsonIn } from '../basics/json.ts'
 
 /** In UTF-16 units. */
 export const canvasLengthMax = 1_000_000

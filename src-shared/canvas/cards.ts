@@ -1,6 +1,6 @@
 /** What a node shows. */
 
-import { fileNameOf } from '../base/paths.ts'
+import { fileNameOf } from '../basics/paths.ts'
 import { linkTo } from '../files/links.ts'
 import { noteEndings } from '../markdown/paths.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'

@@ -1,6 +1,6 @@
 /** A data note as Markdown, for everything that reads words, links, tags and tasks; and the way back for edits. See README.md. */
-import { pushTo } from '../base/collections.ts'
-import type { DataKind } from '../base/data-kind.ts'
+import { pushTo } from '../basics/collections.ts'
+import type { DataKind } from '../basics/data-kind.ts'
 import { applyEdits, disjointEdits, type Edit } from '../markdown/edits.ts'
 import { linksOf } from '../markdown/links.ts'
 import { parseBlocks } from '../markdown/parse.ts'

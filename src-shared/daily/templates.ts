@@ -1,5 +1,5 @@
 /** Templates are the notes of a notebook called Templates. */
-import type { DataKind } from '../base/data-kind.ts'
+import type { DataKind } from '../basics/data-kind.ts'
 import type { Period } from '../ipc/periodic.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/front-matter.ts'

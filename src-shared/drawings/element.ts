@@ -1,6 +1,6 @@
 /** An element of a scene, and the rules for two versions of one. */
-import { compareCodeUnits } from '../base/compare.ts'
-import { isSameValue } from '../base/json.ts'
+import { compareCodeUnits } from '../basics/compare.ts'
+import { isSameValue } from '../basics/json.ts'
 
 /** Excalidraw defines the other keys. */
 export interface DrawingElement {

@@ -1,6 +1,6 @@
 /** A drawing as the window shows it. */
-import { isFields } from '../base/json.ts'
-import { fail, type Outcome, ok } from '../base/outcome.ts'
+import { isFields } from '../basics/json.ts'
+import { fail, type Outcome, ok } from '../basics/outcome.ts'
 import { type DrawingElement, isLive, typedTextOf } from './element.ts'
 import { type Embed, readEmbed } from './sections.ts'
 import {

@@ -1,5 +1,5 @@
 /** Reads and writes the three Markdown sections between a drawing's notes and its scene. All line ends here are LF. */
-import { isWellFormed } from '../base/utf8.ts'
+import { isWellFormed } from '../basics/utf8.ts'
 import { idLength } from './element.ts'
 import { sectionHeading } from './layout.ts'
 

@@ -1,10 +1,10 @@
 /** A drawing's text as data, and back. Reading, editing and merging all go through this form. */
 
 import lzString from 'lz-string'
-import { pushTo } from '../base/collections.ts'
-import { isFields, isWithinDepth, jsonIn } from '../base/json.ts'
-import { lineBreakOrCrOf } from '../base/line-break.ts'
-import { fail, type Outcome, ok } from '../base/outcome.ts'
+import { pushTo } from '../basics/collections.ts'
+import { isFields, isWithinDepth, jsonIn } from '../basics/json.ts'
+import { lineBreakOrCrOf } from '../basics/line-break.ts'
+import { fail, type Outcome, ok } from '../basics/outcome.ts'
 import {
   byPrecedence,
   copyBelow,

@@ -1,7 +1,7 @@
 /** Writes what the user changed in the editor into a drawing's text. */
-import { assert } from '../base/assert.ts'
-import { isFields, isSameValue } from '../base/json.ts'
-import { type Outcome, ok } from '../base/outcome.ts'
+import { assert } from '../basics/assert.ts'
+import { isFields, isSameValue } from '../basics/json.ts'
+import { type Outcome, ok } from '../basics/outcome.ts'
 import {
   changedKeys,
   type DrawingElement,

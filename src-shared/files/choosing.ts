@@ -1,5 +1,5 @@
 /** Chooses a name for an added file: valid on every operating system, and different from the names of other files. */
-import { utf8Length, withinBytes } from '../base/utf8.ts'
+import { utf8Length, withinBytes } from '../basics/utf8.ts'
 
 /** In UTF-8 bytes. Leaves space for a number or a hash suffix within the 255 bytes that file systems allow. */
 const chosenBytesMax = 200

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../base/ids.ts'
+import type { DeviceId } from '../basics/ids.ts'
 import type { FileRecord, NamedFile } from './file.ts'
 
 /** Assigns names to contents. Names that exist already are skipped; the others are still added. */

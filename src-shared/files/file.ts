@@ -1,6 +1,6 @@
-import { foldCase } from '../base/fold.ts'
-import type { DeviceId, NoteId } from '../base/ids.ts'
-import { isWellFormed, utf8Length } from '../base/utf8.ts'
+import { foldCase } from '../basics/fold.ts'
+import type { DeviceId, NoteId } from '../basics/ids.ts'
+import { isWellFormed, utf8Length } from '../basics/utf8.ts'
 
 /** A file's metadata. The log carries this and never the bytes. */
 export interface NamedFile {

@@ -3,7 +3,7 @@
  * notebook, so moving a note never changes which files it shows.
  */
 
-import { fileNameOf } from '../base/paths.ts'
+import { fileNameOf } from '../basics/paths.ts'
 import {
   decodePercents,
   fragmentStart,

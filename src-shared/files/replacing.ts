@@ -1,5 +1,5 @@
 /** Builds the command that replaces a file, for the current file table. Not part of the replicated format. */
-import type { DeviceId } from '../base/ids.ts'
+import type { DeviceId } from '../basics/ids.ts'
 import { addLabel, numberUntilFree } from './choosing.ts'
 import type { ReplaceFile } from './command.ts'
 import { type FileRecord, type FileTable, fileKey, type NamedFile, validatePath } from './file.ts'

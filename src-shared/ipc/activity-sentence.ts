@@ -1,6 +1,6 @@
 /** Formats an event of the activity log as a sentence. Names and titles are looked up now, because the log holds only ids. */
 
-import { type DeviceId, isPhoneId, type NoteId } from '../base/ids.ts'
+import { type DeviceId, isPhoneId, type NoteId } from '../basics/ids.ts'
 import { quoteName, type Text } from '../i18n/fields.ts'
 import { type Message, message } from '../i18n/message.ts'
 import { type ActivityEvent, type ActivityReason, isNoteKind } from './activity.ts'

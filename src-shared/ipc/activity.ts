@@ -1,6 +1,6 @@
 /** The activity log: what happened on this device and in its group, as kinds and ids. */
 
-import type { DeviceId, NoteId } from '../base/ids.ts'
+import type { DeviceId, NoteId } from '../basics/ids.ts'
 import type { AssistantConnection } from './assistants.ts'
 
 /** The log keeps this many events, and drops the oldest. */

@@ -1,6 +1,6 @@
 /** What assistants have changed through this device, for review and undo. */
 
-import type { NoteId } from '../base/ids.ts'
+import type { NoteId } from '../basics/ids.ts'
 import type { FieldValues } from '../notes/fields.ts'
 
 /** The HTTP headers that mark a request. The client's name is percent-encoded. */

@@ -1,6 +1,6 @@
 /** Collections as a window sees them. Only the desktop app has them; each runs in a process of its own. */
-import type { NoteId } from '../base/ids.ts'
-import type { Outcome } from '../base/outcome.ts'
+import type { NoteId } from '../basics/ids.ts'
+import type { Outcome } from '../basics/outcome.ts'
 import type { Moved, MoveRequest } from './moves.ts'
 
 /** In characters. */

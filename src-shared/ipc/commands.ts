@@ -2,7 +2,7 @@
  * The user's commands. Shortcuts, command palette and native menu share this table, so their labels agree. Accelerators use
  * Electron's syntax; `CmdOrCtrl` is Command on macOS and Control elsewhere.
  */
-import { assert } from '../base/assert.ts'
+import { assert } from '../basics/assert.ts'
 import { msg } from '../i18n/translate.ts'
 
 export interface CommandEntry {

@@ -1,7 +1,7 @@
 /** The notes, presence and events that a device and its windows exchange. */
 
 import type { z } from 'zod'
-import type { DeviceId, NoteId } from '../base/ids.ts'
+import type { DeviceId, NoteId } from '../basics/ids.ts'
 import type { PairingState } from './devices.ts'
 import type { FileHit } from './files.ts'
 import type { GuestStatus } from './guest.ts'

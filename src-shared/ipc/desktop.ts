@@ -1,5 +1,5 @@
-import type { NoteId } from '../base/ids.ts'
-import type { Outcome } from '../base/outcome.ts'
+import type { NoteId } from '../basics/ids.ts'
+import type { Outcome } from '../basics/outcome.ts'
 import type { CallError } from '../i18n/fields.ts'
 import type { LanguageSetting } from '../i18n/languages.ts'
 import type { Bridge } from './calls.ts'

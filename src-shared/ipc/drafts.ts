@@ -1,5 +1,5 @@
 /** A draft is what was typed into a field and is not in its note yet. See src-renderer/session/drafts/README.md. */
-import type { NoteId } from '../base/ids.ts'
+import type { NoteId } from '../basics/ids.ts'
 
 /** What is needed to save a draft when its field is gone. These names are stored. */
 export type DraftField =

@@ -1,5 +1,5 @@
 /** Attachments, as windows and the local API see them. */
-import type { NoteId } from '../base/ids.ts'
+import type { NoteId } from '../basics/ids.ts'
 
 /** A picture or an attachment, and which devices hold it. */
 export interface FileInfo {

@@ -1,7 +1,7 @@
 /** What a phone's page and its worker exchange, beside the calls and events of any window. */
 
-import type { NoteId } from '../base/ids.ts'
-import type { Outcome } from '../base/outcome.ts'
+import type { NoteId } from '../basics/ids.ts'
+import type { Outcome } from '../basics/outcome.ts'
 import type { UserError } from '../i18n/fields.ts'
 
 /** Where a note's last edit is, with the attachments that it links to. `unsaved`: the disk refuses it. */

@@ -1,4 +1,4 @@
-import type { NoteId } from '../base/ids.ts'
+import type { NoteId } from '../basics/ids.ts'
 
 /** Whose links these are: a note, or an attachment that has Markdown of its own, such as a canvas. */
 export type LinkOrigin = NoteId | `file:${string}`

@@ -1,7 +1,7 @@
 /** The types of the window's calls and events about links. */
 
-import type { DataKind } from '../base/data-kind.ts'
-import type { NoteId } from '../base/ids.ts'
+import type { DataKind } from '../basics/data-kind.ts'
+import type { NoteId } from '../basics/ids.ts'
 import { pathLengthMax } from '../notes/replicated/limits.ts'
 
 export const linksPerRequestMax = 1_000

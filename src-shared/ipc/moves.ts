@@ -1,5 +1,5 @@
 /** Moving and copying notes to another collection, as a window sees it. */
-import type { NoteId } from '../base/ids.ts'
+import type { NoteId } from '../basics/ids.ts'
 
 export interface MoveRequest {
   readonly ids: readonly NoteId[]

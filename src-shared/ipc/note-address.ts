@@ -1,4 +1,4 @@
-import { isNoteId, type NoteId } from '../base/ids.ts'
+import { isNoteId, type NoteId } from '../basics/ids.ts'
 
 /** The fragment of a window's URL selects what it shows: a note, or (this value) an empty page. */
 export const freshPage = '#new'

@@ -1,4 +1,4 @@
-import { isNoteId, type NoteId } from '../base/ids.ts'
+import { isNoteId, type NoteId } from '../basics/ids.ts'
 
 /** The scheme of links to notes, which the system hands to the desktop app. The window's own scheme is another one. */
 export const noteScheme = 'quire-note'

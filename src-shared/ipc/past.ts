@@ -1,5 +1,5 @@
 /** All notes as they were at a position in the log, and what has changed since. */
-import type { NoteId } from '../base/ids.ts'
+import type { NoteId } from '../basics/ids.ts'
 import type { CallError } from '../i18n/fields.ts'
 import type { FieldName } from '../notes/fields.ts'
 import type { NameChange } from '../notes/replicated/renaming.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { isNoteId } from '../base/ids.ts'
+import { isNoteId } from '../basics/ids.ts'
 import { filePathLengthMax, isHash } from '../files/file.ts'
 import { addressLengthMax, deviceNameLengthMax } from '../members/member.ts'
 import {

@@ -1,5 +1,5 @@
 /** A status counts data notes apart from the others. The window adds them, and so does a script that asks for them. */
-import type { DataNotesOption } from '../base/data-kind.ts'
+import type { DataNotesOption } from '../basics/data-kind.ts'
 import type { MemberStatus, Status } from './status.ts'
 
 export function countNotes(status: Status, option: DataNotesOption): Status {

@@ -1,7 +1,7 @@
 /** The status of a device and its group. */
 
 import { z } from 'zod'
-import type { DeviceId, NoteId } from '../base/ids.ts'
+import type { DeviceId, NoteId } from '../basics/ids.ts'
 import type { Translatable } from '../i18n/fields.ts'
 import { backupStatus, mirrorStatus } from './backups.ts'
 import { type ReportLine, reportLines } from './imports.ts'

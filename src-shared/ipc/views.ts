@@ -1,6 +1,6 @@
 /** The types of the window's calls about views. See src-main/logic/evaluator/README.md. */
 
-import type { NoteId } from '../base/ids.ts'
+import type { NoteId } from '../basics/ids.ts'
 import type { Translatable } from '../i18n/fields.ts'
 import type { Naming } from './periodic.ts'
 

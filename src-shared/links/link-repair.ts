@@ -3,8 +3,8 @@
  * by position, so it still fits a text that was edited since, and can be applied again after a crash.
  */
 
-import type { NoteId } from '../base/ids.ts'
-import { fileNameOf } from '../base/paths.ts'
+import type { NoteId } from '../basics/ids.ts'
+import { fileNameOf } from '../basics/paths.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'

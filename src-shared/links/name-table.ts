@@ -1,8 +1,8 @@
 /** Finds the note that a link means. The rules are in README.md. */
 
-import { dataKindOfPath } from '../base/data-kind.ts'
-import type { NoteId } from '../base/ids.ts'
-import { fileNameOf } from '../base/paths.ts'
+import { dataKindOfPath } from '../basics/data-kind.ts'
+import type { NoteId } from '../basics/ids.ts'
+import { fileNameOf } from '../basics/paths.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { pathRanking } from '../markdown/paths.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'

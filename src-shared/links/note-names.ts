@@ -3,10 +3,10 @@
  * replicates without knowing them.
  */
 
-import { type DataKind, dataKindIn, dataKindOf, splitDataEnding } from '../base/data-kind.ts'
-import type { NoteId } from '../base/ids.ts'
-import { isWallTime } from '../base/json.ts'
-import { fileNameOf } from '../base/paths.ts'
+import { type DataKind, dataKindIn, dataKindOf, splitDataEnding } from '../basics/data-kind.ts'
+import type { NoteId } from '../basics/ids.ts'
+import { isWallTime } from '../basics/json.ts'
+import { fileNameOf } from '../basics/paths.ts'
 import { sourceOf } from '../files/file.ts'
 import { withSpaces } from '../markdown/wiki-spelling.ts'
 import { fieldsWithDefaults } from '../notes/fields.ts'

@@ -1,5 +1,5 @@
 /** The destination of a Markdown link: what stands between its parentheses. */
-import { percentDecodedOrNull } from '../base/utf8.ts'
+import { percentDecodedOrNull } from '../basics/utf8.ts'
 import { decodeEntities, entityPattern } from './entities.ts'
 
 /** A single letter before the colon is a Windows drive. */

@@ -1,9 +1,9 @@
 /** How a link's path finds a note or a file. The README states the rule. */
 
-import { firstWhere } from '../base/collections.ts'
-import { compareCodeUnits } from '../base/compare.ts'
-import { foldCase } from '../base/fold.ts'
-import { fileNameOf } from '../base/paths.ts'
+import { firstWhere } from '../basics/collections.ts'
+import { compareCodeUnits } from '../basics/compare.ts'
+import { foldCase } from '../basics/fold.ts'
+import { fileNameOf } from '../basics/paths.ts'
 
 /** Where a note or a file lies. `source` is the import that it came from, or "" if it was made in Quire. */
 export interface VaultPath {

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../base/ids.ts'
+import type { DeviceId } from '../basics/ids.ts'
 
 /** A device that is or was in the group, as the log records it. A tombstone (`removedAt` set) stays forever. */
 export interface MemberRecord {

@@ -1,6 +1,6 @@
 /** Groups the segments of the base text into blocks, and finds each block's counterpart on both sides. */
 
-import { pushTo } from '../base/collections.ts'
+import { pushTo } from '../basics/collections.ts'
 import { linksBetween } from './correspondence.ts'
 import { linksByEntry, type SegmentLink } from './entries.ts'
 import {

@@ -1,6 +1,6 @@
 /** Combines the additions of both sides at one place. A common beginning is kept once; everything else is kept in full. */
 
-import { countsOf } from '../base/collections.ts'
+import { countsOf } from '../basics/collections.ts'
 import { type Addition, hasParent, holdsVersion, isItemOrRow } from './additions.ts'
 import type { Pair } from './align.ts'
 import type { Fragment } from './fragments.ts'

@@ -1,6 +1,6 @@
 /** Finds the counterpart of each segment in a later version of the text. */
 
-import { countsOf } from '../base/collections.ts'
+import { countsOf } from '../basics/collections.ts'
 import type { Pair } from './align.ts'
 import { repeatedTexts, type SegmentLink } from './entries.ts'
 import { isCorrection } from './likeness.ts'

@@ -2,7 +2,7 @@
  * Entries: a date, a name or a heading with the lines under it. In diaries, recipes and checklists these lines repeat from entry
  * to entry, so only the first line tells which of several equal lines is meant.
  */
-import { countsOf } from '../base/collections.ts'
+import { countsOf } from '../basics/collections.ts'
 import type { Hunk } from './align.ts'
 import { isBreakBefore, type TextVersion } from './fragments.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'

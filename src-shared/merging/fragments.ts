@@ -1,5 +1,5 @@
 /** The fragments of the merged text, and the white space between them. A segment is a sentence in prose, otherwise a line. */
-import { assert } from '../base/assert.ts'
+import { assert } from '../basics/assert.ts'
 import type { Span } from '../markdown/span.ts'
 import { isListed, type Segment } from './segments.ts'
 import { bothSides, otherSide, type Side } from './three.ts'

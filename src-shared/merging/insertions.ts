@@ -1,6 +1,6 @@
 /** What each side inserted or moved between the blocks of the base. */
 
-import { pushTo } from '../base/collections.ts'
+import { pushTo } from '../basics/collections.ts'
 import { type Addition, additionOf, isIndented } from './additions.ts'
 import { isHeading, type Result, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'

@@ -1,6 +1,6 @@
 /** Measures how alike two words are, or two lists of words or values. */
 
-import { countsOf } from '../base/collections.ts'
+import { countsOf } from '../basics/collections.ts'
 
 /** Whether one word is a prefix or suffix of the other, or their common prefix and suffix cover half of the longer word. */
 export function isCorrection(one: string, other: string): boolean {

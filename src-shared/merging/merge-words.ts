@@ -1,6 +1,6 @@
 /** Merges two edits of the same segments word by word. */
 
-import { countsOf } from '../base/collections.ts'
+import { countsOf } from '../basics/collections.ts'
 import { isCorrection } from './likeness.ts'
 import { type Item, itemFor, match } from './matching.ts'
 import type { Side } from './three.ts'

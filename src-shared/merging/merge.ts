@@ -4,8 +4,8 @@
  * A step like `withTables(texts, next)` merges its share and leaves the rest to `next`. A `with…Listed` check only adds conflicts.
  */
 
-import { memoize } from '../base/collections.ts'
-import type { DataKind } from '../base/data-kind.ts'
+import { memoize } from '../basics/collections.ts'
+import type { DataKind } from '../basics/data-kind.ts'
 import { canvasLengthMax } from '../canvas/canvas.ts'
 import { isDrawing } from '../drawings/layout.ts'
 import { withBothVersions } from './check/both-versions.ts'

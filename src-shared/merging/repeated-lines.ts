@@ -1,6 +1,6 @@
 /** Finds inserted lines that would be duplicates, because the result contains them already. */
 
-import { pushTo } from '../base/collections.ts'
+import { pushTo } from '../basics/collections.ts'
 import {
   type Addition,
   hasParent,

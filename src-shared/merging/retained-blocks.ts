@@ -1,5 +1,5 @@
 /** An edit wins over a deletion. The context that the edit needs (parent item, table, heading) is restored with it. */
-import { countsOf } from '../base/collections.ts'
+import { countsOf } from '../basics/collections.ts'
 import type { Became, Block } from './blocks.ts'
 import { isBreakBefore, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
 import { isListed, levelOf, type Segment } from './segments.ts'

@@ -3,7 +3,7 @@
  * today", and the other side's change of that word would land in the wrong line.
  */
 
-import { countsOf } from '../base/collections.ts'
+import { countsOf } from '../basics/collections.ts'
 import type { Segment } from './segments.ts'
 import { lettersOf, wordTokensOf } from './tokens.ts'
 

@@ -1,5 +1,5 @@
 /** Prepares the merge that undoes a change [H15]. */
-import type { DataKind } from '../base/data-kind.ts'
+import type { DataKind } from '../basics/data-kind.ts'
 import { isDrawing } from '../drawings/layout.ts'
 import { applyEdits } from '../markdown/edits.ts'
 import { merge } from './merge.ts'

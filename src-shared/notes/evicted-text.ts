@@ -3,9 +3,9 @@
  * owner of the state must be able to load both again. Eviction changes neither the replicated state nor its digest.
  */
 
-import { assert } from '../base/assert.ts'
-import { dataKindOf } from '../base/data-kind.ts'
-import { fromUtf8, toUtf8 } from '../base/utf8.ts'
+import { assert } from '../basics/assert.ts'
+import { dataKindOf } from '../basics/data-kind.ts'
+import { fromUtf8, toUtf8 } from '../basics/utf8.ts'
 import { asMarkdown } from '../canvas/projection.ts'
 import { fileLinkOf, pathIn } from '../files/links.ts'
 import { linksOf } from '../markdown/links.ts'

@@ -1,6 +1,6 @@
-import { fail, type Outcome, ok } from '../base/outcome.ts'
-import { fileNameOf } from '../base/paths.ts'
-import { isWellFormed, utf8Length } from '../base/utf8.ts'
+import { fail, type Outcome, ok } from '../basics/outcome.ts'
+import { fileNameOf } from '../basics/paths.ts'
+import { isWellFormed, utf8Length } from '../basics/utf8.ts'
 import { type Message, message } from '../i18n/message.ts'
 import { mergedBodyMaxLabel, pathLengthMax } from './replicated/limits.ts'
 

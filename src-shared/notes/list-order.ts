@@ -1,5 +1,5 @@
-import { firstWhere } from '../base/collections.ts'
-import type { NoteId } from '../base/ids.ts'
+import { firstWhere } from '../basics/collections.ts'
+import type { NoteId } from '../basics/ids.ts'
 
 export interface Age {
   readonly id: NoteId

@@ -1,5 +1,5 @@
 /** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
-import { dataKindOfPath } from '../base/data-kind.ts'
+import { dataKindOfPath } from '../basics/data-kind.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import { tasksOf } from '../markdown/structure.ts'
 import { patternOf } from './letter-patterns.ts'

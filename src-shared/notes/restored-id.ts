@@ -1,5 +1,5 @@
 /** A purged id is never used again. Its successor is derived from it, so that every restore, on any device, finds the same note. */
-import type { NoteId } from '../base/ids.ts'
+import type { NoteId } from '../basics/ids.ts'
 import { sha256Hex } from './replicated/sha256.ts'
 
 /** A link by id follows its note through this many purges and restores. */

@@ -1,7 +1,7 @@
 /** A search that is one regular expression. It runs on RE2, whose time is linear in the text. Load this file when it is needed. */
 import { RE2JS } from 're2js'
-import { firstWhere } from '../base/collections.ts'
-import { fail, type Outcome, ok } from '../base/outcome.ts'
+import { firstWhere } from '../basics/collections.ts'
+import { fail, type Outcome, ok } from '../basics/outcome.ts'
 import type { Text } from '../i18n/fields.ts'
 import { message } from '../i18n/message.ts'
 import type { Span } from '../markdown/span.ts'

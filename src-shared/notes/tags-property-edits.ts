@@ -4,7 +4,7 @@
  * Invariant: afterwards the property holds exactly the wanted tags and is as valid YAML as before. Other keys, comments, line ends,
  * the items of a list that stay, and the text below keep their bytes. A text without the property does not change.
  */
-import { foldCase } from '../base/fold.ts'
+import { foldCase } from '../basics/fold.ts'
 import type { Edit } from '../markdown/edits.ts'
 import type { Span } from '../markdown/span.ts'
 import {

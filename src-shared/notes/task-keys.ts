@@ -1,5 +1,5 @@
 /** Keys that find a task again after its text has changed. */
-import { countsOf } from '../base/collections.ts'
+import { countsOf } from '../basics/collections.ts'
 import type { Parse } from '../markdown/parse.ts'
 import { headingsOf, type Task, tasksOf } from '../markdown/structure.ts'
 import { fieldsIn, mayRepeat, without } from '../tasks/fields.ts'

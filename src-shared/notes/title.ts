@@ -1,7 +1,7 @@
 /** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
 
-import { dataKindOf, splitDataEnding } from '../base/data-kind.ts'
-import { fileNameOf } from '../base/paths.ts'
+import { dataKindOf, splitDataEnding } from '../basics/data-kind.ts'
+import { fileNameOf } from '../basics/paths.ts'
 import { asMarkdown } from '../canvas/projection.ts'
 import { isDrawing } from '../drawings/layout.ts'
 import { withoutDrawingData } from '../drawings/words.ts'

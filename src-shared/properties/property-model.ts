@@ -1,6 +1,6 @@
 /** Reads front matter as typed properties, each with its source range, so that an edit can leave every other byte alone. */
 
-import { lineBreakOrCrOf } from '../base/line-break.ts'
+import { lineBreakOrCrOf } from '../basics/line-break.ts'
 import { t } from '../i18n/translate.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'

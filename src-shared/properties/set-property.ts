@@ -5,9 +5,9 @@
  * comments outside the value and the text below keep their bytes. Otherwise the change is rejected. The undo gives back the bytes.
  */
 
-import { foldCase } from '../base/fold.ts'
-import { lineBreakOf } from '../base/line-break.ts'
-import { fail, type Outcome, ok } from '../base/outcome.ts'
+import { foldCase } from '../basics/fold.ts'
+import { lineBreakOf } from '../basics/line-break.ts'
+import { fail, type Outcome, ok } from '../basics/outcome.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
 import {
   foreignFrontMatterOf,

@@ -1,6 +1,6 @@
 /** [D11] The one decision whether two concurrent changes are mapped by characters, or merged. A kind of text is one row. */
 
-import type { DataKind } from '../base/data-kind.ts'
+import type { DataKind } from '../basics/data-kind.ts'
 import { drawingStartLengthMax, isDrawing, layoutOf } from '../drawings/layout.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { frontMatterLengthMax, frontMatterOf } from '../markdown/front-matter.ts'

@@ -1,6 +1,6 @@
 /** Merges two live changes that must not be mapped by characters. */
 
-import type { DataKind } from '../base/data-kind.ts'
+import type { DataKind } from '../basics/data-kind.ts'
 import { applyEdits } from '../markdown/edits.ts'
 import { diff } from '../merging/diff.ts'
 import { merge } from '../merging/merge.ts'

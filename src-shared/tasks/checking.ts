@@ -1,5 +1,5 @@
 /** Checks and unchecks a task, wherever that is done. A repeating one gets its done date and its next occurrence. */
-import { lineBreakOrCrOf } from '../base/line-break.ts'
+import { lineBreakOrCrOf } from '../basics/line-break.ts'
 import type { Edit } from '../markdown/edits.ts'
 import type { Span } from '../markdown/span.ts'
 import { daysBetween } from '../time/local-time.ts'

@@ -1,6 +1,6 @@
 /** Reads a view spec's YAML. It is lenient: what is wrong in one view, filter or formula shows only where that is used. */
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode, parseDocument } from 'yaml'
-import { fail, type Outcome, ok } from '../base/outcome.ts'
+import { fail, type Outcome, ok } from '../basics/outcome.ts'
 import { message } from '../i18n/message.ts'
 import { baseLengthMax, type Layout, type ViewOptions } from '../ipc/views.ts'
 import { isNestedDeeper } from '../markdown/yaml/depth.ts'

@@ -9,8 +9,8 @@ import { DiskFailed, type DiskFailure } from '../../src-main/storage/disk/disk.t
 import { NodeDisk } from '../../src-main/storage/host/node-disk.ts'
 import { systemClock } from '../../src-main/storage/host/system-clock.ts'
 import { systemRandom } from '../../src-main/storage/host/system-random.ts'
-import type { Clock } from '../../src-shared/base/clock.ts'
-import { newClusterId } from '../../src-shared/base/ids.ts'
+import type { Clock } from '../../src-shared/basics/clock.ts'
+import { newClusterId } from '../../src-shared/basics/ids.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from './support/devices.ts'
 
 let house = new Household()

@@ -5,7 +5,7 @@ import {
   notesPerSliceMin,
   sliceShareMin,
 } from '../../src-main/app/device/list-events.ts'
-import type { Clock } from '../../src-shared/base/clock.ts'
+import type { Clock } from '../../src-shared/basics/clock.ts'
 import type { Events } from '../../src-shared/ipc/contract.ts'
 import { note } from '../renderer/notes/note-summary.ts'
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { ok } from '../../src-shared/base/outcome.ts'
+import { ok } from '../../src-shared/basics/outcome.ts'
 import { value, wait } from '../app/support/devices.ts'
 import {
   devices,

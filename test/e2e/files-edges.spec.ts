@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { fail } from '../../src-shared/base/outcome.ts'
+import { fail } from '../../src-shared/basics/outcome.ts'
 import { test } from './support/device-fixture.ts'
 import { never } from './support/window-proxy.ts'
 

@@ -2,7 +2,7 @@ import { expect, type Locator } from '@playwright/test'
 import { appVersion } from '../../src-main/app/version.ts'
 import { historyWarning } from '../../src-main/features/pairing/inviting.ts'
 import { upgradeMessage } from '../../src-main/features/upgrade/upgrade-notice.ts'
-import { ok } from '../../src-shared/base/outcome.ts'
+import { ok } from '../../src-shared/basics/outcome.ts'
 import { test } from './support/device-fixture.ts'
 import { groups, nearbyPi } from './support/group-statuses.ts'
 

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { reviewedElsewhere } from '../../src-main/core/notes/writes/write-requests.ts'
-import { fail } from '../../src-shared/base/outcome.ts'
+import { fail } from '../../src-shared/basics/outcome.ts'
 import { run } from '../app/support/operations.ts'
 import { command } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'

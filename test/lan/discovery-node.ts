@@ -8,7 +8,7 @@ import { Discovery } from '../../src-main/network/mdns/discovery.ts'
 import { localInterfaces } from '../../src-main/storage/host/local-hosts.ts'
 import { systemClock } from '../../src-main/storage/host/system-clock.ts'
 import { systemRandom } from '../../src-main/storage/host/system-random.ts'
-import type { Clock } from '../../src-shared/base/clock.ts'
+import type { Clock } from '../../src-shared/basics/clock.ts'
 
 const haste = 10
 const [name = '', listen = '', port = ''] = process.argv.slice(2)

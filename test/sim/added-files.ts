@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { fileOf } from '../../src-main/storage/contents/content-file.ts'
 import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
-import { ok } from '../../src-shared/base/outcome.ts'
+import { ok } from '../../src-shared/basics/outcome.ts'
 import { type FileRecord, fileKey } from '../../src-shared/files/file.ts'
 import type { Incarnation } from './agenda.ts'
 import type { Member } from './member.ts'

@@ -3,7 +3,7 @@
 import { encodeMemberContext } from '../../src-main/logic/replicated/members/context.ts'
 import { type Credential, credentialOf } from '../../src-main/network/identity/credential.ts'
 import type { Identity } from '../../src-main/network/identity/identity.ts'
-import type { ClusterId } from '../../src-shared/base/ids.ts'
+import type { ClusterId } from '../../src-shared/basics/ids.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 
 const clusterId: ClusterId = 'c'.repeat(32)

@@ -23,8 +23,8 @@ import type {
 import { PendingRequests } from '../../src-main/network/transport/pending-requests.ts'
 import type { Probed } from '../../src-main/network/transport/probe.ts'
 import { SnapshotTraffic } from '../../src-main/network/transport/snapshot-traffic.ts'
-import type { DeviceId } from '../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../src-shared/basics/outcome.ts'
 import type { Incarnation } from './agenda.ts'
 
 /** What carries bytes between the processes. */

@@ -1,4 +1,4 @@
-import type { Clock } from '../../src-shared/base/clock.ts'
+import type { Clock } from '../../src-shared/basics/clock.ts'
 import type { Incarnation } from './agenda.ts'
 import type { Schedule } from './schedule.ts'
 

@@ -3,7 +3,7 @@ import type { RawNode } from '../../src-main/consensus/raft/raw-node.ts'
 import type { Committed, Taking } from '../../src-main/consensus/raft/take-committed.ts'
 import type { StateMachine } from '../../src-main/core/state/machine.ts'
 import { digestHex } from '../../src-main/logic/replicated/digest.ts'
-import { assert } from '../../src-shared/base/assert.ts'
+import { assert } from '../../src-shared/basics/assert.ts'
 import type { Member } from './member.ts'
 
 /** Lets the member's checkers observe every Ready before the replica gets it. */

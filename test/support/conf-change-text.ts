@@ -1,5 +1,5 @@
 import type { ConfChangeSingle, ConfChangeType } from '../../src-main/consensus/raft/entry.ts'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../src-shared/basics/outcome.ts'
 
 const typeOfLetter: ReadonlyMap<string, ConfChangeType> = new Map([
   ['v', 'ConfChangeAddNode'],

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../src-shared/basics/outcome.ts'
 
 /** `key`, `key=value` or `key=(v1,v2)`; a bare key has no values, `key=` has one empty value. */
 export interface Argument {

@@ -1,5 +1,5 @@
 import type { GuestRecord, GuestTable } from '../../src-main/features/guests/guest-table.ts'
-import type { DeviceId } from '../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../src-shared/basics/ids.ts'
 
 export function guestTableInMemory(): GuestTable {
   const records = new Map<DeviceId, GuestRecord>()

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Random } from '../../src-shared/base/random.ts'
+import type { Random } from '../../src-shared/basics/random.ts'
 import { judge, type Operation } from './linearizable.ts'
 import { seededRandom } from './seeded-random.ts'
 

@@ -8,7 +8,7 @@
  * directory likewise with its names.
  */
 import { type Disk, type DiskEntry, DiskFailed } from '../../src-main/storage/disk/disk.ts'
-import type { Random } from '../../src-shared/base/random.ts'
+import type { Random } from '../../src-shared/basics/random.ts'
 
 export type Verb =
   | 'read'

@@ -19,7 +19,7 @@ import {
   decodeConfChange,
   decodeConfChangeV2,
 } from '../../src-main/consensus/raft/wire/conf-change.ts'
-import type { Outcome } from '../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../src-shared/basics/outcome.ts'
 import { emptyHardState, snapshotOf, votersAlone } from './entries.ts'
 import { RecordingLogger } from './recording-logger.ts'
 

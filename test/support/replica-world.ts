@@ -24,7 +24,7 @@ import type {
 import { Replica } from '../../src-main/consensus/replica/replica.ts'
 import type { SnapshotLimits } from '../../src-main/consensus/replica/snapshots.ts'
 import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
-import { assert } from '../../src-shared/base/assert.ts'
+import { assert } from '../../src-shared/basics/assert.ts'
 
 export const quiet: Log = {
   debug: () => undefined,

@@ -1,4 +1,4 @@
-import type { Random } from '../../src-shared/base/random.ts'
+import type { Random } from '../../src-shared/basics/random.ts'
 
 /** A seeded random number generator (splitmix32). */
 export function seededRandom(seed: number): Random {

@@ -1,6 +1,6 @@
 import { pack, unpack } from '../../src-main/app/threads/packing.ts'
 import type { Offload } from '../../src-main/logic/scheduling/offload.ts'
-import type { Clock } from '../../src-shared/base/clock.ts'
+import type { Clock } from '../../src-shared/basics/clock.ts'
 
 /**
  * Simulates a worker thread: it copies arguments and results, and is slow enough for other events to interleave. Simulated pastes

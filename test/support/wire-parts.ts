@@ -28,7 +28,7 @@ import {
   writeSnapshot,
 } from '../../src-main/consensus/raft/wire/snapshot.ts'
 import { Writer } from '../../src-main/consensus/raft/wire/writer.ts'
-import type { Outcome } from '../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../src-shared/basics/outcome.ts'
 
 export function encodeConfChangeSingle(change: AnyConfChangeSingle): Uint8Array {
   const writer = new Writer(singleSize(change))

@@ -14,7 +14,7 @@ import {
   decodeSnapshotMetadata,
   encodeSnapshotMetadata,
 } from '../../src-main/consensus/raft/wire/snapshot.ts'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../src-shared/basics/outcome.ts'
 import * as json from './wire-json.ts'
 import {
   decodeConfState,

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Random } from '../../src-shared/base/random.ts'
+import type { Random } from '../../src-shared/basics/random.ts'
 import type { Box, Scene } from './processes-scene.ts'
 
 export interface FaultCounts {

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Random } from '../../src-shared/base/random.ts'
+import type { Random } from '../../src-shared/basics/random.ts'
 import { replacing } from '../../src-shared/notes/replicated/splice.ts'
 import type { ApiResponse } from '../support/headless-device.ts'
 import { type Acknowledgement, type Chronicle, type Entry, marksIn } from './processes-chronicle.ts'

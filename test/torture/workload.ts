@@ -1,7 +1,7 @@
 import type { HardState } from '../../src-main/consensus/raft/entry.ts'
 import type { Journal } from '../../src-main/consensus/replica/ports.ts'
 import type { Disk } from '../../src-main/storage/disk/disk.ts'
-import type { Random } from '../../src-shared/base/random.ts'
+import type { Random } from '../../src-shared/basics/random.ts'
 import { FrozenClock } from '../storage/wal/support/frozen-clock.ts'
 import { metadata, opened } from '../storage/wal/support/opening.ts'
 import { LyingDisk } from '../support/lying-disk.ts'

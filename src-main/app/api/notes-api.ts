@@ -1,13 +1,13 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import {
   type DataKind,
   type DataNotesOption,
   dataKindField,
   isIncluded,
-} from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+} from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import { fitsInBytes } from '../../../src-shared/basics/utf8.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import {
   bulkConfirmMin,

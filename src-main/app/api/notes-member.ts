@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'

@@ -1,5 +1,5 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'

@@ -1,6 +1,6 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import {
   type EventName,
   type Events,

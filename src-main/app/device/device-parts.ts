@@ -3,7 +3,7 @@
  * name one that is created after it. `device.ts` starts and stops them.
  */
 
-import { type DeviceId, newEpoch } from '../../../src-shared/base/ids.ts'
+import { type DeviceId, newEpoch } from '../../../src-shared/basics/ids.ts'
 import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'

@@ -1,7 +1,7 @@
 /** Starts and stops the parts of a device in order, and exposes those that the entry points may use. */
 
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'

@@ -1,6 +1,6 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Steps } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Steps } from '../../../src-shared/basics/time-slices.ts'
 import type { Events, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { Coalesced } from '../../logic/scheduling/coalesce.ts'
 

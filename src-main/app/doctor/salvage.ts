@@ -1,4 +1,4 @@
-import { dataKindOf, dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import { dataKindOf, dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { isMarked } from '../../core/attachments/data-notes/merge-marks.ts'
 import type { ExportedFiles } from '../../core/attachments/exported-files.ts'

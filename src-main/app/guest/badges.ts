@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { GuestBadge } from '../../../src-shared/ipc/guest.ts'
 import type { Guest } from './guest.ts'
 

@@ -2,7 +2,7 @@
  * Lets a guest with a full storage send its saved edits [V26]. To send, it must seal them and apply the host's log, and both are writes.
  * These may wait in memory if they follow from the stored files alone: from a start on, and while it takes no edit.
  */
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { carriersOf } from '../../core/notes/carrying/carrier-rules.ts'
 import { diskRetryMs } from '../../core/notes/documents/disk-retry.ts'
 import { authoredCommands } from '../../logic/edits/parcels/handover.ts'

@@ -1,4 +1,4 @@
-import { newEpoch } from '../../../src-shared/base/ids.ts'
+import { newEpoch } from '../../../src-shared/basics/ids.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
 import { FileApi } from '../../features/files/file-api.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { newerFile, type RecoverError } from '../../core/data-dir/recover.ts'

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
 import { toHaltFailure } from '../../core/cluster/failure.ts'
 import type { FeatureParts } from '../membership/feature-parts.ts'

@@ -2,8 +2,8 @@
  * A membership outside the group: the layers of a member up to its features, and of the group's parts only the one that fetches the
  * log. It never has a leader, so its edits leave only as parcels.
  */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'

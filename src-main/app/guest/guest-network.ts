@@ -1,6 +1,6 @@
-import { assert } from '../../../src-shared/base/assert.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { RequestChannel } from '../../features/guests/request-channel.ts'
 import type { MemberNetwork } from '../membership/membership-options.ts'
 

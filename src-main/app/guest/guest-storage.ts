@@ -1,4 +1,4 @@
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { removeFiles } from '../../core/data-dir/layout.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'

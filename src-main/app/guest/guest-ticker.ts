@@ -1,4 +1,4 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 
 /** At rest a tick is this many times longer. */
 const restSlowdown = 10

@@ -1,5 +1,5 @@
 /** What a phone holds, whether or not it opens. Reading it needs no network and writes nothing [V55]. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'

@@ -1,4 +1,4 @@
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { PairedGuest } from '../../../src-shared/ipc/guest.ts'
 import { HostLink, type HostLinkPorts } from '../../features/guests/host-link.ts'
 import type { DialPorts } from '../../features/guests/host-socket.ts'

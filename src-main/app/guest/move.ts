@@ -1,5 +1,5 @@
-import { assert } from '../../../src-shared/base/assert.ts'
-import { toHex } from '../../../src-shared/base/bytes.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
 import { LostLog } from '../../features/guests/fork/lost-log.ts'
 import { moveUnsent } from '../../features/guests/moving.ts'
 import { fits, type Greeting, type LogCopy } from '../../features/guests/protocol.ts'

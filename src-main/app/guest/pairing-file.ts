@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import { newerFile, type RecoverError } from '../../core/data-dir/recover.ts'
 import { pairingSchema } from '../../features/guests/link-protocol.ts'
 import type { Disk } from '../../storage/disk/disk.ts'

@@ -1,8 +1,8 @@
 /** A phone's notes and attachments as an export, which any device imports [V17]. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { copyKindOf, isFormerContent } from '../../../src-shared/files/replacing.ts'
 import type { GuestCalls, SavedNotes } from '../../../src-shared/ipc/guest.ts'

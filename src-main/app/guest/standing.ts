@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { type HostProblem, hostProblems } from '../../../src-shared/ipc/guest.ts'
 import type { Greeting } from '../../features/guests/protocol.ts'
 import { type JsonFile, readJsonFile, writeJsonFile } from '../../storage/disk/json-file.ts'

@@ -1,6 +1,6 @@
 /** The steps of putting a membership together that members and guests share. */
 
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { RawNode } from '../../consensus/raft/raw-node.ts'
 import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { makeRaft } from '../../core/cluster/timing/raft-settings.ts'

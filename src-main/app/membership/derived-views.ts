@@ -1,5 +1,5 @@
 /** The views that follow the notes: a new one is one more row in `derivedViews`. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { allOf, type NoteObserver } from '../../core/notes/note-observer.ts'

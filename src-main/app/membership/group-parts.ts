@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { AbsenceReports } from '../../core/cluster/absence-reports.ts'
 import { Arrivals } from '../../core/cluster/arrivals.ts'
 import { createCatchUp } from '../../core/cluster/catch-up/catch-up.ts'

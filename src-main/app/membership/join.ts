@@ -1,6 +1,6 @@
 /** Joining another group: a new membership catches up beside the current one, and then replaces it [E7]. */
 
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'

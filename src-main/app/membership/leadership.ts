@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
 import { electionTicks } from '../../core/cluster/timing/raft-settings.ts'
 import type { HashesVerdict } from '../../core/state/state-hashes.ts'

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { ConfState } from '../../consensus/raft/entry.ts'
 import { type Removal, removalIn } from '../../core/cluster/conf-state.ts'
 import { clone, logTruncated, toHaltFailure } from '../../core/cluster/failure.ts'

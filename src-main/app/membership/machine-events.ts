@@ -1,4 +1,4 @@
-import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'

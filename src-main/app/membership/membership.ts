@@ -1,6 +1,6 @@
 /** One membership: this device in one group. Its parts are created layer by layer; the layers call upward through listeners. */
 
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { isPlainHeartbeat, type Message } from '../../consensus/raft/message.ts'
 import {
   forkedMs,

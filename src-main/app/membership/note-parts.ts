@@ -1,4 +1,4 @@
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { isDifference } from '../../core/cluster/failure.ts'

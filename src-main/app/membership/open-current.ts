@@ -1,6 +1,6 @@
 /** Opens and starts the membership that the data directory holds. */
 
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'

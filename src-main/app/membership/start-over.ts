@@ -1,6 +1,6 @@
 /** Recovering and erasing: each founds a group of one beside the current membership, and then replaces it [E10]. */
 
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { foundFrom } from '../../core/data-dir/founding.ts'

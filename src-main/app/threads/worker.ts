@@ -1,7 +1,7 @@
 /** The program of a worker thread. It starts from this module's URL, so the build keeps the module in a separate file. */
 
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
-import { writeJson } from '../../../src-shared/base/json.ts'
+import { writeJson } from '../../../src-shared/basics/json.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'

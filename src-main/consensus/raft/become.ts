@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import { type NodeId, nobody } from './entry.ts'
 import { ascending } from './quorum/joint.ts'
 import { hex, type Raft } from './raft.ts'

@@ -1,5 +1,5 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import { type NodeId, nobody } from './entry.ts'
 import type { Storage } from './log/storage.ts'
 import type { Logger } from './logger.ts'

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 
 /** Why a message was rejected. The state is unchanged. */
 export type StepError =

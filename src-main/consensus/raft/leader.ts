@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import { becomeFollower } from './become.ts'
 import { nobody } from './entry.ts'
 import { accepted, type Stepped } from './errors.ts'

@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import { becomeFollower, freshProgress, inflightsLimit } from './become.ts'
 import { type Changed, changeSimply, enterJoint, leaveJoint } from './confchange/changer.ts'
 import { describeConfChangeError } from './confchange/errors.ts'

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { describeConfChangeError } from './confchange/errors.ts'
 import { asV2 } from './confchange/transition.ts'
 import { describeConfChange } from './describe.ts'

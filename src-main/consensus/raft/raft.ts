@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { FullConfig } from './config.ts'
 import { type HardState, type NodeId, nobody } from './entry.ts'
 import type { RaftLog } from './log/raft-log.ts'

@@ -1,5 +1,5 @@
-import { assert } from '../../../src-shared/base/assert.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { objectionTo } from './admit.ts'
 import { becomeFollower, stretchElection } from './become.ts'
 import { asV2 } from './confchange/transition.ts'

@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import { nobody } from './entry.ts'
 import { isVoter } from './quorum/joint.ts'
 import { hex, type Raft, send } from './raft.ts'

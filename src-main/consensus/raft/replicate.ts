@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { Entry, NodeId } from './entry.ts'
 import { payloadSize } from './log/entry-size.ts'
 import { hex, type Raft, send } from './raft.ts'

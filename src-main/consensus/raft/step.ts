@@ -1,4 +1,4 @@
-import { unreachable } from '../../../src-shared/base/assert.ts'
+import { unreachable } from '../../../src-shared/basics/assert.ts'
 import { becomeFollower } from './become.ts'
 import { stepCandidate } from './candidate.ts'
 import {

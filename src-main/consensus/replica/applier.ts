@@ -2,7 +2,7 @@
  * Applies committed entries to the state machine, one batch at a time. Taking and installing snapshots goes through here too, so
  * that neither sees a batch half applied.
  */
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { ConfState, Entry, Snapshot } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { Message } from '../raft/message.ts'

@@ -1,4 +1,4 @@
-import { InvariantBroken } from '../../../src-shared/base/assert.ts'
+import { InvariantBroken } from '../../../src-shared/basics/assert.ts'
 import { asV2 } from '../raft/confchange/transition.ts'
 import type { ConfChangeV2, Entry } from '../raft/entry.ts'
 import { decodeConfChange, decodeConfChangeV2 } from '../raft/wire/conf-change.ts'

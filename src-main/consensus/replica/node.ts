@@ -2,7 +2,7 @@
  * The asynchronous wrapper of RawNode. Calls reach raft at once, and the resulting work comes out as a stream of Readys for one
  * reader. The reader is woken in a microtask, so that calls made together produce one Ready.
  */
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import {
   type ConfChange,
   type ConfChangeV2,

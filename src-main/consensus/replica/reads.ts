@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 
 export type ReadError = { readonly kind: 'no-majority' } | { readonly kind: 'stopped' }
 

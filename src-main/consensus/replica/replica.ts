@@ -7,8 +7,8 @@
  * Appends (log-writer.ts) and applies (applier.ts) each have a queue and one worker.
  */
 
-import { assert } from '../../../src-shared/base/assert.ts'
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import {
   type ConfChangeV2,
   type ConfState,

@@ -1,5 +1,5 @@
 /** Reads ranges of the durable log from raft's copy in memory. */
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { Entry } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import { type Message, newMessage } from '../raft/message.ts'

@@ -1,5 +1,5 @@
 /** What the attachments need from the rest of the membership: the log, the notes, the disk and the peers. */
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { EvictedNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'

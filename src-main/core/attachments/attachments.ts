@@ -1,8 +1,8 @@
 /** The entry point to the attachments of one membership. It connects the module's parts, and passes calls, ticks and applied commands to them. */
 
-import { foldCase } from '../../../src-shared/base/fold.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import type { FileResult } from '../../../src-shared/files/command.ts'
 import {
   addressOf,

@@ -1,8 +1,8 @@
 /** Reads the words and file links of all canvases, for search and to show where a file is used. Each content is parsed once, on demand. */
 
-import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import type { DataNotesOption } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fromUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { canvasLengthMax, readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { markdownOf, wordsOf } from '../../../src-shared/canvas/cards.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'

@@ -1,5 +1,5 @@
 /** The contents that a device still has to fetch, and which of them its disk has no room for. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 
 /** After the disk has refused bytes that seemed to fit, as under a quota, the pause doubles from the first to the second. */

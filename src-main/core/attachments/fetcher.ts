@@ -4,10 +4,10 @@
  * It takes small contents first, and none that would take from the disk's reserve [P19].
  */
 import { z } from 'zod'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import { sleep } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import { sleep } from '../../../src-shared/basics/time-slices.ts'
 import { type FileRecord, fileBytesMax, isHash } from '../../../src-shared/files/file.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { paceMs } from '../../network/transport/limits.ts'

@@ -3,7 +3,7 @@
  * (canvases and view specs that are stored as notes). It has no state of its own, and leaves pending renames, trashings and restorings to
  * `FileChanges`.
  */
-import { foldCase } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'

@@ -1,5 +1,5 @@
 /** Trashes, restores and purges a file, or the data note that it has become. */
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { notNow, type Result } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'

@@ -4,8 +4,8 @@
  * tombstone keeps the old path working (see `former-paths.ts`). Links in notes are repaired by `features/links`.
  */
 
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import {
   addHashSuffix,
   numberUntilFree,

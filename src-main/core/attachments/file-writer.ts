@@ -3,9 +3,9 @@
  * data note is durable too.
  */
 
-import { foldCase } from '../../../src-shared/base/fold.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { type FileRecord, type NamedFile, validatePath } from '../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'

@@ -4,9 +4,9 @@
  * purged. This reading is not part of the replicated format. See "Renaming" in src-shared/files/README.md.
  */
 
-import { pushTo } from '../../../src-shared/base/collections.ts'
-import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
-import { folderOf } from '../../../src-shared/base/paths.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
+import { folderOf } from '../../../src-shared/basics/paths.ts'
 import {
   addressOf,
   type FileRecord,

@@ -3,9 +3,9 @@
  * polls. A peer that has not reported counts as holding nothing.
  */
 import { z } from 'zod'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { type FileRecord, isHash } from '../../../src-shared/files/file.ts'
 import type { RoomShortage } from '../../../src-shared/ipc/status.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'

@@ -1,5 +1,5 @@
 /** Finds the files that a note links to, including links in its pending edits. `NoteLinks` knows only committed texts. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { FileNames } from '../../../src-shared/files/links.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'

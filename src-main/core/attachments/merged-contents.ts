@@ -1,6 +1,6 @@
 /** Merges two changes of one attachment. Only canvases can be merged. */
 
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { isCanvas, isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { mergeCanvas } from '../../../src-shared/merging/merge.ts'

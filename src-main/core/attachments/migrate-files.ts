@@ -3,9 +3,9 @@
  * bytes are on this device already.
  */
 
-import { dataKindOf, splitDataEnding } from '../../../src-shared/base/data-kind.ts'
-import type { ClusterId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { dataKindOf, splitDataEnding } from '../../../src-shared/basics/data-kind.ts'
+import type { ClusterId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import {
   addressOf,

@@ -1,7 +1,7 @@
 /** The dependencies and limits that the queues of pending attachment changes share. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'

@@ -2,8 +2,8 @@
  * Tracks the files that each note's committed text links to, even while that text is evicted from memory. Changed texts are scanned lazily,
  * and no work is done while the group has no files.
  */
-import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { FileNames, LinkHome } from '../../../src-shared/files/links.ts'

@@ -2,9 +2,9 @@
  * Removes the bytes of purged (permanently deleted) files. If a pending edit on this device adds a link to such a file, or a pending change
  * restores it, the file is rescued instead: its name is added again.
  */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { countsOf } from '../../../src-shared/base/collections.ts'
-import { type DataKind, dataKindOf } from '../../../src-shared/base/data-kind.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { countsOf } from '../../../src-shared/basics/collections.ts'
+import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import {
   type FileRecord,

@@ -1,8 +1,8 @@
 /** The stored formats of the durable queues: new names, replacements, carried names and changes. See docs/formats.md. */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
-import { isWallTime, writeJson } from '../../../src-shared/base/json.ts'
+import { type DeviceId, isDeviceId } from '../../../src-shared/basics/ids.ts'
+import { isWallTime, writeJson } from '../../../src-shared/basics/json.ts'
 import type { AddFiles } from '../../../src-shared/files/command.ts'
 import { isHash, validateFile, validatePath } from '../../../src-shared/files/file.ts'
 import type { Replacement } from '../../../src-shared/files/replacing.ts'

@@ -3,10 +3,10 @@
  * previous import. Each import leaves that content in the trash for the next one, and an undo leaves the earlier content there again.
  */
 
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import {
   addressOf,
   type FileRecord,

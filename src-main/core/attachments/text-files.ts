@@ -5,10 +5,10 @@ import {
   dataKindField,
   dataKindOfPath,
   splitDataEnding,
-} from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
+} from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import { fromUtf8, toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { numberUntilFree, portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isCanvas, isPdf, isViewSpec } from '../../../src-shared/files/media.ts'

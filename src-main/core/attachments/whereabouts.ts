@@ -3,8 +3,8 @@
  * their replies to offers for a pending one (`Exchange`), and their log positions for a data note.
  */
 
-import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import type { FileNames } from '../../../src-shared/files/links.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'

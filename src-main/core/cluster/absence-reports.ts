@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { countSchema, deviceIdSchema, membersMax } from '../../network/identity/schemas.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
 import { dayHours } from './roles.ts'

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 
 /** A joining device has no links while it switches to its new membership. After this long without one, it counts as offline. */
 export const joinGapMs = 15_000

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { RoleView } from './roles.ts'
 
 /** The leader removes a newly added device that makes no replication progress for this many ticks of 100 ms. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import type { CommittedEntryId } from '../../consensus/replica/options.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
 import { logIndexMax, termLeapMax } from '../../network/transport/limits.ts'

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import type { ConfState } from '../../consensus/raft/entry.ts'
 

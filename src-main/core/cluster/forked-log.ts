@@ -3,7 +3,7 @@
  * itself. Raft cannot cope with such a leader, nor with a follower that lacks what it acknowledged. So both cases are detected here,
  * before the message that reveals them reaches raft.
  */
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Message } from '../../consensus/raft/message.ts'
 import type { BasicStatus } from '../../consensus/raft/status.ts'
 import type { LogPosition } from '../../logic/replicated/chain.ts'

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import { commandVersion, encodeCommand } from '../../logic/replicated/command-codec.ts'
 

@@ -1,9 +1,9 @@
 /** The leader's side of all membership changes, each together with its preconditions. */
 
 import { z } from 'zod'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import {
   addressesMax,

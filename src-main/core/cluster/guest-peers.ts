@@ -1,5 +1,5 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { PeersPorts } from '../../network/transport/peer-requests.ts'
 
 /**

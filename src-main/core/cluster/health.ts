@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { TransientFailure } from '../../storage/disk/disk.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 import {

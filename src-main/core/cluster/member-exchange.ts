@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { type MemberRecord, serializeMember } from '../../../src-shared/members/member.ts'
 import { membersSchema } from '../../network/identity/schemas.ts'
 import { selectForHello } from '../../network/transport/hello.ts'

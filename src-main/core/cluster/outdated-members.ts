@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
 

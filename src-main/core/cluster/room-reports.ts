@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { RoomShortage } from '../../../src-shared/ipc/status.ts'
 import type { StatusTable } from '../../network/transport/member-messages.ts'
 

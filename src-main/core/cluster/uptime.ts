@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { HoursOn } from '../../network/transport/member-messages.ts'
 import { type JsonFile, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { deviceNameSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import {

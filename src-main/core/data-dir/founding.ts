@@ -1,6 +1,6 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { ClusterId, DeviceId } from '../../../src-shared/base/ids.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { ClusterId, DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import {
   addressesMax,
   copyRemover,

@@ -1,6 +1,6 @@
 /** Moves the pending edits of a converted directory or a restored backup to the device's new id. */
 
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { pendingCreation } from '../../logic/edits/creation.ts'

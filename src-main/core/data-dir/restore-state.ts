@@ -2,7 +2,7 @@
  * Opens the journal, and loads the newest state on disk into the state machine: the stored state if it matches the log, else the
  * snapshot.
  */
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Recovered } from '../../consensus/replica/ports.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { unlessTransient } from '../../storage/disk/durable.ts'

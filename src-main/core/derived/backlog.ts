@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 
 /** Fewer notes are derived within a second or two, and searched quickly without that. */
 export const backlogNotesMin = 1_000

@@ -1,6 +1,6 @@
 /** Everything that is derived from one text, from one parse. */
 
-import { utf8Length } from '../../../src-shared/base/utf8.ts'
+import { utf8Length } from '../../../src-shared/basics/utf8.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import {
   deepCopy,

@@ -1,5 +1,5 @@
 /** An immutable index segment: the derived data of up to `segmentNotesMax` notes, one slot each. It is as compact in memory as on disk. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { signatureOf } from '../../logic/text/signature.ts'
 import type { DerivedText, TextFacts } from './derive-text.ts'
 import { VarintReader, VarintWriter } from './varints.ts'

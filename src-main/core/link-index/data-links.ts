@@ -1,8 +1,8 @@
 /** Links find a data note by the rules for files, as they did while it was one. */
 
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { type FileNames, linkTo } from '../../../src-shared/files/links.ts'
 import { noteLink } from '../../../src-shared/ipc/note-link.ts'

@@ -3,9 +3,9 @@
  * only marks its note as dirty. Dirty notes are read in idle time, or before a query is answered.
  */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { keysOf, linkKey, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'

@@ -1,8 +1,8 @@
 /** Queries on the link index. Each waits until the part of the index that it needs is current. */
 
-import { type DataNotesOption, isIncluded } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import { type DataNotesOption, isIncluded } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import type { LinkedNote, LinkGraph, NameMatch, TagCount } from '../../../src-shared/ipc/links.ts'
 import { wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
 import {

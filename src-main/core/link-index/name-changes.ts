@@ -1,5 +1,5 @@
 /** A request to rename or move a note, and the event that reports it. Several features send the one or follow the other. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NameTable } from '../../../src-shared/links/name-table.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 

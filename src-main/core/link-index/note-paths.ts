@@ -1,6 +1,6 @@
 /** The paths that an export would give to the notes now. */
-import { dataKindIn } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { dataKindIn } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { nameFieldsIn } from '../../../src-shared/links/note-names.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { type ExportedNote, exportPaths } from '../note-files/export-paths.ts'

@@ -1,6 +1,6 @@
 /** The notes as this device shows them, for the link index. Evicted texts stay evicted. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { NamingInfo } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, type TextNames, textNamesOf } from '../../../src-shared/links/text-names.ts'

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NoteReader } from './note-reader.ts'
 import type { WorkQueue } from './work-queue.ts'
 

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 
 /** Other work gets a turn this often, in ms. */
 export const sliceMs = 4

@@ -1,6 +1,6 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
-import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
+import { runSteps, type Steps } from '../../../src-shared/basics/time-slices.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import {
   FileNames,

@@ -1,5 +1,5 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Steps } from '../../../src-shared/base/time-slices.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Steps } from '../../../src-shared/basics/time-slices.ts'
 import { homeOf } from '../../../src-shared/files/links.ts'
 import { isPlainPath } from '../../../src-shared/links/link-spelling.ts'
 import { NameTable } from '../../../src-shared/links/name-table.ts'

@@ -1,13 +1,13 @@
-import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
 import {
   type DataKind,
   dataKindIn,
   dataKindOfPath,
   splitDataEnding,
-} from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { runSteps, type Steps } from '../../../src-shared/base/time-slices.ts'
-import { withinBytes } from '../../../src-shared/base/utf8.ts'
+} from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { runSteps, type Steps } from '../../../src-shared/basics/time-slices.ts'
+import { withinBytes } from '../../../src-shared/basics/utf8.ts'
 import { nameFieldsIn, namesOf, renamedField } from '../../../src-shared/links/note-names.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { type FieldValues, fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'

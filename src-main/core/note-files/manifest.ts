@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { isWallTime } from '../../../src-shared/base/json.ts'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { isWallTime } from '../../../src-shared/basics/json.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { linkLengthMax } from '../../../src-shared/files/links.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { noteIdSchema, tagsSchema } from '../../../src-shared/ipc/schemas.ts'

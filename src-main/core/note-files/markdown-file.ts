@@ -1,5 +1,5 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fromUtf8, toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { noteEndings } from '../../../src-shared/markdown/paths.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'

@@ -1,8 +1,8 @@
 /** Summaries of all notes without their texts, so that an export or a mirror can then read the texts one at a time. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, linksIn } from '../../../src-shared/files/links.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'

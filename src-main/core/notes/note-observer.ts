@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 
 /** A view that is derived from the notes, such as an index. Every method must be quick: it records what to do, and does it later. */
 export interface NoteObserver {

@@ -1,6 +1,6 @@
 /** The errors that every call of a device may return. */
 
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import { type CallError, type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 

@@ -1,5 +1,5 @@
 import { PassThrough } from 'node:stream'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { ApiError, Result } from './errors.ts'
 

@@ -1,5 +1,9 @@
-import { type DataNotesOption, dataKindOf, isIncluded } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import {
+  type DataNotesOption,
+  dataKindOf,
+  isIncluded,
+} from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import { noteFileName } from '../../../src-shared/links/note-names.ts'

@@ -1,5 +1,5 @@
 /** Orders the candidates by what the cache knows of them, so that only the most promising texts need to be read and scored. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { wordsOfTerm } from '../../logic/text/signature.ts'
 import { segmentNotesMax, type TableName } from '../derived/segment.ts'
 import type { Candidates, Order } from './candidates.ts'

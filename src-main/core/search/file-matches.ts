@@ -1,8 +1,8 @@
 /** Finds notes through the files that they link to. A note and one of its files count as one text. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import {
   type Condition,

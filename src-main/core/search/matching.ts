@@ -1,7 +1,7 @@
 /** Finds the rows that meet a query, and reads a text only if neither the metadata nor the signature decides. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { type Condition, isFound, isInFields, noFields } from '../../../src-shared/notes/query.ts'
 import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { Slot } from '../derived/segment-set.ts'

@@ -1,6 +1,6 @@
 /** The order `best`. It is loaded by the first search that asks for it. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import type { Condition } from '../../../src-shared/notes/query.ts'
 import type { Candidates, Row } from './candidates.ts'
 import { byEstimate } from './estimate.ts'

@@ -1,5 +1,5 @@
 /** The words under a hit's title that show why it was found. */
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import {
   type FrontMatter,
   frontMatterOf,

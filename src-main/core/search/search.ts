@@ -1,7 +1,7 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import {
   type SearchHit,
   type SearchResult,

@@ -1,5 +1,5 @@
 /** Uses the signatures to find the notes that may match a query. A set of notes is a bitset indexed by doc number (see `SegmentSet`). */
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import type { Condition } from '../../../src-shared/notes/query.ts'
 import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
 import { markOf, marks, type Segment, segmentNotesMax, type TableName } from '../derived/segment.ts'

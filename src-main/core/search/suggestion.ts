@@ -1,6 +1,6 @@
 /** For a search without results: the same search, with each word that is in no note replaced by the nearest one that is. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { patternOf, plainLetters } from '../../../src-shared/notes/letter-patterns.ts'
 import { readQuery } from '../../../src-shared/notes/query.ts'
 import { isInScope } from '../../../src-shared/notes/scope.ts'

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { runSlice } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { runSlice } from '../../../src-shared/basics/time-slices.ts'
 
 /** Delay of the first check after a start, and the interval between checks, in ms. */
 export const firstRecountMs = 60_000

@@ -1,7 +1,7 @@
 import { type Adapter, Low, Memory } from 'lowdb'
-import { assert } from '../../../src-shared/base/assert.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { EvictedNote, HeldNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type {

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { type Digest, digestHex } from '../../logic/replicated/digest.ts'
 
 /** The state hash is kept at the last `hashesRetained` multiples of this index. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { PeerError } from '../../network/transport/member-messages.ts'

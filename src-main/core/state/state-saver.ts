@@ -1,4 +1,4 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import { isTransient } from '../../storage/disk/durable.ts'

@@ -1,7 +1,7 @@
 /** Undoes changes by a three-way merge, for callers that know only the texts before and after each change, and not its edits. */
 
-import { countsOf } from '../../../src-shared/base/collections.ts'
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import { countsOf } from '../../../src-shared/basics/collections.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'

@@ -1,6 +1,6 @@
 /** Notes, titles and file names come from anywhere, and must not control the terminal. */
 
-import { quoteForShell } from '../../../src-shared/base/shell-word.ts'
+import { quoteForShell } from '../../../src-shared/basics/shell-word.ts'
 
 const replacement = '\ufffd'
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { mkdir, open } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import { fromUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { CommandError, type Context } from './command.ts'
 

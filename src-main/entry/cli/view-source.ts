@@ -1,7 +1,7 @@
 /** Finds the view spec or the query that `quire view` is asked for. */
 import { createReadStream, statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import { fromUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { isViewSpec } from '../../../src-shared/files/media.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'

@@ -1,8 +1,8 @@
 /** The list of this user's collections. It is read without zod and at once, because the app and every command start with it. */
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { isAbsolute, join, relative, resolve } from 'node:path'
-import { isFields } from '../../../src-shared/base/json.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { isFields } from '../../../src-shared/basics/json.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { decodeJsonFile, formatIndented, type JsonFile } from '../../storage/disk/json-file.ts'
 import { t } from './translate.ts'
 

@@ -1,7 +1,7 @@
 /** Runs the calls of one connection. */
 
 import { randomUUID } from 'node:crypto'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import { type ApiClient, ApiError } from '../serve/api-client.ts'

@@ -13,7 +13,7 @@ import {
   McpError,
 } from '@modelcontextprotocol/sdk/types.js'
 import { z } from 'zod'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import { appVersion } from '../../app/version.ts'
 import { limitNotebooksMax } from '../../core/requests/notebook-limit.ts'

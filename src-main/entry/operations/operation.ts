@@ -3,7 +3,7 @@
 import type { HttpBindings } from '@hono/node-server'
 import type { Context } from 'hono'
 import { z } from 'zod'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Frozen, Public } from '../../../src-shared/ipc/public-schema.ts'
 import type { Device } from '../../app/device/open-device.ts'

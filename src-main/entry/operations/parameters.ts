@@ -2,8 +2,8 @@
 
 import type { HonoRequest } from 'hono'
 import type { z } from 'zod'
-import { isNoteId } from '../../../src-shared/base/ids.ts'
-import { percentDecodedOrNull } from '../../../src-shared/base/utf8.ts'
+import { isNoteId } from '../../../src-shared/basics/ids.ts'
+import { percentDecodedOrNull } from '../../../src-shared/basics/utf8.ts'
 import { waitMsDefault, waitMsMax } from '../../core/requests/wait.ts'
 import { ProblemError } from './problem.ts'
 

@@ -1,7 +1,7 @@
 /** What the routes that list and read notes do when they are given a past moment. */
 
 import { z } from 'zod'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { historyMarks } from '../../../src-shared/ipc/past.ts'
 import { int, namedObject, stringOrNull } from '../../../src-shared/ipc/public-schema.ts'
 import { timeSchema } from '../../../src-shared/ipc/schemas.ts'

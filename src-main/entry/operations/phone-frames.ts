@@ -1,6 +1,6 @@
 /** Answers a page's frames in a phone's worker: the rows that are for guests, and the phone's own calls. */
 import { z } from 'zod'
-import { jsonIn } from '../../../src-shared/base/json.ts'
+import { jsonIn } from '../../../src-shared/basics/json.ts'
 import { isHash } from '../../../src-shared/files/file.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { int, namedObject, type Public, string } from '../../../src-shared/ipc/public-schema.ts'
 import type { ApiError, ApiErrorKind } from '../../core/requests/errors.ts'
 

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import type { ApiError } from '../../core/requests/errors.ts'

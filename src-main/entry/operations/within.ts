@@ -1,7 +1,7 @@
 /** The parameter that limits a request to some notebooks. A route that declares it must pass its caller's `within` on. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import type { NotesDevice } from '../../app/guest/notes-device.ts'
 import { noSuchNote } from '../../core/requests/errors.ts'

@@ -1,4 +1,4 @@
-import { toHex } from '../../../src-shared/base/bytes.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
 import { type Disk, type DiskEntry, DiskFailed } from '../../storage/disk/disk.ts'
 import { type Database, resultOf, type Stores } from './database.ts'
 

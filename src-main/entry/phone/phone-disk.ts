@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { Database } from './database.ts'
 import { IndexedDisk } from './indexed-disk.ts'

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import type { PhonePorts } from '../../app/guest/phone.ts'
 import { noOffload } from '../../logic/scheduling/offload.ts'
 import { every } from '../../storage/host/intervals.ts'

@@ -2,7 +2,7 @@
 
 import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { writeAtomically } from '../../storage/disk/durable.ts'
 import {
   decodeJsonFile,

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { extname, join, normalize, sep } from 'node:path'
-import { percentDecodedOrNull } from '../../../src-shared/base/utf8.ts'
+import { percentDecodedOrNull } from '../../../src-shared/basics/utf8.ts'
 import { problemResponse } from '../operations/problem.ts'
 
 /** Replaced in the page by the nonce of the content security policy. */

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import { setImmediate as endOfTurn, setTimeout as pause } from 'node:timers/promises'
 import type { z } from 'zod'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { bodyBytesMax, describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import { offloadLengthMin } from '../../app/threads/threads.ts'
 import { ProblemError } from '../operations/problem.ts'

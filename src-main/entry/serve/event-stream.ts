@@ -1,4 +1,4 @@
-import { type DataNotesOption, isIncluded } from '../../../src-shared/base/data-kind.ts'
+import { type DataNotesOption, isIncluded } from '../../../src-shared/basics/data-kind.ts'
 import { deviceStatus, memberStatus } from '../../../src-shared/ipc/status.ts'
 import { countHeldNotes, countNotes } from '../../../src-shared/ipc/status-counts.ts'
 import type { Device } from '../../app/device/open-device.ts'

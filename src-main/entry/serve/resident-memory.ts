@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 
 /** When to collect garbage, in ms after start: once startup is over and unread texts have left memory, which a slow disk delays. */
 const settledMs: readonly number[] = [15_000, 50_000, 100_000]

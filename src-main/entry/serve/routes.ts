@@ -1,8 +1,8 @@
 /** Serves the routes of the operation tables and the streams. */
 import type { HttpBindings } from '@hono/node-server'
 import type { Hono, HonoRequest } from 'hono'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { percentDecodedOrNull } from '../../../src-shared/base/utf8.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
+import { percentDecodedOrNull } from '../../../src-shared/basics/utf8.ts'
 import {
   clientHeader,
   connectionHeader,

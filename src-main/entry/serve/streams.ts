@@ -1,7 +1,7 @@
 /** The routes whose responses are streams or no JSON, and are written by hand. */
 
 import { randomUUID } from 'node:crypto'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { object, string } from '../../../src-shared/ipc/public-schema.ts'
 import { chosenNotesSchema } from '../../../src-shared/ipc/schemas.ts'
 import { countNotes } from '../../../src-shared/ipc/status-counts.ts'

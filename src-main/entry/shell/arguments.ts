@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { type ServeOptions, serveFlags, serveOptionsOf } from '../serve/options.ts'
 

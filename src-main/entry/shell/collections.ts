@@ -2,8 +2,8 @@
 import { watchFile } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
-import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type {

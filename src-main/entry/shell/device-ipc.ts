@@ -1,6 +1,6 @@
 /** The channels that are answered once the device's code is loaded: its calls, and files on their way in and out. */
 import type { IpcMainInvokeEvent } from 'electron'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import { chosenNotesSchema, describeIssues } from '../../../src-shared/ipc/schemas.ts'

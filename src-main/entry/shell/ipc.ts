@@ -1,6 +1,6 @@
 import { clipboard, type IpcMainInvokeEvent, ipcMain } from 'electron'
 import { z } from 'zod'
-import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
 import { isCommandId } from '../../../src-shared/ipc/commands.ts'
 import { desktopOptionNames, type Unconfirmed } from '../../../src-shared/ipc/desktop.ts'
 import { callChannel, channels } from './channels.ts'

@@ -1,5 +1,5 @@
 import type { SafeStorage } from 'electron'
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { fileVault, type Vault } from '../../network/identity/vault.ts'
 

@@ -1,5 +1,5 @@
 import type { MenuItemConstructorOptions } from 'electron'
-import { isSafeShortcut, type System } from '../../../src-shared/base/shortcut-rules.ts'
+import { isSafeShortcut, type System } from '../../../src-shared/basics/shortcut-rules.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type CommandId, entryOf, isCommandId } from '../../../src-shared/ipc/commands.ts'
 import type { ChangedShortcuts, DesktopOptions } from '../../../src-shared/ipc/desktop.ts'

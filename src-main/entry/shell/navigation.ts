@@ -1,5 +1,5 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { withoutAttachments } from '../../../src-shared/base/mail-address.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { withoutAttachments } from '../../../src-shared/basics/mail-address.ts'
 import { freshPage, noteHash, noteInHash } from '../../../src-shared/ipc/note-address.ts'
 import { windowOrigin } from './channels.ts'
 

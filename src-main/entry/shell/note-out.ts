@@ -1,7 +1,7 @@
 /** Prints one note, or saves it as PDF or HTML. The window renders it; this process asks where, and writes. */
 import { buffer } from 'node:stream/consumers'
 import { app, type WebContents } from 'electron'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { isHash } from '../../../src-shared/files/file.ts'
 import type { Printed } from '../../../src-shared/ipc/desktop.ts'
 import type { FileApi } from '../../features/files/file-api.ts'

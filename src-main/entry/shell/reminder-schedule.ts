@@ -1,8 +1,8 @@
 /** Decides when a task reminds. It compares times as the wall clock shows them, so a change of zone or of the clocks loses and repeats none. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 import { addDays, localMinuteOf } from '../../../src-shared/time/local-time.ts'
 

@@ -1,6 +1,6 @@
 import type { BrowserWindowConstructorOptions, Rectangle } from 'electron'
 import { z } from 'zod'
-import { isNoteId } from '../../../src-shared/base/ids.ts'
+import { isNoteId } from '../../../src-shared/basics/ids.ts'
 
 const smallest = { width: 400, height: 420 } as const
 const usual = { width: 1240, height: 820 } as const

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { BrowserWindow, nativeTheme, screen } from 'electron'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { channels } from './channels.ts'

@@ -2,8 +2,8 @@
 
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
-import { isDeviceId, isNoteId } from '../../../src-shared/base/ids.ts'
-import { isFields, isWallTime, jsonIn } from '../../../src-shared/base/json.ts'
+import { isDeviceId, isNoteId } from '../../../src-shared/basics/ids.ts'
+import { isFields, isWallTime, jsonIn } from '../../../src-shared/basics/json.ts'
 import {
   activityEventsMax,
   activityKinds,

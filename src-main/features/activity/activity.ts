@@ -1,6 +1,6 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import {
   type ActivityEvent,

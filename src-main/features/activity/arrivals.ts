@@ -1,6 +1,6 @@
 /** Collects what other devices did, as the log is applied. This is on the write path: it only fills maps. */
 
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NoteKind } from '../../../src-shared/ipc/activity.ts'
 import { isTrashRecord } from '../../../src-shared/notes/edited-in-trash.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'

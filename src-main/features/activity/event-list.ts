@@ -1,6 +1,6 @@
 /** The events in memory, and the rules that combine similar occurrences into one event. */
 
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import {
   type ActivityEvent,
   type ActivityKind,

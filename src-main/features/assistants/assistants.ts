@@ -1,6 +1,6 @@
 /** The part of this module that a device always has. The rest loads when there is something to record, to show or to remove. */
 
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { ActivityEvent } from '../../../src-shared/ipc/activity.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import { assistantsDir } from '../../core/data-dir/layout.ts'

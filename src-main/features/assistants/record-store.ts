@@ -1,7 +1,7 @@
 /** The records on disk: one file for each connection and note, within limits. */
 
-import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { assistantsDir, removeFiles } from '../../core/data-dir/layout.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { makeDurableDir, removeForGood, temporarySuffix } from '../../storage/disk/durable.ts'

@@ -1,9 +1,9 @@
 /** Records each change before it is made [AS1], and removes the records of what was deleted permanently [AS4]. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { type NoteId, newEpoch } from '../../../src-shared/base/ids.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { type NoteId, newEpoch } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { Confirm, NoteChange } from '../../core/notes/writes/recorder.ts'
 import { failWith, notNow, type Result } from '../../core/requests/errors.ts'

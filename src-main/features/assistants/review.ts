@@ -1,11 +1,11 @@
 /** Lists the connections, shows what they changed, and takes that back. */
 
 import { crc32 } from 'node:zlib'
-import { pushTo } from '../../../src-shared/base/collections.ts'
-import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
-import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { type ActivityEvent, activityNotesMax } from '../../../src-shared/ipc/activity.ts'

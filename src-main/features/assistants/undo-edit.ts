@@ -1,6 +1,6 @@
 /** The edit that takes a record's changes back [AS2], at most once [AS3]. */
 
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { type UndoResult, undoResults } from '../../../src-shared/ipc/assistants.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { withMetadataEdits, withTrashRecord } from '../../core/notes/writes/metadata-edit.ts'

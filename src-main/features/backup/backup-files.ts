@@ -6,9 +6,9 @@ import {
   dataKindIn,
   dataKindOf,
   dataKindOfPath,
-} from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+} from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { originalPathOf } from '../../../src-shared/files/replacing.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'

@@ -1,9 +1,9 @@
 /** A device's backups: made on request or daily, one at a time, and reported only after a trial restore. */
 
 import { join, resolve } from 'node:path'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import {
   causeOf,
   englishOf,

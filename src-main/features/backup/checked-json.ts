@@ -1,5 +1,5 @@
 /** One line of JSON whose last field, `checksum`, is the SHA-256 of the line without it. */
-import { readJson } from '../../../src-shared/base/json.ts'
+import { readJson } from '../../../src-shared/basics/json.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 
 const lineFeed = 0x0a

@@ -1,8 +1,8 @@
 /** [K10] A sync client holds new files open while it uploads them, and Windows then neither renames nor removes them or their folder. */
 import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { sleep } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { sleep } from '../../../src-shared/basics/time-slices.ts'
 import { isBusy } from '../../storage/host/busy-retry.ts'
 import { NodeDisk } from '../../storage/host/node-disk.ts'
 import { BackupError, heldReason } from './errors.ts'

@@ -1,5 +1,5 @@
 /** Builds the notes of a backup from its records, without keeping their texts. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { asEvicted, rememberFileLinks } from '../../../src-shared/notes/evicted-text.ts'

@@ -1,7 +1,7 @@
 /** Opens a backup. Its texts stay on the disk until they are asked for. */
 import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { noteIn } from '../../logic/replicated/snapshot-codec.ts'

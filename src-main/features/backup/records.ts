@@ -1,5 +1,5 @@
 /** The data of a backup: records of one kind byte, a length (4 bytes, big-endian) and that many bytes. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { checksumError } from './errors.ts'

@@ -1,9 +1,9 @@
 /** Restores notes from a backup into the running group. Each gets a new version, so nothing that was written since is lost. */
 
-import { dataKindIn, dataKindOf } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { dataKindIn, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { addressOf, fileKey, type NamedFile, toNamedFile } from '../../../src-shared/files/file.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'

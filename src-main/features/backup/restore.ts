@@ -1,8 +1,8 @@
 /** Makes a new group of one from a backup, in an empty data directory. */
 
-import { assert } from '../../../src-shared/base/assert.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { addressOf, fileKey } from '../../../src-shared/files/file.ts'
 import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'

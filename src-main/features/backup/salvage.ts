@@ -1,7 +1,7 @@
 /** Reads the intact part of damaged data, and lists what is lost. [K7] */
 
-import { dataKindField } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { dataKindField } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'

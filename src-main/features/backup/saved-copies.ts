@@ -1,6 +1,6 @@
 /** A backup holds a pending replacement as `NAME (saved DATE).EXT`. For a canvas or a view spec, it becomes a replacement again. */
 
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { pathBeside } from '../../../src-shared/files/replacing.ts'
 import { formerContents } from '../../core/attachments/data-notes/file-versions.ts'

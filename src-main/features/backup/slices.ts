@@ -1,6 +1,6 @@
 /** One read or write of a backup holds hundreds of records, so waiting for the disk alone gives other work too few turns. [K9] */
 import { setImmediate as turn } from 'node:timers/promises'
-import { timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { timeSlices } from '../../../src-shared/basics/time-slices.ts'
 
 const sliceMs = 8
 

@@ -1,6 +1,6 @@
 /** Writes one backup of a device, a note at a time, while the device keeps running. */
 import { createHash } from 'node:crypto'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { type EvictedNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'

@@ -1,6 +1,6 @@
 /** Finds or creates the note of a day or a week. */
 
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { dateAt } from '../../../src-shared/daily/periodic-names.ts'
 import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'
 import type { DailyNote } from '../../../src-shared/ipc/daily.ts'

@@ -1,6 +1,6 @@
 /** What the calendar, links and the commands for the previous and next note ask. Nothing here creates a note. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { foldName } from '../../../src-shared/notes/scope.ts'
 import { type DailyPorts, keyOfNote, namedNotes, ownId, periodicNotesOf } from './note-finder.ts'

@@ -1,7 +1,7 @@
 /** Finds daily or weekly notes, and their template. Each choice is the same on every device. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isLiveMarkdown, isTemplate, isUsualTemplate } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'

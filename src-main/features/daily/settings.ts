@@ -1,7 +1,7 @@
 /** Reads and saves the settings of daily and weekly notes. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
 import { settingProblem } from '../../../src-shared/daily/setting-problem.ts'
 import { usualNames } from '../../../src-shared/daily/templates.ts'

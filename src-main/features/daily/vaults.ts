@@ -1,6 +1,6 @@
 /** The settings of daily and weekly notes on their way from an imported vault, and into an export. */
 
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { cleanPath } from '../../../src-shared/daily/periodic-names.ts'
 import { settingProblem } from '../../../src-shared/daily/setting-problem.ts'
 import { isLiveMarkdown } from '../../../src-shared/daily/templates.ts'

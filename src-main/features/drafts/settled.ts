@@ -1,5 +1,5 @@
 /** When a stored draft has no more use. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { changedItems, type Draft, tagIn } from '../../../src-shared/ipc/drafts.ts'
 import { hasName } from '../../../src-shared/notes/scope.ts'
 import { textsOf } from '../../../src-shared/properties/property-edits.ts'

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { Events, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Draft, ListedDraft } from '../../../src-shared/ipc/drafts.ts'
 import type { Log } from '../../consensus/replica/ports.ts'

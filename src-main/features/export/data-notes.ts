@@ -1,6 +1,6 @@
 /** An export writes a canvas or a view spec as a file, also when it is a note. */
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { canvasLengthMax } from '../../../src-shared/canvas/canvas.ts'
 import { type FileRecord, sourceOf } from '../../../src-shared/files/file.ts'
 import { kindBytes, typeOf } from '../../../src-shared/files/media.ts'

@@ -1,4 +1,4 @@
-import { runStepsInSlices, type Slice } from '../../../src-shared/base/time-slices.ts'
+import { runStepsInSlices, type Slice } from '../../../src-shared/basics/time-slices.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 import { ZipFile } from 'yazl'
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import type { ExportedNote } from '../../core/note-files/export-paths.ts'
 import { type ExportSource, exportEntries } from './export-entries.ts'

@@ -1,7 +1,7 @@
 /** How a note's text names attachments. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { type FileNames, homeOf, type LinkHome, linkTo } from '../../../src-shared/files/links.ts'
 import { fileOfOrigin, type LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'

@@ -1,5 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'

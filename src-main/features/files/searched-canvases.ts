@@ -1,4 +1,4 @@
-import type { DataNotesOption } from '../../../src-shared/base/data-kind.ts'
+import type { DataNotesOption } from '../../../src-shared/basics/data-kind.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { LinkHome } from '../../../src-shared/files/links.ts'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'

@@ -1,4 +1,4 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 
 /** A guest may send this much at once, and then this much in each second. */
 export const requestsAtOnceMax = 512

@@ -1,4 +1,4 @@
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { GuestBadge } from '../../../src-shared/ipc/guest.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
 import { isDifference } from '../../core/cluster/failure.ts'

@@ -1,4 +1,4 @@
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 
 /** For each note, the last seq of a guest that its host had applied or held when it left a group. */
 export type Brought = Readonly<Record<NoteId, number>>

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { jsonIn } from '../../../src-shared/base/json.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { jsonIn } from '../../../src-shared/basics/json.ts'
 import {
   type HostMessage,
   hostMessage,

@@ -2,7 +2,7 @@
  * Several guests may hold the same lost edit, and each leaves out only what the host's log has when it moves. So they merge in
  * turns, and one whose pending edits another guest may have brought meanwhile moves once more [V21].
  */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { GuestTable, MergeTurn } from './guest-table.ts'
 
 type Connections = ReadonlyMap<DeviceId, { readonly channel: { close(): void } }>

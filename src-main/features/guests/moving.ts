@@ -3,7 +3,7 @@
  * guest's that was. The guest moves exactly the rest [V17].
  */
 
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { DataFile } from '../../core/attachments/data-notes/data-files.ts'

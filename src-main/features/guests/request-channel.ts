@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { decodeFrame, encodeFrame } from '../../network/transport/frame.ts'
 import { frameBytesMax, requestsInFlightMax } from '../../network/transport/limits.ts'

@@ -2,7 +2,7 @@
  * A host whose folder was put back from a backup writes other entries at the same indices, often in the same terms, and may have
  * compacted them since. So it records how far it has served each guest: one that has more got it from a log that is lost [V20].
  */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { contradictsLog, type TermSource } from '../../core/cluster/forked-log.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { GuestTable, Served } from './guest-table.ts'

@@ -1,6 +1,6 @@
 /** Relates a note's committed versions to its current text, which is the committed text with the pending edits on top. */
 
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../logic/edits/document.ts'

@@ -1,7 +1,7 @@
 /** Carries out the requests to delete the versions before a pending one, once that is committed (logic/edits/forget-requests.ts). */
 
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Log } from '../../consensus/replica/ports.ts'

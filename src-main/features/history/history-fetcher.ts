@@ -4,9 +4,9 @@
  */
 
 import { z } from 'zod'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { AnsweringPeers } from '../../core/cluster/answering-peers.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'

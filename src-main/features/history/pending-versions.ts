@@ -3,8 +3,8 @@
  * from the committed revision. Nothing is stored: the commands in the outbox are these versions.
  */
 
-import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'

@@ -3,7 +3,7 @@
  * the history and merged again, in a worker thread if they are long.
  */
 
-import { type DataKind, dataKindOf } from '../../../src-shared/base/data-kind.ts'
+import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import { misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import {

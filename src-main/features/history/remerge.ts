@@ -4,7 +4,7 @@
  * "Theirs" is the text that was committed first, and "mine" is the edit that was merged into it, whichever device is looking.
  */
 
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'

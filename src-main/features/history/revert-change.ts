@@ -5,7 +5,7 @@
  * So they are where an edit by position would garble the kind of text [D11].
  */
 
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import {

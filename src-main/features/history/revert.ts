@@ -3,8 +3,8 @@
  * reads the history and writes the note; `revert-change.ts` computes the edit.
  */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'

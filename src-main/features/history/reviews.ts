@@ -5,8 +5,8 @@
  * "Theirs" is the edit that was committed first, and "mine" is the one that was merged into it, whichever device is looking.
  */
 
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { parseDrawing } from '../../../src-shared/drawings/stored.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'

@@ -1,9 +1,9 @@
 /** "Where did this come from?": finds which devices added the parts of a selected text, and when, as `git blame` does for lines. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { NoteVersion, TextOrigin } from '../../../src-shared/ipc/history.ts'

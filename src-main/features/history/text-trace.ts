@@ -5,7 +5,7 @@
  * move or a restore, though. So an added part stays a candidate, and returns to `present` if an older text turns out to have it.
  */
 
-import { firstWhere } from '../../../src-shared/base/collections.ts'
+import { firstWhere } from '../../../src-shared/basics/collections.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Replacement, replacementsOf } from './replacements.ts'

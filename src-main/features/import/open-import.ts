@@ -1,5 +1,5 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { causeOf, sentences, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { CodePageGuess, ImportFormat } from '../../../src-shared/ipc/imports.ts'

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { type Slice, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { type Slice, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 
 /** The device's other work gets a turn after this long, in ms. */
 const turnMsMax = 5

@@ -1,5 +1,5 @@
 /** What the user has handed over. The bytes are in the scratch file. */
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { exportName } from '../../../src-shared/notes/file-path.ts'
 import { exportPart, isArchiveName, officeName } from './archive-names.ts'

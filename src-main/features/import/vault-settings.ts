@@ -1,6 +1,6 @@
 /** Reads a vault's settings for daily and weekly notes. The window offers them after the import. */
 
-import { isFields, jsonIn } from '../../../src-shared/base/json.ts'
+import { isFields, jsonIn } from '../../../src-shared/basics/json.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { VaultSetting } from '../../../src-shared/ipc/periodic.ts'
 import { vaultSettingsFiles } from '../../../src-shared/notes/file-names.ts'

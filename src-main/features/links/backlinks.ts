@@ -4,8 +4,8 @@ import {
   type DataKind,
   type DataNotesOption,
   isIncluded,
-} from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+} from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown, cardAt, projectCanvas } from '../../../src-shared/canvas/projection.ts'
 import type { LinkingNote, LinkingNotes } from '../../../src-shared/ipc/links.ts'
 import { labelSource } from '../../../src-shared/links/link-spelling.ts'

@@ -1,6 +1,6 @@
 /** The paths that an export would give to notes and attachments now. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { LinkIndex } from '../../core/link-index/link-index.ts'

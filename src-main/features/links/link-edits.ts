@@ -1,7 +1,7 @@
 /** Edits that create a link, or the block id that a link needs. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
 import {

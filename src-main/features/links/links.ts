@@ -1,9 +1,9 @@
 /** Puts the link index and the renames together, on one membership's notes. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { type DeviceId, type NoteId, newEpoch, newNoteId } from '../../../src-shared/base/ids.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
-import { timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { type DeviceId, type NoteId, newEpoch, newNoteId } from '../../../src-shared/basics/ids.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
+import { timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import type { RenameProgress } from '../../../src-shared/ipc/status.ts'

@@ -2,9 +2,9 @@
  * A request that is limited to some notebooks must not redirect an outer link: one that stands in a note outside them, or that leads to
  * such a note or to an attachment. Any write can give a note a name or take one away, so each is checked before it is made.
  */
-import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { isSameValue } from '../../../src-shared/base/json.ts'
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import { FileNames, linkTo } from '../../../src-shared/files/links.ts'
 import {

@@ -1,8 +1,8 @@
 /** A note's links and backlinks for the local API, which names their targets as an export would. */
 
 import { z } from 'zod'
-import { type DataNotesOption, dataKindOf } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type DataNotesOption, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { dataKindSchema } from '../../../src-shared/ipc/note-schemas.ts'
 import {
   boolean,

@@ -1,5 +1,5 @@
 /** The names and values of properties that the notes use, the most frequent first. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { frontMatterOf, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
 import type { LinkIndex } from '../../core/link-index/link-index.ts'
 import type { NoteReader } from '../../core/link-index/note-reader.ts'

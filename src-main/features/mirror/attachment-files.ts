@@ -1,6 +1,6 @@
 /** Imports the attachments that other programs added, replaced or moved. */
 
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { commonEnd } from '../../../src-shared/merging/common-ends.ts'
 import { continues, writingOf } from '../../logic/matching/writing.ts'

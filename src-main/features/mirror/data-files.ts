@@ -1,8 +1,8 @@
 /** The files of canvases and view specs: which of them a note can take, and the records of those that were attachments. */
 
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'

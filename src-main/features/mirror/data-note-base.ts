@@ -1,6 +1,6 @@
 /** [I7] Chooses the merge base of a canvas or a view spec by its data, which every program lays out in its own way. */
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
-import { isFields, isSameValue } from '../../../src-shared/base/json.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import { isFields, isSameValue } from '../../../src-shared/basics/json.ts'
 import { readCanvas, textOf } from '../../../src-shared/canvas/canvas.ts'
 import { parseYaml } from '../../../src-shared/merging/view-specs/yaml-parts.ts'
 import { countWords } from '../../logic/matching/words.ts'

@@ -1,5 +1,5 @@
 /** [I9] Removes permanently deleted text from the mirror's merge bases and kept files. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { KeptFiles } from './kept-files.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import type { Entry } from './record-codec.ts'

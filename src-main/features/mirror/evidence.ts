@@ -1,8 +1,8 @@
 /** [I16] Rules out the matches of a file and a note that rest only on a reused name, or on a text that nobody wrote. */
 
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import type { NoteToMatch } from '../../logic/matching/match-files.ts'
 import { continues, type Writing, writingOf } from '../../logic/matching/writing.ts'
 import type { NoteFile } from './note-files.ts'

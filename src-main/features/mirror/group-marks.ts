@@ -1,7 +1,7 @@
 /** While a device mirrors a folder, a file there names its group, so that a device of another group can warn its user. */
 
 import { z } from 'zod'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { deviceNameSchema } from '../../../src-shared/ipc/schemas.ts'

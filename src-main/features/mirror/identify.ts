@@ -1,11 +1,11 @@
 /** Identifies the note of each new or changed file: by its record, and otherwise with the matcher. */
 
 import { posix } from 'node:path'
-import { pushTo } from '../../../src-shared/base/collections.ts'
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import { foldCase } from '../../../src-shared/base/fold.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { matchFiles } from '../../logic/matching/match-files.ts'
 import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 import { comparedWords, differsBy, isVersion } from '../../logic/matching/resemblance.ts'

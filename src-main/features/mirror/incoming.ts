@@ -1,10 +1,10 @@
 /** Applies what other programs did in the folder to the notes. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { pushTo } from '../../../src-shared/base/collections.ts'
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { mayBeMovedAttachment, takeAttachment } from './attachment-files.ts'
 import { MirrorError, Unreadable } from './errors.ts'
 import type { FoundFile } from './folder.ts'

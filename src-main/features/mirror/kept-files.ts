@@ -1,7 +1,7 @@
 /** The files that Quire has replaced or removed, in its hidden folder. A program that had one open may still write to it. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { countsOf } from '../../../src-shared/base/collections.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { countsOf } from '../../../src-shared/basics/collections.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ignoreFileProblem } from './errors.ts'
 import type { MirrorFolder } from './folder.ts'
 import { type Content, keyOf } from './record-codec.ts'

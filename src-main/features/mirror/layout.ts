@@ -1,8 +1,8 @@
 /** Which file belongs where in the mirror: the layout of an export, kept current without holding any text. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isOfferedAsTemplate } from '../../../src-shared/daily/templates.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { noteScheme } from '../../../src-shared/ipc/note-link.ts'

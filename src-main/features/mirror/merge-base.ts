@@ -1,5 +1,5 @@
 /** [I7] Chooses the merge base: the recent text of a note that another program had loaded before it saved. */
-import { countsOf } from '../../../src-shared/base/collections.ts'
+import { countsOf } from '../../../src-shared/basics/collections.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import {
   type Occurrence,

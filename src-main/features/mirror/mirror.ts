@@ -1,7 +1,7 @@
 /** Keeps one folder up to date with the notes, in both directions, until it is stopped. README.md has the rules. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'

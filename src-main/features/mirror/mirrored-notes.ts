@@ -1,10 +1,10 @@
 /** The notes, as the mirror reads and writes them. Loaded on first use, because it needs the importers' text handling. */
 
 import { posix } from 'node:path'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { type DataKind, dataKindOf, dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { type DataKind, dataKindOf, dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { originalPathOf } from '../../../src-shared/files/replacing.ts'

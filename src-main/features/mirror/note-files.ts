@@ -1,7 +1,7 @@
 /** Reads the text that another program saved, and merges it into its note. */
 
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { tooLong } from '../../../src-shared/notes/file-path.ts'

@@ -1,9 +1,9 @@
 /** [I6] Which path each note has in the mirror. */
 
-import { pushTo } from '../../../src-shared/base/collections.ts'
-import { foldCase } from '../../../src-shared/base/fold.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf, folderOf } from '../../../src-shared/base/paths.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import {
   type ExportPath,

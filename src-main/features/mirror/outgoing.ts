@@ -1,5 +1,5 @@
 /** Brings the mirror's files up to date with the notes. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { encodeMarkdown } from '../../core/note-files/markdown-file.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'

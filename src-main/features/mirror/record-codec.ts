@@ -1,7 +1,7 @@
 /** The stored form of what the mirror knows about one path. */
 
 import { z } from 'zod'
-import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
 import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
 import { mirrorDir } from '../../core/data-dir/layout.ts'
 import type { ChangedLink } from '../../core/note-files/export-links.ts'

@@ -1,6 +1,6 @@
 /** `mirror/` in the data directory: for each path of the mirror, what Quire last wrote there or took from there, and what was there before. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { mirrorDir } from '../../core/data-dir/layout.ts'

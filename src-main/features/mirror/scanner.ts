@@ -1,7 +1,7 @@
 /** [I4] Finds the files that differ from their records, and reports each once it has stopped changing. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { foldCase } from '../../../src-shared/base/fold.ts'
-import { folderOf } from '../../../src-shared/base/paths.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
+import { folderOf } from '../../../src-shared/basics/paths.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { onlyInCloud } from './errors.ts'
 import { type FoundFile, type OnLeftOut, partsOf } from './folder.ts'

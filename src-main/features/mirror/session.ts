@@ -1,9 +1,9 @@
 /** The state that both directions of the mirror share while the folder is available. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { convertRecords, readData } from './data-files.ts'
 import type { MirrorFolder } from './folder.ts'

@@ -1,5 +1,5 @@
 /** The files that could not be read or written, and when each is tried again. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { fileProblemOf, Unreadable } from './errors.ts'
 

@@ -3,9 +3,9 @@
  * removed.
  */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'
 import { KeptFiles } from './kept-files.ts'
 import type { MirrorPorts } from './mirror.ts'

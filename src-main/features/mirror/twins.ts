@@ -1,5 +1,5 @@
 /** Another sync tool may copy a note's file into this folder before the note itself arrives. The file then becomes a duplicate note. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
 import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'

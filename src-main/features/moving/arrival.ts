@@ -1,5 +1,5 @@
 /** The target's side of a move: makes new notes, whose links lead to each other and to their attachments. */
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'

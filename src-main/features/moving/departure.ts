@@ -1,8 +1,8 @@
 /** Reads the notes that are to leave, with their attachments and links. Changes nothing. */
-import { dataKindOf, dataKindOfPath } from '../../../src-shared/base/data-kind.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
-import { utf8Length } from '../../../src-shared/base/utf8.ts'
+import { dataKindOf, dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
+import { utf8Length } from '../../../src-shared/basics/utf8.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { listOf, quoteName, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'

@@ -1,7 +1,7 @@
 /** What the links of a note mean, and the edits that keep that in another collection. Pure. */
 
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import {

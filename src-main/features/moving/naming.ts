@@ -1,7 +1,7 @@
 /** Names arriving notes so that they take over no link of the notes that are here. */
-import { dataKindField } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { withinBytes } from '../../../src-shared/base/utf8.ts'
+import { dataKindField } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { withinBytes } from '../../../src-shared/basics/utf8.ts'
 import { linkTo } from '../../../src-shared/files/links.ts'
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf, remembering } from '../../../src-shared/links/note-names.ts'

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'

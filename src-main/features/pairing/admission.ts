@@ -1,7 +1,7 @@
 /** Adds a joiner whose code is proven, now or through the queue, whichever of the two devices showed the code. */
-import { toHex } from '../../../src-shared/base/bytes.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, englishOf, sentences } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { CollectionsText } from '../../../src-shared/ipc/devices.ts'

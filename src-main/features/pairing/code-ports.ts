@@ -1,7 +1,7 @@
 /** The dependencies and the published state of the two classes that show a pairing code, `Joiner` and `Hosting`. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import type { Log } from '../../consensus/replica/ports.ts'

@@ -2,7 +2,7 @@
  * The member's side of reverse pairing, for a joiner whose firewall blocks incoming connections: the member shows the code and the
  * joiner types it. Knowing the code is not enough; the user must approve on the member before any group data is sent.
  */
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, sentences, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'

@@ -1,6 +1,6 @@
 /** Stores the invitation of a device that is joining a group, so that the join can continue after a restart. */
 import { z } from 'zod'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { invitationFile } from '../../core/data-dir/layout.ts'
 import { deviceNameSchema, membersSchema } from '../../network/identity/schemas.ts'

@@ -1,4 +1,4 @@
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, sentences, textField, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'

@@ -1,5 +1,5 @@
 /** Reports how far a joining device has caught up with its new group, and detects a stalled transfer. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { JoiningProgress } from '../../../src-shared/ipc/devices.ts'
 import type { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
 import type { StateMachine } from '../../core/state/machine.ts'

@@ -4,8 +4,8 @@
  * device joins with a new id and key. A code is "burnt" when wrong guesses have used it up.
  */
 
-import { type DeviceId, newDeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type DeviceId, newDeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import {
   causeOf,
   englishOf,

@@ -1,6 +1,6 @@
 /** The calls for both sides of pairing, which share the peer port and must exclude each other. */
 
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/devices.ts'

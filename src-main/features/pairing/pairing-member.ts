@@ -1,6 +1,6 @@
 /** The interfaces between pairing and the device's memberships, which app/membership implements. */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { JoiningProgress } from '../../../src-shared/ipc/devices.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'

@@ -2,7 +2,7 @@
  * The checks and confirmation texts for two irreversible actions. Recovering starts a new group from this device's copy when the
  * majority is lost. Erasing deletes all data on a device that was removed. The caller carries them out.
  */
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { DestructiveAction } from '../../../src-shared/ipc/devices.ts'

@@ -1,5 +1,5 @@
 /** Makes the cache's file for one PDF or picture. */
-import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { WordTableBuilder } from '../../core/derived/word-table.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import type { PdfReader, ReaderPorts, Reading, Recognition } from './reader.ts'

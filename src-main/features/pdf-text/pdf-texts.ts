@@ -1,4 +1,4 @@
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isPdf } from '../../../src-shared/files/media.ts'
 import {

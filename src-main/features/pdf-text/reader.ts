@@ -1,6 +1,6 @@
 /** The device's side of the process that reads PDFs. read-pages.ts has the other side. */
 import { fileURLToPath } from 'node:url'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
 import type { ChildProgram, StartProcess } from '../../core/subprocess/parent.ts'
 import type { PdfLimits } from './limits.ts'

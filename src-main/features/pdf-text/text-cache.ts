@@ -1,4 +1,4 @@
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { removeIfThere, writeAll } from '../../storage/disk/durable.ts'

@@ -1,7 +1,7 @@
 /** The open tasks of all notes. */
 
-import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ListedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'

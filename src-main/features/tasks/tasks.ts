@@ -1,5 +1,5 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ChangedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
 import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'

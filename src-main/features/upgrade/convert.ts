@@ -1,4 +1,4 @@
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { type FounderPorts, foundFrom } from '../../core/data-dir/founding.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.ts'
 import { pendingUnder, writeOutbox } from '../../core/data-dir/pending-edits.ts'

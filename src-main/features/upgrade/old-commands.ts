@@ -1,7 +1,7 @@
 /** Translates the commands of release 7101224 (its format versions 1 to 4) into today's. */
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { readJson, writeJson } from '../../../src-shared/base/json.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { readJson, writeJson } from '../../../src-shared/basics/json.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'

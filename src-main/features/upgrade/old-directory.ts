@@ -1,6 +1,6 @@
 /** Reads a data directory of release 7101224 into today's state. It writes nothing there. */
-import type { ClusterId, DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { ClusterId, DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Entry } from '../../consensus/raft/entry.ts'
 import { confChangeOf } from '../../consensus/replica/conf-change.ts'
 import { contextOf, memberChangeOf, noContext } from '../../core/state/change-context.ts'

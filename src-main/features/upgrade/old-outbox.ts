@@ -1,6 +1,6 @@
 /** Reads the pending edits of release 7101224. Its outbox has today's frames, with other updates in them. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type {
   ChangeNote,
   CreateNote,

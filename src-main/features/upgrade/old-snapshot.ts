@@ -1,8 +1,8 @@
 /** Reads the snapshot records of release 7101224. They are framed as today's; a note's header differs. */
 
 import { z } from 'zod'
-import { parseJson } from '../../../src-shared/base/json.ts'
-import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import { parseJson } from '../../../src-shared/basics/json.ts'
+import { fromUtf8 } from '../../../src-shared/basics/utf8.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import type { Note, Purged, Series } from '../../../src-shared/notes/replicated/note.ts'
 import type { StateRecord } from '../../consensus/replica/ports.ts'

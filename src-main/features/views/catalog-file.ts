@@ -1,7 +1,7 @@
 /** A note or an attachment as a row of views. It is changed in place, because links find it by identity. */
 
-import { isSameValue } from '../../../src-shared/base/json.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { isSameValue } from '../../../src-shared/basics/json.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import type { LinkHome } from '../../../src-shared/files/links.ts'
 import type { Target } from '../../../src-shared/ipc/views.ts'

@@ -1,11 +1,11 @@
 /** The notes and attachments outside the trash, as views see them. It is made at the first view, and then follows the changes. */
 
-import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
-import { foldCase } from '../../../src-shared/base/fold.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { isSameValue } from '../../../src-shared/base/json.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
-import type { Slice } from '../../../src-shared/base/time-slices.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { isSameValue } from '../../../src-shared/basics/json.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import {
   type FileNames,

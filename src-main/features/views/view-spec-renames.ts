@@ -1,6 +1,6 @@
 /** Works out what the rename of a notebook, a tag, a note or a file changes in view specs. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { isViewSpec } from '../../../src-shared/files/media.ts'
 import { pathLink, reaches, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'

@@ -1,6 +1,6 @@
 /** Handles the queries about views for one membership. This module is loaded at the first query. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { englishOf, listOf, quoteName } from '../../../src-shared/i18n/fields.ts'
 import type {
   Prefill,

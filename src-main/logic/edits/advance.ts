@@ -3,8 +3,8 @@
  * the remote changes. It relies on the note, not on responses to proposals: after any loss, duplicate or snapshot, the note still
  * records which of this device's commands were applied.
  */
-import { assert } from '../../../src-shared/base/assert.ts'
-import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'

@@ -1,5 +1,5 @@
 /** Builds the pending commands that create a note. */
-import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import { fitsInBytes } from '../../../src-shared/basics/utf8.ts'
 import type { ChangeNote, CreateNote } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isInsidePair, replacing } from '../../../src-shared/notes/replicated/splice.ts'

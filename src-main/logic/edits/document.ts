@@ -16,9 +16,9 @@
  * [D5] A sent command keeps its seq and is only mapped, until it is applied.
  * [D6] The steps turn every text that a window was shown into the next.
  */
-import { type DataKind, dataKindOf } from '../../../src-shared/base/data-kind.ts'
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'

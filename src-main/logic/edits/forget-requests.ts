@@ -3,7 +3,7 @@
  * change both. So the request names the version by its time, and waits in a note field until that version is committed. Older releases
  * store and replicate the field without understanding it.
  */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { FieldMap, FieldSetting } from '../../../src-shared/notes/replicated/field-map.ts'
 import { deviceField } from './rewrites/records.ts'
 

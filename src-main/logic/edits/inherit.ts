@@ -2,7 +2,7 @@
  * Moves a note's pending commands from a device's former id to its new one. A device gets a new id when it recovers its group or is
  * added again. The group may have applied some of the commands under the former id, and those must not be applied twice.
  */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { unknownAuthor } from '../../../src-shared/ipc/steps.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'

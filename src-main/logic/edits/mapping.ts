@@ -1,6 +1,6 @@
 /** Transforms two concurrent changes of one text, so that each applies after the other. */
 
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { isLineStart } from '../../../src-shared/merging/diff.ts'
 import {
   type Changes,

@@ -1,6 +1,6 @@
 /** The one entry for merging an edit into a note's text. It runs the steps that come before `merge`, in their order. */
 
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedText } from '../../../src-shared/merging/merged-text.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'

@@ -3,7 +3,7 @@
  * three-way merge by words (src-shared/merging). If that finds a conflict, one command gets a conflict record for the user to review.
  */
 
-import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { ChangeNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'

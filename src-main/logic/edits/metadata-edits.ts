@@ -1,5 +1,5 @@
 /** Turns the user's metadata changes into queued commands. */
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { mergeRuleOf, validateField } from '../../../src-shared/notes/fields.ts'
 import type { DateNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { validateCommand } from '../../../src-shared/notes/replicated/command-check.ts'

@@ -1,7 +1,7 @@
 /** Makes the document, which is a note's editing state on this device, for an existing note or a new one. */
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fitsInBytes } from '../../../src-shared/basics/utf8.ts'
 import { validateField } from '../../../src-shared/notes/fields.ts'
 import type { CreateNote } from '../../../src-shared/notes/replicated/command.ts'
 import { validateCommand } from '../../../src-shared/notes/replicated/command-check.ts'

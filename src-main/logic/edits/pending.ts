@@ -1,5 +1,5 @@
 /** What the outbox stores for a note: the edits that are not yet known to be committed. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Carried } from './parcels/parcel.ts'

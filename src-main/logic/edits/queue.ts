@@ -8,9 +8,9 @@
  * [Q2] Only unsent commands are composed, dropped or renumbered; sent commands are only mapped.
  */
 
-import { assert } from '../../../src-shared/base/assert.ts'
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
-import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import { fitsInBytes } from '../../../src-shared/basics/utf8.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type {
   ChangeNote,

@@ -3,7 +3,7 @@
  * This is slow for long texts, so the functions take plain data and can run in a worker thread.
  */
 
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { importChangesLengthMax } from '../../../src-shared/notes/replicated/limits.ts'

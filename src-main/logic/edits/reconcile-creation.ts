@@ -2,7 +2,7 @@
  * Decides what becomes of a pending creation once its note exists. Usually our own creation was applied. But another device may have
  * created the same id first, as for a daily note or an imported file, and what was written here must then be merged into that note.
  */
-import { dataKindOf } from '../../../src-shared/base/data-kind.ts'
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import { unknownAuthor } from '../../../src-shared/ipc/steps.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type {

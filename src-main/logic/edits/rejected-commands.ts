@@ -1,7 +1,7 @@
 /** Handles pending edits that can no longer be applied. Their text is never dropped: it becomes a new note. */
-import { dataKindIn } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { dataKindIn } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import type {
   CreateNote,
   NoteCommand,

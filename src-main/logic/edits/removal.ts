@@ -3,8 +3,8 @@
  * accident. Such a change gets a special conflict record. This file makes that record, and finds the passages for its review.
  */
 
-import { countsOf } from '../../../src-shared/base/collections.ts'
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import { countsOf } from '../../../src-shared/basics/collections.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { wordsOf } from '../../../src-shared/canvas/cards.ts'
 import { isDrawing, layoutOf } from '../../../src-shared/drawings/layout.ts'
 import { parseDrawing } from '../../../src-shared/drawings/stored.ts'

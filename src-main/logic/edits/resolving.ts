@@ -1,6 +1,6 @@
 /** Queues the result of a conflict's review: the user's choice and the matching text change. */
 
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type {
   ChangeNote,
   NoteCommand,

@@ -2,7 +2,7 @@
  * Walks a queue of pending commands through the revisions that were committed since its base, for advance.ts. A revision that this
  * device made confirms a command, which leaves the queue. On any other revision, the remaining commands are rebased.
  */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { type TextStep, unknownAuthor } from '../../../src-shared/ipc/steps.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'

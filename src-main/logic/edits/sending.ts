@@ -2,7 +2,7 @@
  * Decides which pending commands are proposed to the group, and when they are retried. Sending has two steps: `markSent` marks the
  * commands, and `takeProposals` returns them once the outbox holds that mark durably [D1].
  */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type Document, inFlightMax } from './document.ts'
 import { isWithdrawable, keyOf } from './parcels/parcel.ts'

@@ -1,6 +1,6 @@
 /** A note as its device shows it: what the group has committed, with the commands that are still pending here on top. */
 
-import { dataKindField } from '../../../src-shared/base/data-kind.ts'
+import { dataKindField } from '../../../src-shared/basics/data-kind.ts'
 import { guessDataKind } from '../../../src-shared/merging/data-notes/readable.ts'
 import type { NoteCommand, ResolveConflict } from '../../../src-shared/notes/replicated/command.ts'
 import { type FieldMap, withField } from '../../../src-shared/notes/replicated/field-map.ts'

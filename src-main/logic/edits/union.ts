@@ -1,5 +1,5 @@
 /** Combines two texts that have no common base, as when two devices have created the same note. */
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { diff, diffLines } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'

@@ -4,7 +4,7 @@
  *
  * [D9] Composing never removes a text that stood through a pause or a restart, or just before a deletion of more than a few words.
  */
-import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import { fitsInBytes } from '../../../src-shared/basics/utf8.ts'
 import type { MergedFrom, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import {
   type Changes,

@@ -2,8 +2,8 @@
  * Windows are collaborative editing clients of their device: they send steps made at a version and receive the steps they missed.
  */
 
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fitsInBytes, isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fitsInBytes, isWellFormed } from '../../../src-shared/basics/utf8.ts'
 import type { StepConflict, TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax, mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'

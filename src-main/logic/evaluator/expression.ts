@@ -1,7 +1,7 @@
 /** Parses an expression into a small tree. `at` is the offset that an error points to. */
 import regex from '@jsep-plugin/regex'
 import jsep from 'jsep'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { attempt, Fault, overLimit, shorten } from '../../../src-shared/views/faults.ts'

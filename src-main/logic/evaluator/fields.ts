@@ -1,5 +1,5 @@
 /** `value.name` and `value[index]`. What a value lacks is null. Nothing here reads a JavaScript property by a user's name. */
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { durationIn, fromEpoch } from './dates.ts'
 import { entryOf, isList, type Value, type Vault, type VaultFile } from './values.ts'
 

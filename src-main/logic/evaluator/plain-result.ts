@@ -1,5 +1,5 @@
 /** A view as plain JSON, for the local API. */
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { ViewProblem } from '../../../src-shared/ipc/views.ts'
 import { Fault } from '../../../src-shared/views/faults.ts'
 import { mapRows } from './cells.ts'

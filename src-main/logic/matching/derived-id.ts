@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 
 /**

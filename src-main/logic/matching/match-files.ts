@@ -1,8 +1,8 @@
 /** Matches files to notes, for the mirror and for imports. README.md has the order of the rules. */
 
-import { pushTo } from '../../../src-shared/base/collections.ts'
-import { foldCase } from '../../../src-shared/base/fold.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import {
   comparedWords,

@@ -2,7 +2,7 @@
  * Tells apart twins: notes that an export gives one name or key, so that only their order differs, which says nothing. Twins often come
  * from one template, so what they share counts for nothing either. The time is linear in their texts.
  */
-import { countsOf, pushTo } from '../../../src-shared/base/collections.ts'
+import { countsOf, pushTo } from '../../../src-shared/basics/collections.ts'
 import { comparedWords, resembles } from './resemblance.ts'
 import { surplus, type WordCounts } from './words.ts'
 

@@ -1,5 +1,5 @@
-import { pushTo } from '../../../src-shared/base/collections.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import type { FileRecord, NamedFile } from '../../../src-shared/files/file.ts'
 import { nameKey } from '../../../src-shared/markdown/paths.ts'
 

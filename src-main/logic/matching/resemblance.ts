@@ -1,5 +1,5 @@
 /** Decides whether one text is an edited version of another. The weaker the other evidence, the more similar the texts must be. */
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { readCanvas, textOf } from '../../../src-shared/canvas/canvas.ts'
 import { wordsOf } from '../../../src-shared/canvas/cards.ts'
 import { typedTextOf } from '../../../src-shared/drawings/element.ts'

@@ -1,6 +1,6 @@
 /** Word counts of texts. Markdown marks are ignored, because all checklists share them. */
 
-import { countsOf } from '../../../src-shared/base/collections.ts'
+import { countsOf } from '../../../src-shared/basics/collections.ts'
 
 /** Chinese and Japanese have no spaces, so each character counts as a word. */
 const wordPattern =

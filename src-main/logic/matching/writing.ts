@@ -1,7 +1,7 @@
 /** What somebody wrote in a text, as against what programs put into every new one. Only that can show that two texts are one note's. */
-import { countsOf } from '../../../src-shared/base/collections.ts'
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
-import { isFields } from '../../../src-shared/base/json.ts'
+import { countsOf } from '../../../src-shared/basics/collections.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import { isFields } from '../../../src-shared/basics/json.ts'
 import { readCanvas, textOf } from '../../../src-shared/canvas/canvas.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { parseDrawing } from '../../../src-shared/drawings/stored.ts'

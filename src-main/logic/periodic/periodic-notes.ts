@@ -1,5 +1,5 @@
 /** Which note is that of a day or a week, by the settings in the notes' fields. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { cleanPath, PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
 import { usualFormats, usualNames } from '../../../src-shared/daily/templates.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'

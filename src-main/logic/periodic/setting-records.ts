@@ -1,7 +1,7 @@
 /** The settings of daily and weekly notes as note fields. Each save is a record with a field of its own, so none overwrites another. */
 import { z } from 'zod'
-import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
-import { jsonIn } from '../../../src-shared/base/json.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
+import { jsonIn } from '../../../src-shared/basics/json.ts'
 import { type PeriodicSetting, periodicSetting } from '../../../src-shared/ipc/periodic.ts'
 import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'

@@ -1,5 +1,5 @@
 /** The files in which Obsidian, and its plug-ins Periodic Notes and Calendar, keep the settings of daily and weekly notes. */
-import { isFields } from '../../../src-shared/base/json.ts'
+import { isFields } from '../../../src-shared/basics/json.ts'
 import { cleanPath } from '../../../src-shared/daily/periodic-names.ts'
 import { usualFormats } from '../../../src-shared/daily/templates.ts'
 import {

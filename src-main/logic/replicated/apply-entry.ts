@@ -3,9 +3,9 @@
  * series of parts, which the state collects until the last one arrives.
  */
 
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { FileCommand, FileResult, ReplaceFile } from '../../../src-shared/files/command.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'

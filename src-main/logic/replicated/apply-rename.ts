@@ -2,7 +2,7 @@
  * Applies the entry that renames a notebook or a tag in all notes at once. The state remembers the rename, so that commands which
  * were made without knowing it can be redirected to the new name [A8].
  */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asLoaded, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { EditTags, SetField } from '../../../src-shared/notes/replicated/command.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'

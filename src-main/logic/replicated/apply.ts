@@ -7,8 +7,8 @@
  * [A3] A purged id is never used for a note again.
  * [A4] `recent` ends at `rev` and has no gap.
  */
-import { assert } from '../../../src-shared/base/assert.ts'
-import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import { fitsInBytes } from '../../../src-shared/basics/utf8.ts'
 import type {
   ChangeNote,
   CreateNote,

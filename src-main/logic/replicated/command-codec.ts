@@ -12,11 +12,11 @@
  * [C1] An entry carries at most `entryBytesMax` of a command.
  * [C2] What one version writes, the same version reads back equal; a newer version is told apart from damage.
  */
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
-import { isCount, readJson, writeJson } from '../../../src-shared/base/json.ts'
-import { fail, failMalformed, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
+import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
+import { isCount, readJson, writeJson } from '../../../src-shared/basics/json.ts'
+import { fail, failMalformed, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fromUtf8, toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import type { ReplaceFile } from '../../../src-shared/files/command.ts'
 import type { NoteCommand, PurgeNote } from '../../../src-shared/notes/replicated/command.ts'
 import {

@@ -2,8 +2,8 @@
  * A command as a JSON array: compact (about 120 bytes for a burst of typing) and readable in a dump. Part of the format and of
  * the hash chains, so the meaning of a tuple must never change.
  */
-import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
-import { isCount, isWallTime } from '../../../src-shared/base/json.ts'
+import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
+import { isCount, isWallTime } from '../../../src-shared/basics/json.ts'
 import type { FileCommand } from '../../../src-shared/files/command.ts'
 import type {
   ChangeNote,

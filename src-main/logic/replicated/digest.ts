@@ -4,7 +4,7 @@
  * used in place of its text, which may have megabytes.
  */
 
-import { toHex } from '../../../src-shared/base/bytes.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'

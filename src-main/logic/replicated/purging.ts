@@ -3,7 +3,7 @@
  *
  * [A7] A purge is applied only if no other device has changed the note since its author saw it.
  */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { Note, Purged } from '../../../src-shared/notes/replicated/note.ts'
 
 export const changedSinceSeen = 'the note was changed on another device meanwhile'

@@ -1,7 +1,7 @@
 /** Validates and parses the fields of snapshot records. Each reader returns null for malformed input. */
-import { isDeviceId, isNoteId } from '../../../src-shared/base/ids.ts'
-import { isCount, isFields, isWallTime } from '../../../src-shared/base/json.ts'
-import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { isDeviceId, isNoteId } from '../../../src-shared/basics/ids.ts'
+import { isCount, isFields, isWallTime } from '../../../src-shared/basics/json.ts'
+import { isWellFormed } from '../../../src-shared/basics/utf8.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import { readFieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import { entryBytesMax, partsMax } from '../../../src-shared/notes/replicated/limits.ts'

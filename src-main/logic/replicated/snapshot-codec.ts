@@ -6,11 +6,11 @@
  * [S1] Each record has a stable key, so that an incremental snapshot needs only changed records and deleted keys.
  * [S2] Decoding gives the same records and the same digest.
  */
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { isCount, isFields, readJson, writeJson } from '../../../src-shared/base/json.ts'
-import { fail, failMalformed, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { isCount, isFields, readJson, writeJson } from '../../../src-shared/basics/json.ts'
+import { fail, failMalformed, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fromUtf8, toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import { type MemberEntry, serializeMember } from '../../../src-shared/members/member.ts'
 import type { Note, Series } from '../../../src-shared/notes/replicated/note.ts'

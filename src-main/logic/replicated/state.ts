@@ -1,6 +1,6 @@
 /** The state that every member derives from the log. Change it through the functions here, which keep its digest up to date. */
-import { assert } from '../../../src-shared/base/assert.ts'
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import type { MemberTable } from '../../../src-shared/members/member.ts'
 import { asLoaded, type HeldNote } from '../../../src-shared/notes/evicted-text.ts'

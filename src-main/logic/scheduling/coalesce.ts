@@ -1,4 +1,4 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 
 /** Throttles a job: it runs soon after the first request, then at most once per `gapMs`. */
 export class Coalesced {

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { sleep } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { sleep } from '../../../src-shared/basics/time-slices.ts'
 
 /** More changes a second than people type. Such a flood is an import or a catch-up, which ends by itself. */
 export const floodChangesPerSecond = 100

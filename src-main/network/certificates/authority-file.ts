@@ -1,7 +1,7 @@
 /** The stored certificates, with the intermediate's key sealed like the device's. */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { z } from 'zod'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { makeDurableDir, readWholeIfThere } from '../../storage/disk/durable.ts'
 import { type JsonFile, readJsonFile, writeJsonFile } from '../../storage/disk/json-file.ts'

@@ -1,9 +1,9 @@
 /** The certificates with which a device serves its phones. */
 import { X509Certificate } from 'node:crypto'
-import { toHex } from '../../../src-shared/base/bytes.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import type { Vault } from '../identity/vault.ts'

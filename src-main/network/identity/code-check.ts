@@ -1,7 +1,7 @@
 import { equalBytes } from '@noble/curves/utils.js'
-import { assert } from '../../../src-shared/base/assert.ts'
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import type { Binding, CodeCheck } from './pairing.ts'
 import { type Context, exchange, randomScalar, wordScalar } from './spake2.ts'
 

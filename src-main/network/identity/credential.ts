@@ -2,9 +2,9 @@ import { createECDH, createPrivateKey, sign } from 'node:crypto'
 import { p256 } from '@noble/curves/nist.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { hexToBytes as hex } from '@noble/hashes/utils.js'
-import { assert } from '../../../src-shared/base/assert.ts'
-import { toHex } from '../../../src-shared/base/bytes.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import { bitString, der, explicitTag, pem, tags } from './der.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
 
 /** The subset of DER (X.690) that our key and certificate need. Encoding only: no untrusted input is parsed. */
 

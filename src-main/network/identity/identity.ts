@@ -5,10 +5,10 @@ import {
   type DeviceId,
   newClusterId,
   newDeviceId,
-} from '../../../src-shared/base/ids.ts'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+} from '../../../src-shared/basics/ids.ts'
+import { parseJson, writeJson } from '../../../src-shared/basics/json.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { makeDurableDir, readWholeIfThere } from '../../storage/disk/durable.ts'
 import {

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { pairingErrorMessages, updateFirst } from './error-messages.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import { parseJson, writeJson } from '../../../src-shared/basics/json.ts'
 import { serializeMember } from '../../../src-shared/members/member.ts'
 import {
   hostSchema,

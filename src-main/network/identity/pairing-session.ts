@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { PairingLink } from './pairing.ts'
 import { decodePairing, encodePairing, type PairingMessage } from './pairing-message.ts'
 

@@ -1,6 +1,6 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import {
   describeUnfinishedJoin,

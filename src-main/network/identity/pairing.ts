@@ -32,7 +32,7 @@
  */
 
 import { z } from 'zod'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Text, Translatable, UserError } from '../../../src-shared/i18n/fields.ts'
 import { cleanName } from './name.ts'
 import {

@@ -5,7 +5,7 @@
  *   queue-check {token, isCanceled}  ->
  *                                    <-  queue-state {isCanceled}
  */
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { type PairingLink, stepMs } from './pairing.ts'
 import { PairingSession } from './pairing-session.ts'
 

@@ -1,7 +1,7 @@
 /** Schemas for what devices say about themselves and their groups, applied once where the data enters. */
 
 import { z } from 'zod'
-import { isDeviceId } from '../../../src-shared/base/ids.ts'
+import { isDeviceId } from '../../../src-shared/basics/ids.ts'
 import {
   addressesMax,
   addressLengthMax,

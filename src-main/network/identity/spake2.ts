@@ -8,8 +8,8 @@ import { bytesToNumberBE, numberToBytesBE, numberToBytesLE } from '@noble/curves
 import { hkdf } from '@noble/hashes/hkdf.js'
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 
 const { Point } = p256
 type CurvePoint = InstanceType<typeof Point>

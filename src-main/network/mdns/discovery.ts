@@ -3,12 +3,12 @@
  * address to dial; the handshake identifies the peer. The table of found devices is bounded, and its entries expire.
  */
 import { z } from 'zod'
-import { assert } from '../../../src-shared/base/assert.ts'
-import { toHex } from '../../../src-shared/base/bytes.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { pushTo } from '../../../src-shared/base/collections.ts'
-import type { ClusterId } from '../../../src-shared/base/ids.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import type { ClusterId } from '../../../src-shared/basics/ids.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { cleanName } from '../identity/name.ts'
 import { clusterIdSchema, lenient } from '../identity/schemas.ts'

@@ -2,7 +2,7 @@
 import { createSocket, type RemoteInfo, type Socket, type SocketOptions } from 'node:dgram'
 import { BlockList, isIPv4 } from 'node:net'
 import { type Answer, AUTHORITATIVE_ANSWER, decode, encode, type Question } from 'dns-packet'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { isLinkLocal } from '../transport/address.ts'
 import { packetBudget, questionsMax } from './multicast-guard.ts'

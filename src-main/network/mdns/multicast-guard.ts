@@ -2,7 +2,7 @@
  * Bounds the work that other machines can cause with multicast DNS. bonjour-service 1.4.4 sets no limit on what it takes from a
  * packet, and its work grows faster than the packet: unguarded, it held up the whole process.
  */
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 
 /** RFC 6762 §17 allows no larger packet. */
 export const packetBytesMax = 9_000

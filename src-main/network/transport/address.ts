@@ -1,5 +1,5 @@
 import { isIP, isIPv4, isIPv6 } from 'node:net'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { addressLengthMax } from '../../../src-shared/members/member.ts'
 

@@ -1,6 +1,6 @@
 import type { Server, ServerOptions } from 'node:http'
 import type { Duplex } from 'node:stream'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Credential } from '../identity/credential.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import { type Address, formatAddress, parseAddress } from './address.ts'
 import {
   addressesMax,

@@ -1,5 +1,5 @@
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { decodeFrame, type FramePart, type WholeFrame } from './frame.ts'
 import { frameBytesMax } from './limits.ts'
 

@@ -1,5 +1,5 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Message } from '../../consensus/raft/message.ts'
 import { describeWireError } from '../../consensus/raft/wire/errors.ts'
 import { decodeMessage } from '../../consensus/raft/wire/message.ts'

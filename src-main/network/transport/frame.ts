@@ -13,9 +13,9 @@
  */
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
-import { viewOf } from '../../../src-shared/base/bytes.ts'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { viewOf } from '../../../src-shared/basics/bytes.ts'
+import { parseJson, writeJson } from '../../../src-shared/basics/json.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { textSchema } from '../identity/schemas.ts'
 import { type Bye, decodeBye, decodeHello, encodeHello, type Hello } from './hello.ts'
 import {

@@ -1,4 +1,4 @@
-import type { ClusterId, DeviceId } from '../../../src-shared/base/ids.ts'
+import type { ClusterId, DeviceId } from '../../../src-shared/basics/ids.ts'
 import { copyRemover, type MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Snapshot } from '../../consensus/raft/entry.ts'
 import {

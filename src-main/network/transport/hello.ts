@@ -1,8 +1,8 @@
 /** The first and the last frame of a link: hello and bye. */
 
 import { z } from 'zod'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { parseJson, writeJson } from '../../../src-shared/basics/json.ts'
 import { type MemberRecord, serializeMember } from '../../../src-shared/members/member.ts'
 import {
   addressesSchema,

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { RepeatedLines } from '../../consensus/replica/repeated-lines.ts'
 import { type Address, formatAddress, maskAddress } from './address.ts'
 import { encodeFrame } from './frame.ts'

@@ -1,8 +1,8 @@
 /** Options and events of the network. The implementation is in peer-network.ts. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { ClusterId, DeviceId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { ClusterId, DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Message } from '../../consensus/raft/message.ts'
 import type { Log, SnapshotReceiver, StagedSnapshot } from '../../consensus/replica/ports.ts'

@@ -1,5 +1,5 @@
 import { createServer } from 'node:http'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { SecureChannel } from './channel.ts'
 
 const offline = 'this device is offline'

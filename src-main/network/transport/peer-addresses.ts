@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { onOurLinks, parseAddress } from './address.ts'
 import type { Hello } from './hello.ts'

@@ -3,10 +3,10 @@
  * them, frame-router.ts handles incoming frames, and dialer.ts connects to offline members.
  */
 
-import { assert } from '../../../src-shared/base/assert.ts'
-import { toHex } from '../../../src-shared/base/bytes.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Message } from '../../consensus/raft/message.ts'
 import { encodeMessage } from '../../consensus/raft/wire/message.ts'

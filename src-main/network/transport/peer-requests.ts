@@ -1,7 +1,7 @@
 import type { z } from 'zod'
-import { assert } from '../../../src-shared/base/assert.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { PeerError } from './member-messages.ts'
 import type { RequestResult } from './network.ts'
 

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { PeerResponse } from './frame.ts'
 import { requestsInFlightMax, requestTimeoutMsMax } from './limits.ts'
 import type { RequestFailure, RequestResult } from './network.ts'

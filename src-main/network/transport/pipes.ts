@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { type Address, hostHeader } from './address.ts'
 import { handshakeMs } from './limits.ts'
 import type { PeerNetworkOptions } from './network.ts'

@@ -1,4 +1,4 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { tripEveryMs } from './limits.ts'
 
 /** Upper estimate of a peer's round-trip time: the smoothed time plus four times its deviation (RFC 6298 §2). */

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { Message } from '../../consensus/raft/message.ts'
 import type { Log, SnapshotReceiver, StagedSnapshot } from '../../consensus/replica/ports.ts'
 import type { SnapshotFrame } from './frame.ts'

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { Message } from '../../consensus/raft/message.ts'
 import { encodeMessage } from '../../consensus/raft/wire/message.ts'
 import type { SnapshotReader } from '../../consensus/replica/ports.ts'

@@ -2,8 +2,8 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { WebSocket, WebSocketServer } from 'ws'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { type Address, hostHeader, isLiteralHost } from './address.ts'
 import type { ChannelProof, SecureChannel } from './channel.ts'
 import {

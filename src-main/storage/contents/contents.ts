@@ -1,6 +1,6 @@
 /** Adds, fetches, verifies and removes contents. These operations share one queue per file, and one list of stored contents. */
 
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { fileBytesMax, isHash } from '../../../src-shared/files/file.ts'
 import { kindBytes, typeOf } from '../../../src-shared/files/media.ts'
 import { type Disk, DiskFailed, type DiskFailure } from '../disk/disk.ts'

@@ -1,4 +1,4 @@
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { type Disk, type DiskEntry, DiskFailed } from './disk.ts'
 import { ifThere, isTransient, unlessTransient, writeAll } from './durable.ts'
 import { OverlayDisk } from './overlay-disk.ts'

@@ -1,7 +1,7 @@
 /** The reader and writer of all versioned JSON files. A module declares its file as a `JsonFile`, and handles no version itself. */
-import { isFields, jsonIn } from '../../../src-shared/base/json.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { isFields, jsonIn } from '../../../src-shared/basics/json.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fromUtf8, toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { type Disk, DiskFailed } from './disk.ts'
 import { readWholeIfThere, removeForGood, replaceFile, temporarySuffix } from './durable.ts'
 

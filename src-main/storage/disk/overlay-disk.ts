@@ -1,4 +1,4 @@
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { type Disk, type DiskEntry, DiskFailed } from './disk.ts'
 import { directoryOf, readWholeIfThere } from './durable.ts'
 

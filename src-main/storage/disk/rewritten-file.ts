@@ -1,4 +1,4 @@
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { SyncFailed } from './durable.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 
 /**
  * In every version, each journal file starts with an eight-letter magic, a format version and a checksum of both. The checksum

@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 
 const word = 0x1_0000_0000
 

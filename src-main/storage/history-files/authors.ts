@@ -2,7 +2,7 @@
  * A device that joins a group replays its notes' versions as its own commands. Before the versions that another device wrote, it
  * sets a note field to that device's id and name, and it unsets the field at the end. Every release stores such a field.
  */
-import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
+import { type DeviceId, isDeviceId } from '../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { AuthorOf } from '../../logic/edits/parcels/authors.ts'
 

@@ -14,7 +14,7 @@
 
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
-import { readJson } from '../../../src-shared/base/json.ts'
+import { readJson } from '../../../src-shared/basics/json.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {

@@ -1,5 +1,5 @@
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { noOffload, offloadFor } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readIfThere } from '../disk/durable.ts'

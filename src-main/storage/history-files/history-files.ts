@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { concatBytes } from '../../../src-shared/base/bytes.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { concatBytes } from '../../../src-shared/basics/bytes.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'

@@ -1,6 +1,6 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { AuthorOf } from '../../logic/edits/parcels/authors.ts'
 import {

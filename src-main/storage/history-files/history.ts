@@ -1,6 +1,6 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { sleep } from '../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { sleep } from '../../../src-shared/basics/time-slices.ts'
 import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type {

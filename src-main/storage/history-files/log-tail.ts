@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { AppliedNote } from '../../logic/replicated/apply.ts'

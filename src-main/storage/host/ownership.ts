@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { LockAttempt } from './file-lock.ts'
 import type { OwnerRecord } from './owner-record.ts'
 

@@ -1,5 +1,5 @@
 import { randomBytes, randomInt } from 'node:crypto'
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 
 /** Cryptographically secure, so suitable for keys. */
 export const systemRandom: Random = {

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import { viewOf } from '../../../src-shared/base/bytes.ts'
+import { viewOf } from '../../../src-shared/basics/bytes.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 
 /*

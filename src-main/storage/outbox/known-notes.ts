@@ -2,7 +2,7 @@
  * The outbox's memory of what its log holds for each note, so that a keystroke can be written as a small delta. A note's base text
  * is the committed text that its pending commands apply to.
  */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
 import type { BaseChange, PendingNote } from '../../logic/edits/pending.ts'
 import {

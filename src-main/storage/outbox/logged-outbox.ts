@@ -2,9 +2,9 @@
  * The open outbox: it keeps this device's edits durable until the group has committed them. Puts are batched and appended to a log
  * file as deltas. The log is compacted into a new file when it holds too much garbage (superseded updates), or deleted text.
  */
-import { assert } from '../../../src-shared/base/assert.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { writeJson } from '../../../src-shared/base/json.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { writeJson } from '../../../src-shared/basics/json.ts'
 import type { BaseChange, PendingNote } from '../../logic/edits/pending.ts'
 import { noOffload, type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'

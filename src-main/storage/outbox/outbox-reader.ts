@@ -1,6 +1,6 @@
 /** Recovers the pending commands from an outbox log at startup, and tells a write that a crash has torn from real damage. */
 import { crc32 } from 'node:zlib'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Disk } from '../disk/disk.ts'
 import {

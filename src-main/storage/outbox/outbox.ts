@@ -1,6 +1,6 @@
 /** Opens the outbox, the log of this device's edits that the group has not committed yet, and reports any damage in it. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { rewrite, syncFound, unlessTransient } from '../disk/durable.ts'

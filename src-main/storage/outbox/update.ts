@@ -2,7 +2,7 @@
  * The records of the outbox's log. An update is the difference between two states of a note's pending commands: `updateFrom`
  * computes it for a write, and `applyUpdates` replays it at startup.
  */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type Changes, weightOf } from '../../../src-shared/notes/replicated/splice.ts'

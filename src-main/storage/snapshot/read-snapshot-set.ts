@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { failDamaged, type JournalError, newerFormat } from '../framing/errors.ts'
 import { type Chain, type RecordSink, readChain, type SnapshotFile } from './chain.ts'

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import { headChecksum } from '../framing/head-checksum.ts'
 import { snapshotKeyBytesMax, snapshotRecordBytesMax } from '../framing/limits.ts'
 import { bufferOf } from '../framing/u64.ts'

@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import { encodeSnapshotMetadata } from '../../consensus/raft/wire/snapshot.ts'
 import type { SnapshotReceiver, StagedSnapshot } from '../../consensus/replica/ports.ts'

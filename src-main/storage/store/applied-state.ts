@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { ConfState, SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import { emptyConfState } from '../../consensus/raft/log/memory-storage.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'

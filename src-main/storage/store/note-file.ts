@@ -1,4 +1,4 @@
-import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 
 /*

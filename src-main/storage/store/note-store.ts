@@ -3,8 +3,8 @@
  * be rebuilt. A changed note waits for further changes (waiting-notes.ts). Due notes are written in rounds, several at a time:
  * temporary file, fsync, rename; then one directory fsync per round. A crash leaves each note's file complete, either old or new.
  */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import {
   type EvictedNote,
   type HeldNote,

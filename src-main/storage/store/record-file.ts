@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib'
-import { readJson } from '../../../src-shared/base/json.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import { readJson } from '../../../src-shared/basics/json.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fromUtf8 } from '../../../src-shared/basics/utf8.ts'
 
 /*
  * How every file of the store is written. Text, so that a person can read it:

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { withLoadedNames } from '../../logic/edits/stored-names.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { DurableFile, RecordUnreadable } from './durable-file.ts'

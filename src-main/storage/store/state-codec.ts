@@ -2,7 +2,7 @@
  * The applied state as frames. A note that the newest snapshot holds is a row without its text. A newer note, and all that is not
  * a note, is a record as in a snapshot. Later frames override earlier ones.
  */
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { asEvicted, asLoaded, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { SnapshotMetadata } from '../../consensus/raft/entry.ts'

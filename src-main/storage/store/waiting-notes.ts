@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 
 /** Delay before a changed note is written, in ms. It is added again per 64 Ki units of text, up to the maximum. */

@@ -1,4 +1,4 @@
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import { recordBytesMax, reusedBatchBytesMax } from '../framing/limits.ts'
 import {
   type RecordLink,

@@ -3,7 +3,7 @@
  * Positions advance only after the fsync. So a batch that hits a full disk leaves only bytes past the end, which are truncated
  * before the next write.
  */
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { Entry, HardState } from '../../consensus/raft/entry.ts'
 import { encodeEntry } from '../../consensus/raft/wire/entry.ts'
 import { encodeHardState } from '../../consensus/raft/wire/hard-state.ts'

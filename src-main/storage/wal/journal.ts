@@ -1,6 +1,6 @@
-import { assert } from '../../../src-shared/base/assert.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { Entry, HardState, SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import type {
   FrozenState,

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readIfThere, replaceFile, syncOrFail, unlessTransient, writeAll } from '../disk/durable.ts'
 import { failDamaged, type JournalError, newerFormat } from '../framing/errors.ts'

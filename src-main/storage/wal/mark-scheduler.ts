@@ -1,4 +1,4 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { markIdleMs, markRideMs, markRidesMax } from '../framing/limits.ts'
 import type { JournalMarkFile } from './mark-file.ts'
 import type { JournalMark } from './mark-format.ts'

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
 import { failDamaged, type JournalError, journalError } from '../framing/errors.ts'
 import { tornSectorBytes } from '../framing/limits.ts'

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { SnapshotMetadata } from '../../consensus/raft/entry.ts'
 import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
 import { temporarySuffix } from '../disk/durable.ts'

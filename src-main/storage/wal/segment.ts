@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import {
   checkPreamble,
   type PreambleError,

@@ -1,5 +1,5 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'

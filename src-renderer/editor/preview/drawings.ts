@@ -1,7 +1,7 @@
 /** Drawings as pictures in other content: embeds, previews, versions and paper. */
 
 import { Facet } from '@codemirror/state'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
 

@@ -9,7 +9,7 @@ import {
   type ViewUpdate,
   type WidgetType,
 } from '@codemirror/view'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Read, Span } from '../../../src-shared/markdown/span.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { escapeBidi } from '../../ui/bidi.ts'

@@ -1,6 +1,6 @@
 import { type EditorState, Facet } from '@codemirror/state'
 import type { EditorView, WidgetType } from '@codemirror/view'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 
 export interface NoteLink {
   readonly form: 'wiki' | 'markdown'

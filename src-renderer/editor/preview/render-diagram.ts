@@ -1,7 +1,7 @@
 /** Diagrams are pictures with a `data:` address: as a picture, an SVG runs no script, loads nothing, and may have its own styles. */
 
 import library from 'mermaid/dist/mermaid.min.js?url'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { DiagramRequest, DiagramResponse } from './diagram-worker.ts'
 import { showRenderError } from './render-error.ts'

@@ -1,7 +1,7 @@
 /** A `base` fence holds the YAML of views, and a `dataview` or `tasks` fence a query. `features/views` draws them; without it the fence is code. */
 import { Facet } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { type ViewLanguage, viewLanguages } from '../../../src-shared/ipc/views.ts'
 import type { Read } from '../../../src-shared/markdown/span.ts'
 import type { PrintPicture } from '../media/file-embedder.ts'

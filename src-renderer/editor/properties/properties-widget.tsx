@@ -1,7 +1,7 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import { provideFieldDrafts } from '../../session/drafts/field-draft.ts'
 import { element } from '../preview/widgets.ts'
 import { PropertiesPanel } from './properties-panel.tsx'

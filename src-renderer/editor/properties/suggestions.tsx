@@ -3,7 +3,7 @@
 import { Facet } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { type FocusEvent, type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { textsOf } from '../../../src-shared/properties/property-edits.ts'
 import { noteOf } from '../../session/note-of.ts'

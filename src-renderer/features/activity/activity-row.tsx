@@ -14,7 +14,7 @@ import {
   WifiOff,
 } from 'lucide-react'
 import { useState } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { translate } from '../../../src-shared/i18n/message.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import {

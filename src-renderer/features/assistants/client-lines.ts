@@ -1,5 +1,5 @@
 /** What the user pastes into an MCP client, in the form that the client's documentation gives. */
-import { quoteForShell } from '../../../src-shared/base/shell-word.ts'
+import { quoteForShell } from '../../../src-shared/basics/shell-word.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
 

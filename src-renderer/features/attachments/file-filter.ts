@@ -1,6 +1,6 @@
 /** Which files the Attachments page shows, and in which order. */
-import { foldCase } from '../../../src-shared/base/fold.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isEditedInQuire, isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale } from '../../../src-shared/i18n/translate.ts'
 import { isUnused, type ListedFile } from '../../../src-shared/ipc/files.ts'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/files.ts'

@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { isReadablePicture } from '../../../src-shared/files/picture-text.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { OutsideFile } from '../../../src-shared/ipc/desktop.ts'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { type CallError, errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { BackupInfo, BackupStatus } from '../../../src-shared/ipc/backups.ts'

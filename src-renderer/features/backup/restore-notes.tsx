@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { BackedUpNote, BackupInfo, RestoreError } from '../../../src-shared/ipc/backups.ts'

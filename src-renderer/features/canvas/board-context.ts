@@ -1,5 +1,5 @@
 import { createContext, use } from 'react'
-import { assert } from '../../../src-shared/base/assert.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { Board } from './board.ts'
 import type { CardPorts } from './ports.ts'
 

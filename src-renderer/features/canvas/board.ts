@@ -1,6 +1,6 @@
 /** The state of one canvas in a tab. Every change goes into its text at once; only a drag is held back until it ends. */
 
-import { toHex } from '../../../src-shared/base/bytes.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
 import {
   type Canvas,
   canvasLengthMax,

@@ -1,6 +1,6 @@
 /** A canvas as React Flow's nodes and edges. What has not changed stays the same object, so that it is not drawn again. */
 
-import { isSameValue } from '../../../src-shared/base/json.ts'
+import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { type Canvas, endsOf, type Item } from '../../../src-shared/canvas/canvas.ts'
 import { kindOf } from '../../../src-shared/canvas/cards.ts'
 import { type Box, boxOf, routeOf } from '../../../src-shared/canvas/geometry.ts'

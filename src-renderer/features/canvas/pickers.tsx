@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Item } from '../../../src-shared/canvas/canvas.ts'
 import { kindOf } from '../../../src-shared/canvas/cards.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'

@@ -2,8 +2,8 @@
 
 import { useReactFlow } from '@xyflow/react'
 import { createContext, type RefObject, use, useMemo } from 'react'
-import { assert } from '../../../src-shared/base/assert.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Canvas } from '../../../src-shared/canvas/canvas.ts'
 import { isOpened, markdownOf, noteNameOf } from '../../../src-shared/canvas/cards.ts'
 import { selectionOf } from '../../../src-shared/canvas/edits.ts'

@@ -1,5 +1,5 @@
 /** The menu of collections, and its dialogs. */
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type {
   CollectionInfo,

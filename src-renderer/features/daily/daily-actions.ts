@@ -1,6 +1,6 @@
 /** Opens daily notes, and applies templates. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { dateAt, PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
 import type { TemplateValues } from '../../../src-shared/daily/templater.ts'
 import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'

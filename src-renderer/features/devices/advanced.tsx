@@ -1,6 +1,6 @@
 import { ChevronRight } from 'lucide-react'
 import { useState } from 'react'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'

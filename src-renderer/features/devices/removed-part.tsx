@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'

@@ -1,5 +1,5 @@
 /** Saves an offered draft without its field, by the calls that the field uses. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { changedItems, type Draft, tagIn } from '../../../src-shared/ipc/drafts.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'

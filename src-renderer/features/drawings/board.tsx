@@ -2,7 +2,7 @@
 import { Excalidraw, isElementLink, MainMenu } from '@excalidraw/excalidraw'
 import type { ExcalidrawImperativeAPI, ExcalidrawProps } from '@excalidraw/excalidraw/types'
 import { useEffect, useEffectEvent, useMemo, useRef, useState, useSyncExternalStore } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Drawing } from '../../../src-shared/drawings/read.ts'
 import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
 import { linkInValue } from '../../../src-shared/markdown/front-matter-links.ts'

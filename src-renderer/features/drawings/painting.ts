@@ -1,5 +1,5 @@
 /** Shows a drawing as a picture. This module loads Excalidraw. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { typedTextOf } from '../../../src-shared/drawings/element.ts'
 import { readDrawing, readSceneFile } from '../../../src-shared/drawings/read.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'

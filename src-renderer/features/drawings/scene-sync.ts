@@ -1,5 +1,5 @@
 /** What stands between the editor's elements and the note's text. It knows nothing of Excalidraw, of React or of time. */
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import {
   changedKeys,
   type DrawingElement,

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'

@@ -1,7 +1,7 @@
 /** A note as a page of its own, with its title, properties, pictures and embedded notes: what is printed and saved. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { originOfFile } from '../../../src-shared/ipc/link-origin.ts'

@@ -1,7 +1,7 @@
 /** Prints the open note, or saves it as PDF or as one HTML file. This module loads when that is first asked for. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'

@@ -1,5 +1,5 @@
 /** A graph prepared for drawing and listing. Nodes are named by their index. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { LinkGraph } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 

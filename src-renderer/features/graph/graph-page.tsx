@@ -1,5 +1,5 @@
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall } from '../../bridge/use-call.ts'

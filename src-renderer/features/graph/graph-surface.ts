@@ -1,5 +1,5 @@
 /** A canvas that shows a graph: it runs the layout, and handles pointer, wheel and keys. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { type Camera, fitCamera, nodeAt, zoomCamera } from './camera.ts'
 import { type GraphModel, hasSameShape } from './graph-model.ts'
 import type { LayoutRequest } from './layout.ts'

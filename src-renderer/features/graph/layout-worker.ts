@@ -1,5 +1,5 @@
 /** Runs one layout off the main thread: a step for 10,000 notes takes longer than a frame. The window ends the worker. */
-import { runSlice } from '../../../src-shared/base/time-slices.ts'
+import { runSlice } from '../../../src-shared/basics/time-slices.ts'
 import { type LayoutRequest, startLayout } from './layout.ts'
 
 export interface LayoutProgress {

@@ -3,7 +3,7 @@
  * device wrote in one spot, without a long pause, are joined into one change.
  */
 
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 import type { VersionGroup } from './version-groups.ts'
 

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
 import type { OpenNoteProps } from './history-dialog.tsx'

@@ -1,6 +1,6 @@
 /** Groups a note's versions, of which typing makes one for every few keys, into the rows of the version history. */
 
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 
 /** A run of versions written without a long pause, by one device or by several at the same time. */

@@ -1,4 +1,4 @@
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import { type CallError, errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'

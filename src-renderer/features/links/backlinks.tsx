@@ -1,6 +1,6 @@
 import { ChevronRight, Link2, Waypoints } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'

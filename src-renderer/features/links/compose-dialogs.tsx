@@ -1,5 +1,5 @@
 /** "Extract to a new note…" and "Merge into another note…". The device makes the edits. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'

@@ -1,5 +1,5 @@
 /** Makes an extraction or a merge one step of both the window's undo stack and the note's undo history. */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import { type ErrorMessage, errorMessageOf } from '../../bridge/bridge.ts'
 import { withUpdatedLinks } from '../../notes/rename-notice.ts'

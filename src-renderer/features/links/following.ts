@@ -1,8 +1,8 @@
 /** Opens the note that a link leads to, and creates it if there is none. */
 
-import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
-import { Lock } from '../../../src-shared/base/lock.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'

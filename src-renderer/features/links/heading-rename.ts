@@ -1,6 +1,6 @@
 /** "Rename this heading…", from the palette, the menus and a right click on a heading. */
 import { EditorView } from '@codemirror/view'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { paragraphLengthMax } from '../../../src-shared/ipc/links.ts'

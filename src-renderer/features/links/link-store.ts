@@ -1,7 +1,7 @@
 /** What the window knows about where links lead, and the texts that it embeds. Both follow the device's `links` events. */
 
 import { QueryObserver } from '@tanstack/react-query'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { type LinkedNote, linkNameLengthMax } from '../../../src-shared/ipc/links.ts'
 import type { LinkName } from '../../../src-shared/links/name-table.ts'
 import { type WindowBridge, whenConnected } from '../../bridge/bridge.ts'

@@ -1,7 +1,7 @@
 /** Another note, or a part of it, as it is now: for embeds and previews. */
 
 import type { EditorView } from '@codemirror/view'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'

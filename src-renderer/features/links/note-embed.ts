@@ -1,5 +1,5 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { element } from '../../editor/preview/widgets.ts'
 import { type ContentPorts, type EmbedTarget, keyOf, linkedContent } from './linked-content.ts'

@@ -2,7 +2,7 @@
 
 import { FileText, Image } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { isCanvas } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchHit } from '../../../src-shared/ipc/contract.ts'

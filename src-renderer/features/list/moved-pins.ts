@@ -2,7 +2,7 @@
  * Lets a pin follow a rename of which the device has no record: a restoration, or another device's in format 1. The window
  * sees only its result, which is that all notes have left a name and make up most of another.
  */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { hasName, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type NoteChange, NoteMap, type NotesById } from '../../notes/note-map.ts'

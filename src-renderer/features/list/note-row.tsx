@@ -1,6 +1,6 @@
 import { Archive, GitMerge, PencilLine, Pin } from 'lucide-react'
 import { type DragEvent, type MouseEvent, memo } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import type { Highlight } from '../../../src-shared/notes/search-matches.ts'

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type MouseEvent, type RefObject, useCallback, useState } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import type { Row } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'

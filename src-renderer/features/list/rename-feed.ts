@@ -1,5 +1,5 @@
 /** Lets the list, saved searches and pins follow the renames of notebooks and tags that this window did not make. */
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import { unlessLost, whenConnected } from '../../bridge/bridge.ts'
 import { renamer } from '../../notes/name-changes.ts'

@@ -1,6 +1,6 @@
 import { Archive, Book, GitMerge, Hash, NotebookText, Pin, Search, Trash2 } from 'lucide-react'
 import { type MouseEvent, useRef, useState } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import type { Thumbnail as Picture } from '../../../src-shared/ipc/files.ts'
 import { useBridge, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { Confirm } from '../../ui/confirm.tsx'

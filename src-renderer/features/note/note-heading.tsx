@@ -1,7 +1,7 @@
 import { Book, FilePen } from 'lucide-react'
 import { useLayoutEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { unknownAuthor } from '../../../src-shared/ipc/steps.ts'
 import { useNameOf, useStatusStore } from '../../bridge/status.ts'

@@ -1,6 +1,6 @@
 import { RotateCcw } from 'lucide-react'
 import { Fragment, Suspense } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'

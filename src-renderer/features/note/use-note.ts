@@ -1,7 +1,7 @@
 /** Typing changes a note's summary all the time. So the pane follows only its steady part, and what shows the rest asks by itself. */
 import { replaceEqualDeep } from '@tanstack/react-query'
 import { useRef } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { useSelected } from '../../ui/store.ts'

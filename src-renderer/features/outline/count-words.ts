@@ -1,6 +1,6 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, Text } from '@codemirror/state'
-import { timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { drawingStartLengthMax, isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'

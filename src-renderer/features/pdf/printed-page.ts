@@ -1,5 +1,5 @@
 import type { PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'

@@ -1,6 +1,6 @@
 /** The rules for giving keys to a shortcut. */
 
-import { isSafeShortcut } from '../../../src-shared/base/shortcut-rules.ts'
+import { isSafeShortcut } from '../../../src-shared/basics/shortcut-rules.ts'
 import type { Shortcut } from '../../commands/shortcut-table.ts'
 import { currentKeys, type ShortcutChanges } from '../../ui/changed-shortcuts.ts'
 import { currentSystem } from '../../ui/keys.ts'

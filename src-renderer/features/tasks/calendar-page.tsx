@@ -1,6 +1,6 @@
 import { NotebookPen, Plus } from 'lucide-react'
 import { type MouseEvent, type PointerEvent, type ReactNode, useRef, useState } from 'react'
-import { pushTo } from '../../../src-shared/base/collections.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'

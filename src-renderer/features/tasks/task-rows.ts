@@ -1,5 +1,5 @@
 /** Follows the rows of a list of tasks from one response to the next. */
-import { pushTo } from '../../../src-shared/base/collections.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
 
 export interface Row extends ListedTask {

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react'
-import { Lock } from '../../../src-shared/base/lock.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { ChangedTask, TasksRequest } from '../../../src-shared/ipc/daily.ts'

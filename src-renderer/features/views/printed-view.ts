@@ -1,6 +1,6 @@
 /** A view on paper and in an HTML file: all of its rows, as plain elements. `features/export/page-views.css` has their look. */
 
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { subjectOf } from '../../../src-shared/ipc/link-origin.ts'

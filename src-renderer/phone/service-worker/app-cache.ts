@@ -1,5 +1,5 @@
 /** The files of one build in the browser's cache. The numbers refer to ../README.md. */
-import { toHex } from '../../../src-shared/base/bytes.ts'
+import { toHex } from '../../../src-shared/basics/bytes.ts'
 
 /** Written into the service worker by src-main/entry/launch/phone-build.ts. */
 export interface Build {

@@ -2,7 +2,7 @@
  * A draft is text that was typed into a field, such as a title, and is not in its note yet. This tracks a window's drafts from the
  * first key until they are saved. One that cannot be saved is offered to the user in a notice. README.md has the invariants.
  */
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Draft } from '../../../src-shared/ipc/drafts.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import { createStore, type Readable } from '../../ui/store.ts'

@@ -1,6 +1,6 @@
 /** The React hook for a text field. What is typed is stored as a draft, which survives a crash, until it is saved to its note. */
 import { type FocusEvent, type SyntheticEvent, useEffect, useId, useRef } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Draft } from '../../../src-shared/ipc/drafts.ts'
 import { createService } from '../../ui/service.ts'
 import { type Readable, useSelected } from '../../ui/store.ts'

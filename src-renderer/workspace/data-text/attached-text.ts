@@ -1,6 +1,6 @@
 /** A canvas or a view spec that is an attachment. Each save leaves a copy among the deleted files, so changes wait for a pause. */
-import { Lock } from '../../../src-shared/base/lock.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 

@@ -1,5 +1,5 @@
 /** The text of a canvas or a view spec, as its editor sees it. */
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import type { AttachedText } from './attached-text.ts'

@@ -2,8 +2,8 @@
 
 import { Prec, StateEffect, type Text } from '@codemirror/state'
 import { useEffect, useState } from 'react'
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { noMarkdown } from '../../editor/bounded-markdown.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { replacingText } from '../../session/text-change.ts'

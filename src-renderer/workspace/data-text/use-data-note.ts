@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { useStore } from '../../ui/store.ts'
 import type { DataNoteProps } from '../feature.tsx'

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { attempt, useBridge, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'

@@ -1,6 +1,6 @@
 /** Reads YAML with the `yaml` package. */
 import { isAlias, isMap, isScalar, type Pair, type ParsedNode, parseDocument } from 'yaml'
-import { fail, type Outcome, ok } from '../../base/outcome.ts'
+import { fail, type Outcome, ok } from '../../basics/outcome.ts'
 import type { Span } from '../span.ts'
 import { isTooDeep } from './depth.ts'
 import {

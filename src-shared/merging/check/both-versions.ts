@@ -1,5 +1,5 @@
 /** Replaces the faulty blocks of a merged text by both sides' versions of them, and lists each such place as a conflict. */
-import { lineBreakOf } from '../../base/line-break.ts'
+import { lineBreakOf } from '../../basics/line-break.ts'
 import type { Span } from '../../markdown/span.ts'
 import { likeness } from '../likeness.ts'
 import {

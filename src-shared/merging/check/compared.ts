@@ -1,5 +1,5 @@
 /** The segments and the words that the checks of losses, of doubles and of order compare. */
-import { countsOf } from '../../base/collections.ts'
+import { countsOf } from '../../basics/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import type { MergeConflict } from '../merged-text.ts'
 import type { Outline } from '../outline.ts'

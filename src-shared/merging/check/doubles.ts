@@ -3,7 +3,7 @@
  * one place and new in another, so the other side's edit of it is kept too. The texts do not show whether the two are the same
  * segment, so both stay.
  */
-import { memoize, pushTo } from '../../base/collections.ts'
+import { memoize, pushTo } from '../../basics/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import { itemFor, match } from '../matching.ts'
 import { type MergeConflict, spanOver } from '../merged-text.ts'

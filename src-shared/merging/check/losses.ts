@@ -1,5 +1,5 @@
 /** Finds the words, numbers and dates that a side has added and the result lacks [M7], whichever rule has dropped them. */
-import { countsOf, firstWhere, pushTo } from '../../base/collections.ts'
+import { countsOf, firstWhere, pushTo } from '../../basics/collections.ts'
 import { mayRepeat, referenceOf } from '../../tasks/fields.ts'
 import { type TaskLine, taskLineOf } from '../../tasks/line.ts'
 import type { MergedText } from '../merged-text.ts'

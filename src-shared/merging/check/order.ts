@@ -2,7 +2,7 @@
  * Lists a conflict where the merged text has an order that follows from neither side [M4]. Segments are known here by their text
  * alone, so only those that no text repeats are checked.
  */
-import { firstWhere, pushTo } from '../../base/collections.ts'
+import { firstWhere, pushTo } from '../../basics/collections.ts'
 import { joinConflicts, type MergeConflict, spanOver } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'
 import { findMoved, markUncrossed } from '../structures/order.ts'

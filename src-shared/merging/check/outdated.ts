@@ -1,5 +1,5 @@
 /** Lists a segment that stands in the result although one side has replaced it, mostly because the other side moved it. */
-import { countsOf } from '../../base/collections.ts'
+import { countsOf } from '../../basics/collections.ts'
 import { alignTexts } from '../align.ts'
 import type { MergeConflict } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'

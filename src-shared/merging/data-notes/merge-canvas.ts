@@ -1,6 +1,6 @@
 /** Three-way merge of a canvas, by item and then by key. The rules are in README.md. */
 
-import { isSameValue } from '../../base/json.ts'
+import { isSameValue } from '../../basics/json.ts'
 import {
   type Canvas,
   emptyCanvas,

@@ -1,5 +1,5 @@
 /** Three-way merge of a data note. The rules are in README.md. */
-import type { DataKind } from '../../base/data-kind.ts'
+import type { DataKind } from '../../basics/data-kind.ts'
 import { withLossesListed } from '../check/losses.ts'
 import type { MergedText } from '../merged-text.ts'
 import type { Three } from '../three.ts'

@@ -1,6 +1,6 @@
 /** Which texts are canvases and view specs. */
-import type { DataKind } from '../../base/data-kind.ts'
-import { isFields } from '../../base/json.ts'
+import type { DataKind } from '../../basics/data-kind.ts'
+import { isFields } from '../../basics/json.ts'
 import { readCanvas } from '../../canvas/canvas.ts'
 import { parseYaml } from '../view-specs/yaml-parts.ts'
 

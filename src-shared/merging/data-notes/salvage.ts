@@ -1,7 +1,7 @@
 /** Keeps the new words of an unreadable canvas or view spec in the readable one. */
 
-import type { DataKind } from '../../base/data-kind.ts'
-import { lineBreakOrCrOf } from '../../base/line-break.ts'
+import type { DataKind } from '../../basics/data-kind.ts'
+import { lineBreakOrCrOf } from '../../basics/line-break.ts'
 import { emptyCanvas, readCanvas, writeCanvas } from '../../canvas/canvas.ts'
 import { freePlace } from '../../canvas/free-place.ts'
 import type { Span } from '../../markdown/span.ts'

@@ -1,7 +1,7 @@
 /** Merges a drawing: its scene and sections as data, and the Markdown around them as text. */
 
-import { isFields, isSameValue } from '../../base/json.ts'
-import { lineBreakOrCrOf } from '../../base/line-break.ts'
+import { isFields, isSameValue } from '../../basics/json.ts'
+import { lineBreakOrCrOf } from '../../basics/line-break.ts'
 import { fileIdsIn } from '../../drawings/element.ts'
 import { layoutOf } from '../../drawings/layout.ts'
 import type { Section } from '../../drawings/sections.ts'

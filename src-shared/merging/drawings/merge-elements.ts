@@ -1,6 +1,6 @@
 /** Merges the elements of a scene by id. */
 
-import { isSameValue } from '../../base/json.ts'
+import { isSameValue } from '../../basics/json.ts'
 import {
   byPrecedence,
   changedKeys,

@@ -1,5 +1,5 @@
 /** One side's changes by lines. Where lines moved, or repeated lines can be aligned in several ways, one change spans all of them. */
-import { pushTo } from '../../base/collections.ts'
+import { pushTo } from '../../basics/collections.ts'
 import type { Hunk, Pair } from '../align.ts'
 import { linesOf } from '../diff.ts'
 import { markUncrossed } from '../structures/order.ts'

@@ -1,5 +1,5 @@
 /** The plain merge by whole lines, for changes that lie apart [M3]. */
-import { firstWhere } from '../../base/collections.ts'
+import { firstWhere } from '../../basics/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import { lineStart, type Outline } from '../outline.ts'
 import { applyReplacements } from '../replacements.ts'

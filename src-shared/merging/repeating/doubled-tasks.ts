@@ -1,5 +1,5 @@
 /** The last check of [M6], for tasks that were left to the merge by lines. */
-import { pushTo } from '../../base/collections.ts'
+import { pushTo } from '../../basics/collections.ts'
 import { type MergeConflict, type MergedText, overlap } from '../merged-text.ts'
 import { areAllDifferent, type Three } from '../three.ts'
 import { type Occurrence, occurrencesIn, taskKeyOf, wholeLine } from './occurrences.ts'

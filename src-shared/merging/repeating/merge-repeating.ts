@@ -1,7 +1,7 @@
 /** The rule for repeating tasks [M6]: their merged lines are written into all three texts, so the merge by lines sees no check. */
 
-import { pushTo } from '../../base/collections.ts'
-import { lineBreakOf } from '../../base/line-break.ts'
+import { pushTo } from '../../basics/collections.ts'
+import { lineBreakOf } from '../../basics/line-break.ts'
 import { mayRepeat } from '../../tasks/fields.ts'
 import { diffLines } from '../diff.ts'
 import { joinConflicts, type MergedText } from '../merged-text.ts'

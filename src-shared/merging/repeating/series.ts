@@ -1,5 +1,5 @@
 /** Decides which lines one repeating task has after a merge, and what each says. */
-import { compareCodeUnits } from '../../base/compare.ts'
+import { compareCodeUnits } from '../../basics/compare.ts'
 import { areAllDifferent, mapThree, pickChanged, type Three } from '../three.ts'
 import {
   hasFloatingDates,

@@ -1,5 +1,5 @@
 /** Finds what one side has made of each occurrence of the base. */
-import { firstWhere, pushTo } from '../../base/collections.ts'
+import { firstWhere, pushTo } from '../../basics/collections.ts'
 import type { Hunk } from '../align.ts'
 import { shareOfShorter } from '../likeness.ts'
 import { lowerCaseWordsIn } from '../tokens.ts'

@@ -2,7 +2,7 @@
  * Merges tables, lists and `base` fences on their own. In the three texts each is then replaced by the same single line, a placeholder, so that the
  * merge of the rest decides only where it stands.
  */
-import { lineBreakOf } from '../../base/line-break.ts'
+import { lineBreakOf } from '../../basics/line-break.ts'
 import type { Span } from '../../markdown/span.ts'
 import { joinConflicts, type MergeConflict, type MergedText } from '../merged-text.ts'
 import { type Outline, prefixAt, type Structure } from '../outline.ts'

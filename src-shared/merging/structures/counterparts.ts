@@ -1,5 +1,5 @@
 /** Finds the three versions of each table or list that a side changed. */
-import { countsOf } from '../../base/collections.ts'
+import { countsOf } from '../../basics/collections.ts'
 import { shareOfBoth } from '../likeness.ts'
 import { cellsMax } from '../matching.ts'
 import { lineStart, type Outline, type Structure } from '../outline.ts'

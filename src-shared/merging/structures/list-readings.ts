@@ -1,5 +1,5 @@
 /** Finds the base's items in a side's list. An item is known by its words, its parents and its sub-items. */
-import { countsOf } from '../../base/collections.ts'
+import { countsOf } from '../../basics/collections.ts'
 import { likeness, shareOfBoth } from '../likeness.ts'
 import { lowerCaseWordsIn } from '../tokens.ts'
 import type { Item, List } from './list-text.ts'

@@ -1,5 +1,5 @@
 /** The order of keys, items, rows and columns, once each has an id. */
-import { firstWhere } from '../../base/collections.ts'
+import { firstWhere } from '../../basics/collections.ts'
 import type { Three } from '../three.ts'
 
 /** The longest ascending subsequence of distinct numbers. */

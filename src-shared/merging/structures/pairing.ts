@@ -3,7 +3,7 @@
  * ("readings").
  */
 
-import { countsOf } from '../../base/collections.ts'
+import { countsOf } from '../../basics/collections.ts'
 import type { Pair } from '../align.ts'
 import { bestPairs, cellsMax } from '../matching.ts'
 import { ascending } from './order.ts'

@@ -1,5 +1,5 @@
 /** Reads a table's lines, and finds the base's columns and rows in a side's table. */
-import { countsOf, memoize } from '../../base/collections.ts'
+import { countsOf, memoize } from '../../basics/collections.ts'
 import { likeness, sharedCount } from '../likeness.ts'
 import { lowerCaseWordsIn } from '../tokens.ts'
 import { ascending } from './order.ts'

@@ -1,5 +1,5 @@
 /** Validation that does not depend on the state. It runs before a device queues a command, and again when members apply it. */
-import { fitsInBytes, isWellFormed } from '../../base/utf8.ts'
+import { fitsInBytes, isWellFormed } from '../../basics/utf8.ts'
 import type { ChangeNote, ForgetHistory, NoteCommand } from './command.ts'
 import type { FieldValue } from './field-map.ts'
 import {

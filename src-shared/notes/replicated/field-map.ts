@@ -2,7 +2,7 @@
  * A note's fields as names and scalar values, whether or not this app version knows them. Values are validated in ../fields.ts
  * and not here, because members with different app versions would diverge.
  */
-import { isFields } from '../../base/json.ts'
+import { isFields } from '../../basics/json.ts'
 
 export type FieldValue = string | number | boolean
 

@@ -1,4 +1,4 @@
-import type { DeviceId, NoteId } from '../../base/ids.ts'
+import type { DeviceId, NoteId } from '../../basics/ids.ts'
 import type { FieldMap } from './field-map.ts'
 import type { Changes } from './splice.ts'
 

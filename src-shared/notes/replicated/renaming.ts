@@ -5,9 +5,9 @@
  * [A8] A rename applies once. It redirects a command only if another device made that command before seeing the rename.
  */
 
-import { foldCase } from '../../base/fold.ts'
-import { type DeviceId, isDeviceId } from '../../base/ids.ts'
-import { isCount, isWallTime } from '../../base/json.ts'
+import { foldCase } from '../../basics/fold.ts'
+import { type DeviceId, isDeviceId } from '../../basics/ids.ts'
+import { isCount, isWallTime } from '../../basics/json.ts'
 import type { HeldNote } from '../evicted-text.ts'
 import type { EditTags, NoteCommand, SetField } from './command.ts'
 import { validateName } from './command-check.ts'

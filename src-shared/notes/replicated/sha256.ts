@@ -1,6 +1,6 @@
 import { sha256 as portable } from '@noble/hashes/sha2.js'
-import { toHex } from '../../base/bytes.ts'
-import { toUtf8 } from '../../base/utf8.ts'
+import { toHex } from '../../basics/bytes.ts'
+import { toUtf8 } from '../../basics/utf8.ts'
 
 /** A text is hashed as UTF-8. */
 export type Hashed = Uint8Array | string

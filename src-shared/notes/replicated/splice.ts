@@ -6,9 +6,9 @@
  *      something, no inserted line holds "\n".
  * [X2] No boundary splits a surrogate pair and every inserted line is well-formed, so a well-formed text stays so.
  */
-import { assert } from '../../base/assert.ts'
-import { isCount } from '../../base/json.ts'
-import { isWellFormed, utf8Length } from '../../base/utf8.ts'
+import { assert } from '../../basics/assert.ts'
+import { isCount } from '../../basics/json.ts'
+import { isWellFormed, utf8Length } from '../../basics/utf8.ts'
 import { sectionsMax } from './limits.ts'
 
 /**

@@ -14,7 +14,7 @@ import {
   type OutboxOpened,
   openOutbox,
 } from '../../../src-main/storage/outbox/outbox.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { StepBatch } from '../../../src-shared/ipc/contract.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'

@@ -7,7 +7,7 @@ import {
   openDevice,
 } from '../../../src-main/app/device/open-device.ts'
 import type { Written } from '../../../src-main/core/notes/writes/write-requests.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { startReader } from '../../support/built-reader.ts'
 

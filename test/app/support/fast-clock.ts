@@ -1,5 +1,5 @@
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 
 /**
  * A real-time clock that a test can speed up at any moment, also for timers that are already running. Deadlines shrink too: add

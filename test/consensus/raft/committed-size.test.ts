@@ -4,7 +4,7 @@ import { encodedSize } from '../../../src-main/consensus/raft/log/entry-size.ts'
 import { MemoryStorage } from '../../../src-main/consensus/raft/log/memory-storage.ts'
 import type { LogGap } from '../../../src-main/consensus/raft/log/storage.ts'
 import type { Message } from '../../../src-main/consensus/raft/message.ts'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { entriesOf, entryOf, namesOf, votersAlone } from '../../support/entries.ts'
 import { Member, message } from '../../support/member.ts'
 

@@ -4,7 +4,7 @@ import { MemoryStorage } from '../../../src-main/consensus/raft/log/memory-stora
 import type { Message } from '../../../src-main/consensus/raft/message.ts'
 import { describeConfiguration } from '../../../src-main/consensus/raft/tracker/describe.ts'
 import type { Progress } from '../../../src-main/consensus/raft/tracker/progress.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { entriesOf, namesOf, snapshotOf, votersAlone } from '../../support/entries.ts'
 import { electionTick, leaderOf, Member, message } from '../../support/member.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Holders, noRoomRepollMs, repollMs } from '../../../src-main/core/attachments/holders.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { RoomShortage } from '../../../src-shared/ipc/status.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'

@@ -4,7 +4,7 @@ import {
   answeredMs,
   onlineCheckMs,
 } from '../../../src-main/core/cluster/answering-peers.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 
 /** Peer 1 is frozen. Peer 2 refuses every request, as an older release may. */

@@ -8,7 +8,7 @@ import {
 import { membersMax } from '../../../src-main/core/cluster/group-changes.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import { replaceFile } from '../../../src-main/storage/disk/durable.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 

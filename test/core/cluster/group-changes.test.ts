@@ -11,7 +11,7 @@ import { dayHours, type GroupRoles } from '../../../src-main/core/cluster/roles.
 import type { MemberView } from '../../../src-main/core/cluster/status-sentence.ts'
 import { ConditionWaiter } from '../../../src-main/logic/scheduling/condition-waiter.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import { turns } from '../../app/support/desk.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'

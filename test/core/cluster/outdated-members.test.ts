@@ -5,7 +5,7 @@ import {
 } from '../../../src-main/core/cluster/outdated-members.ts'
 import { ConditionWaiter } from '../../../src-main/logic/scheduling/condition-waiter.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { turns } from '../../app/support/desk.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 

@@ -9,7 +9,7 @@ import {
   Uptime,
 } from '../../../src-main/core/cluster/uptime.ts'
 import { replaceFile } from '../../../src-main/storage/disk/durable.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 
 const log = {

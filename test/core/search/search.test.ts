@@ -5,8 +5,8 @@ import {
   search as searchAmong,
   searchBudgetMs,
 } from '../../../src-main/core/search/search.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { isWellFormed } from '../../../src-shared/basics/utf8.ts'
 import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import {

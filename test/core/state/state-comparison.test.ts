@@ -17,7 +17,7 @@ import {
 } from '../../../src-main/core/state/state-hashes.ts'
 import { newDigest } from '../../../src-main/logic/replicated/digest.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import { turns } from '../../app/support/desk.ts'
 
 const hash = (letter: string): string => letter.repeat(64)

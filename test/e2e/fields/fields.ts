@@ -1,7 +1,7 @@
 /** Every way to type into a note. A new field adds one row to `fields`, and then meets every mishap in every shell. */
 
 import { expect, type Page } from '@playwright/test'
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { canvasText, card } from '../../support/canvases.ts'
 import { drawingText } from '../../support/drawing-samples.ts'
 

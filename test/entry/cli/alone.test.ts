@@ -6,7 +6,7 @@ import { waitHeader, waitMsDefault } from '../../../src-main/core/requests/wait.
 import { ApiClient, findRunningDevice } from '../../../src-main/entry/serve/api-client.ts'
 import { publishChannel } from '../../../src-main/entry/serve/private-channel.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { Household, until, value } from '../../app/support/devices.ts'
 import { rawZip } from '../../features/export/raw-zip.ts'
 import { connectAssistant } from '../mcp/support.ts'

@@ -4,7 +4,7 @@ import { readGuest, writeGuest } from '../../../src-main/app/guest/guest-file.ts
 import { phonesFile } from '../../../src-main/features/guests/phones/phones-file.ts'
 import { makeDurableDir } from '../../../src-main/storage/disk/durable.ts'
 import { readJsonFile, writeJsonFile } from '../../../src-main/storage/disk/json-file.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 
 const id = '7411015423632293'

@@ -4,7 +4,7 @@ import { confirmMsMax } from '../../../src-main/features/guests/phones/invitatio
 import { refreshEveryMs } from '../../../src-main/features/guests/phones/phones.ts'
 import { phonesFile, saveLaterMs } from '../../../src-main/features/guests/phones/phones-file.ts'
 import { triesMax, windowMs } from '../../../src-main/network/identity/pairing.ts'
-import { isDeviceId, isPhoneId } from '../../../src-shared/base/ids.ts'
+import { isDeviceId, isPhoneId } from '../../../src-shared/basics/ids.ts'
 import { errorOf, value } from '../../app/support/devices.ts'
 import { Rig, settled } from './rig.ts'
 

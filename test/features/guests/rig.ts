@@ -8,7 +8,7 @@ import type { ListenerRequest } from '../../../src-main/features/guests/phones/l
 import { Phones } from '../../../src-main/features/guests/phones/phones.ts'
 import { StoredPhones } from '../../../src-main/features/guests/phones/phones-file.ts'
 import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { value } from '../../app/support/devices.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'

@@ -11,7 +11,7 @@ import {
 } from '../../../src-main/features/history/history-fetcher.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import type { History } from '../../../src-main/storage/history-files/history.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import { turns } from '../../app/support/desk.ts'
 import { until } from '../../app/support/devices.ts'
 import { Author, createAll, noteId, openHistory } from '../../storage/history-files/support.ts'

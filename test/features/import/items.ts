@@ -10,7 +10,7 @@ import {
 } from '../../../src-main/features/import/open-import.ts'
 import { spool } from '../../../src-main/features/import/uploads.ts'
 import type { Disk } from '../../../src-main/storage/disk/disk.ts'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 
 interface Upload {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { NameTable } from '../../../src-shared/links/name-table.ts'
 import { namesOf } from '../../../src-shared/links/note-names.ts'
 

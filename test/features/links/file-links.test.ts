@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { FileMoves, fileLinkEdits } from '../../../src-main/features/links/renaming/file-links.ts'
-import { fileNameOf } from '../../../src-shared/base/paths.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { FileNames, fileLinkOf, linkTo } from '../../../src-shared/files/links.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'

@@ -7,7 +7,7 @@ import {
   usedValueLengthMax,
   valueNotesMax,
 } from '../../../src-main/features/links/used-properties.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { textInfoOf } from '../../../src-shared/links/note-links.ts'
 
 /** Notes with this front matter, the oldest first. One that says `trashed` is. */

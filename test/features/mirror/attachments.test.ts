@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, test } from 'vitest'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { Household, until, value, wait } from '../../app/support/devices.ts'
 
 const house = new Household()

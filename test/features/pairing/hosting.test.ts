@@ -3,7 +3,7 @@ import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { windowMs } from '../../../src-main/network/identity/pairing.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import {
   applied,
   errorOf,

@@ -7,7 +7,7 @@ import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { saveInvitation } from '../../../src-main/features/pairing/invitation-file.ts'
 import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { recentChangesMax, tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {
   applied,

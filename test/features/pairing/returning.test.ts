@@ -2,7 +2,7 @@
 import { cp } from 'node:fs/promises'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn, run } from '../../app/support/operations.ts'
 

@@ -10,7 +10,7 @@ import {
   snapshotReader,
 } from '../../../src-main/logic/replicated/snapshot-codec.ts'
 import { freeze, type NotesState, newState } from '../../../src-main/logic/replicated/state.ts'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import {
   sectionsMax,
   tagsMax,

@@ -7,7 +7,7 @@ import {
   encodeCommand,
 } from '../../../src-main/logic/replicated/command-codec.ts'
 import type { Command } from '../../../src-main/logic/replicated/command-tuple.ts'
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
 import {

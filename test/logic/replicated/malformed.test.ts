@@ -8,7 +8,7 @@ import {
   snapshotReader,
 } from '../../../src-main/logic/replicated/snapshot-codec.ts'
 import { freeze, putMembers, putSeries } from '../../../src-main/logic/replicated/state.ts'
-import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { fromUtf8, toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { entryBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { encodeState } from '../../support/encode-state.ts'

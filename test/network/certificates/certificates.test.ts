@@ -24,7 +24,7 @@ import {
 } from '../../../src-main/network/certificates/issue.ts'
 import { isPrivateAddress } from '../../../src-main/network/certificates/private-address.ts'
 import { fileVault, type Vault } from '../../../src-main/network/identity/vault.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { isInstalled } from '../../support/skipping.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'

@@ -7,7 +7,7 @@ import {
 } from '../../../src-main/network/identity/identity.ts'
 import { fileVault, type Vault } from '../../../src-main/network/identity/vault.ts'
 import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
-import { isDeviceId } from '../../../src-shared/base/ids.ts'
+import { isDeviceId } from '../../../src-shared/basics/ids.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 

@@ -1,6 +1,6 @@
 import type { DialPairing, PairingLink } from '../../../src-main/network/identity/pairing.ts'
 import type { PairingWindow } from '../../../src-main/network/identity/pairing-window.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 
 interface End {
   ears: Parameters<PairingLink['listen']>[0] | null

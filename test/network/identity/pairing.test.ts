@@ -16,7 +16,7 @@ import {
 } from '../../../src-main/network/identity/pairing.ts'
 import { encodePairing } from '../../../src-main/network/identity/pairing-message.ts'
 import { PairingWindow } from '../../../src-main/network/identity/pairing-window.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { ManualClock } from '../transport/manual-clock.ts'
 import { dialTo, linkPair, settle, shownPin, typedPin } from './link-pair.ts'

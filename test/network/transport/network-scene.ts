@@ -6,7 +6,7 @@ import type { PeerError, StatusTable } from '../../../src-main/network/transport
 import type { Incarnations, NetworkEvents } from '../../../src-main/network/transport/network.ts'
 import { PeerNetwork } from '../../../src-main/network/transport/peer-network.ts'
 import { tlsChannel } from '../../../src-main/network/transport/tls-channel.ts'
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { ByteReceiver } from './byte-snapshot.ts'

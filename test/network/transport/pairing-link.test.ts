@@ -15,7 +15,7 @@ import {
   pairingDialer,
 } from '../../../src-main/network/transport/pairing-link.ts'
 import { tlsChannel } from '../../../src-main/network/transport/tls-channel.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { credentialFor } from './examples.ts'
 import { ManualClock } from './manual-clock.ts'

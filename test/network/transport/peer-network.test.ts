@@ -5,7 +5,7 @@ import {
   requestsInFlightMax,
   snapshotChunkBytes,
 } from '../../../src-main/network/transport/limits.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { byteReader, pattern, snapshotMessage } from './byte-snapshot.ts'
 import { heartbeat, member } from './examples.ts'
 import { ManualClock } from './manual-clock.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 

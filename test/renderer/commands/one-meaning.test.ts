@@ -8,7 +8,7 @@ import { writingTools } from '../../../src-renderer/editor/writing-tools.ts'
 import { assignKeys } from '../../../src-renderer/features/settings/shortcut-changes.ts'
 import { parseChanges } from '../../../src-renderer/ui/changed-shortcuts.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
-import { isSafeShortcut, type System } from '../../../src-shared/base/shortcut-rules.ts'
+import { isSafeShortcut, type System } from '../../../src-shared/basics/shortcut-rules.ts'
 import { commands } from '../../../src-shared/ipc/commands.ts'
 
 // The editor's settings are read as its modules load.

@@ -6,8 +6,8 @@ import {
 } from '../../../src-renderer/features/views/cells/cell-writes.ts'
 import { createNotices } from '../../../src-renderer/ui/announce.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
 import { DraftScene } from '../session/draft-scene.ts'
 

@@ -13,8 +13,8 @@ import {
   mergeCleanly,
   undoStepsMax,
 } from '../../../src-renderer/workspace/data-text/data-text.ts'
-import type { DataKind } from '../../../src-shared/base/data-kind.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { canvasLengthMax, readCanvas, writeCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { selectionOf, setting } from '../../../src-shared/canvas/edits.ts'
 import { isConflictCopy } from '../../../src-shared/files/replacing.ts'

@@ -3,7 +3,7 @@ import type { WindowBridge } from '../../../src-renderer/bridge/bridge.ts'
 import { cachedSessionsMax, createSessions } from '../../../src-renderer/session/sessions.ts'
 import { createPaneEditors } from '../../../src-renderer/workspace/pane-editors.ts'
 import { newTab, type Tab } from '../../../src-renderer/workspace/tabs.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 
 const tabOf = (id: string): Tab => newTab({ kind: 'note', id: id as NoteId })
 const many = Array.from({ length: cachedSessionsMax + 2 }, (_, at) => `note ${at}`)

@@ -1,6 +1,6 @@
 /** Invariant: in a diary whose days repeat their tasks, each edit stays in its day and each new day stays whole. */
 import { expect, test } from 'vitest'
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { pick, several } from './data/model.ts'

@@ -1,5 +1,5 @@
 /** What a merge of people's edits must never do. Words are counted without the merger's tokenizer. */
-import { countsOf } from '../../../src-shared/base/collections.ts'
+import { countsOf } from '../../../src-shared/basics/collections.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { type HumanCase, inventedWords, wordsIn } from './human-edits.ts'
 

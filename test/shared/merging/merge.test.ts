@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { isWellFormed } from '../../../src-shared/basics/utf8.ts'
 import { movedPairsMax } from '../../../src-shared/merging/blocks.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { tokensOf } from '../../../src-shared/merging/tokens.ts'

@@ -1,5 +1,5 @@
 /** Seeded notes in which every line has a planned fate, so that the right merge is known without merging. */
-import type { Random } from '../../../src-shared/base/random.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
 import { pick, several } from './data/model.ts'
 
 type Side = 'one' | 'other'

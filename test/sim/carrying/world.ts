@@ -5,7 +5,7 @@
 
 import { unsealedOf } from '../../../src-main/logic/edits/queue.ts'
 import { isTombstoned } from '../../../src-main/logic/replicated/members/table.ts'
-import { fail } from '../../../src-shared/base/outcome.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { Dice } from '../editing/dice.ts'
 import { wallClockFrom } from '../wall-clock.ts'

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { NoteStore } from '../../../src-main/storage/store/note-store.ts'
 import { scan } from '../../../src-main/storage/store/scan.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import type { LyingDisk } from '../../support/lying-disk.ts'

@@ -1,7 +1,7 @@
 /** A phone whose host has lost what it had served, or can serve it no longer. */
 import { expect, test } from 'vitest'
 import { historyRoundsMax } from '../../../src-main/features/guests/fork/lost-log.ts'
-import { dataKindField } from '../../../src-shared/base/data-kind.ts'
+import { dataKindField } from '../../../src-shared/basics/data-kind.ts'
 import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { hasBadges } from './checks.ts'
 import { blank, Home, id, now } from './home.ts'

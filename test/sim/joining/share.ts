@@ -1,6 +1,6 @@
 import type { OwnerRecord } from '../../../src-main/storage/host/owner-record.ts'
 import type { SharedDirectory } from '../../../src-main/storage/host/ownership.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { Machine } from './machine.ts'
 
 /** A data directory on a network share without locks: a process sees only the records that others wrote. */

@@ -10,7 +10,7 @@ import type {
   Connected,
   SecureChannel,
 } from '../../../src-main/network/transport/channel.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Incarnation } from '../agenda.ts'
 import type { Dice } from '../editing/dice.ts'
 import type { Schedule } from '../schedule.ts'

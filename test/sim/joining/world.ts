@@ -9,7 +9,7 @@ import {
 } from '../../../src-main/app/device/open-device.ts'
 import type { Log } from '../../../src-main/consensus/replica/ports.ts'
 import { acquireOwnership } from '../../../src-main/storage/host/ownership.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { Call, Fault } from '../../support/lying-disk.ts'
 import { luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'

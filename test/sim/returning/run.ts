@@ -1,5 +1,5 @@
 /** Runs one seed: a device is away while its group recovers again and again, or is a copy, and is then added. */
-import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { notesOn } from '../../app/support/operations.ts'
 import { Desk } from '../alone/desk.ts'
 import { GuestsWorld } from '../guests/world.ts'

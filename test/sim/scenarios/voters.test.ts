@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { dayHours } from '../../../src-main/core/cluster/roles.ts'
 import type { ApiError } from '../../../src-main/core/requests/errors.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Member } from '../member.ts'
 import type { Profile } from '../profile.ts'
 import type { World } from '../world.ts'

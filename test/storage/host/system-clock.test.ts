@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises'
 import { expect, test, vi } from 'vitest'
 import { pauseMsMax, systemClock } from '../../../src-main/storage/host/system-clock.ts'
-import { sleep } from '../../../src-shared/base/time-slices.ts'
+import { sleep } from '../../../src-shared/basics/time-slices.ts'
 
 test.each([0, pauseMsMax])('loops that pause for %i ms let a file be read', async (ms) => {
   const slicesMax = 100

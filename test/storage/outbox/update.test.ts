@@ -8,7 +8,7 @@ import {
   updateFrom,
 } from '../../../src-main/storage/outbox/update.ts'
 import { decodeUpdates, toStoredUpdate } from '../../../src-main/storage/outbox/update-codec.ts'
-import { writeJson } from '../../../src-shared/base/json.ts'
+import { writeJson } from '../../../src-shared/basics/json.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type Changes, replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { created, noteId, pendingNote, typed } from './examples.ts'

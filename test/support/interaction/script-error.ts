@@ -1,5 +1,5 @@
 import type { StepError } from '../../../src-main/consensus/raft/raw-node.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 
 /** An error that a command prints as its result. It is part of the expected output, not a test failure. */
 export class ScriptError extends Error {

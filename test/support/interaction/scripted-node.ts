@@ -16,7 +16,7 @@ import {
   decodeConfChangeV2,
 } from '../../../src-main/consensus/raft/wire/conf-change.ts'
 import { describeWireError } from '../../../src-main/consensus/raft/wire/errors.ts'
-import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { orError, ScriptError } from './script-error.ts'
 
 /** A storage whose snapshot is always that of the last applied entry. */

@@ -1,6 +1,6 @@
 /** Names the devices for whose sake canvases and view specs are still attachments. */
 
-import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import type { Text } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { nameList } from '../../../core/cluster/status-sentence.ts'

@@ -1,5 +1,5 @@
 /** The part of the status about edits that devices exchange directly, without a leader. */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { majority } from '../../../core/cluster/status-sentence.ts'
 import { carriedCount, takesParcels } from '../../../core/notes/carrying/carrier-rules.ts'
 import { currentMembers } from '../../../logic/replicated/members/table.ts'

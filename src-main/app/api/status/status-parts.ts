@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { Arrivals } from '../../../core/cluster/arrivals.ts'

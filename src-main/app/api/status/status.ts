@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { addressOf } from '../../../../src-shared/files/file.ts'
 import { type Text, textField } from '../../../../src-shared/i18n/fields.ts'
 import { msg } from '../../../../src-shared/i18n/translate.ts'

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { ConfChangeSingle, NodeId } from '../entry.ts'
 import { isJoint, type Membership } from '../tracker/configuration.ts'
 import type { ConfChangeError } from './errors.ts'

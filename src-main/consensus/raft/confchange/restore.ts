@@ -1,4 +1,4 @@
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { ConfState, NodeId } from '../entry.ts'
 import { ascending } from '../quorum/joint.ts'
 import { type Configuration, emptyMembership, type Membership } from '../tracker/configuration.ts'

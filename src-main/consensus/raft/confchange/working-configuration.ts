@@ -1,4 +1,4 @@
-import { assert, unreachable } from '../../../../src-shared/base/assert.ts'
+import { assert, unreachable } from '../../../../src-shared/basics/assert.ts'
 import type { ConfChangeSingle, NodeId } from '../entry.ts'
 import { ascending } from '../quorum/joint.ts'
 import type { Membership } from '../tracker/configuration.ts'

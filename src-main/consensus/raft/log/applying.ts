@@ -1,4 +1,4 @@
-import { assert } from '../../../../src-shared/base/assert.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
 
 /** Flow control for applying: tracks the applied index, and limits the bytes handed to the driver but not yet applied. */
 export class Applying {

@@ -1,4 +1,4 @@
-import { assert } from '../../../../src-shared/base/assert.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
 import type { Entry } from '../entry.ts'
 import { countWithin } from './entry-size.ts'
 

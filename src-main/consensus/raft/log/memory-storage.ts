@@ -1,5 +1,5 @@
-import { assert } from '../../../../src-shared/base/assert.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { ConfState, Entry, HardState, Snapshot, SnapshotMetadata } from '../entry.ts'
 import { EntryRun } from './entry-run.ts'
 import type { InitialState, LogGap, Storage } from './storage.ts'

@@ -1,6 +1,6 @@
 /** The raft log. Its methods are in one file because they all share the same few log indexes. */
-import { assert } from '../../../../src-shared/base/assert.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { Entry, Snapshot } from '../entry.ts'
 import type { Logger } from '../logger.ts'
 import { Applying } from './applying.ts'

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type { ConfState, Entry, HardState, Snapshot } from '../entry.ts'
 
 /** `compacted`: replaced by a snapshot. `unavailable`: not there yet. */

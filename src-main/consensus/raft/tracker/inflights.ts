@@ -1,4 +1,4 @@
-import { assert } from '../../../../src-shared/base/assert.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
 
 /** Limits on the appends in flight to one peer. */
 export interface InflightsLimit {

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import { type HardState, nobody } from '../entry.ts'
 import type { WireError } from './errors.ts'
 import { decode, type Reader } from './reader.ts'

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import { type Entry, nobody } from '../entry.ts'
 import {
   type Message,

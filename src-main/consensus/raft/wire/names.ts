@@ -1,4 +1,4 @@
-import { assert } from '../../../../src-shared/base/assert.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
 import type { ConfChangeTransition, ConfChangeType, EntryType } from '../entry.ts'
 import { type MessageType, messageTypes } from '../message.ts'
 

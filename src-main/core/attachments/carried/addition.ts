@@ -2,7 +2,7 @@
  * An addition is the pending name of a new attachment that its author has shared with peers, so that any of them can propose it. They do
  * not coordinate: each decides from the file table alone whether to propose it, and under which name [P6].
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import {
   addHashSuffix,
   numberUntilFree,

@@ -3,7 +3,7 @@
  * device's own, once it has shared them. Each is saved in a durable queue, and proposed until the file table shows that some holder has
  * committed it [P6]. `exchange.ts` does the passing.
  */
-import { Lock } from '../../../../src-shared/base/lock.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
 import {
   addressOf,
   type FileRecord,

@@ -3,8 +3,8 @@
  * to each connected peer. The peer stores them durably, fetches their bytes, and can propose them if it finds a leader first.
  */
 import { z } from 'zod'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { isTombstoned } from '../../../logic/replicated/members/table.ts'
 import type { PeerError } from '../../../network/transport/member-messages.ts'

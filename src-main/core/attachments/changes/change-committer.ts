@@ -2,8 +2,8 @@
  * Commits the pending changes of attachments once there is a majority, one at a time, in the same way as a change that waits for the
  * group. A change that no longer fits is dropped and reported [P17].
  */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import {
   addressOf,
   type FileRecord,

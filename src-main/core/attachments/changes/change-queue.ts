@@ -1,5 +1,5 @@
 /** Keeps the pending renames, trashings and restorings of attachments in a durable queue, in the order in which they were made. */
-import { Lock } from '../../../../src-shared/base/lock.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
 import type { NamedFile } from '../../../../src-shared/files/file.ts'
 import { fileKey } from '../../../../src-shared/files/file.ts'
 import { DurableQueue } from '../durable-queue.ts'

@@ -1,5 +1,5 @@
 /** What a pending rename, trashing or restoring of an attachment is, and how the files look with such changes on top. Pure. */
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 
 export type FileAction =

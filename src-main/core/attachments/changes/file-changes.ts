@@ -2,10 +2,10 @@
  * Renames, trashes and restores attachments without waiting for the group. A change is checked against the files as they are shown,
  * saved, and shown at once. `ChangeCommitter` takes it to the group.
  */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { Lock } from '../../../../src-shared/base/lock.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import {
   addressOf,
   type FileRecord,

@@ -4,10 +4,10 @@
  * replacements into the notes. README.md lists the cases.
  */
 
-import { pushTo } from '../../../../src-shared/base/collections.ts'
-import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import {
   addressOf,
   type FileRecord,

@@ -3,12 +3,12 @@
  * says where to look, and so does an id that is derived from a path. "Ours" is the incoming side, and "theirs" the group's.
  */
 
-import { pushTo } from '../../../../src-shared/base/collections.ts'
-import { type DataKind, dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
-import { foldCase } from '../../../../src-shared/base/fold.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
-import type { Slice } from '../../../../src-shared/base/time-slices.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import { type DataKind, dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
+import { foldCase } from '../../../../src-shared/basics/fold.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
+import type { Slice } from '../../../../src-shared/basics/time-slices.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { hasRecordOf } from '../../../../src-shared/files/replacing.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'

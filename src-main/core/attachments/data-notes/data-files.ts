@@ -3,10 +3,10 @@
  * exports and scripts find it like an attachment. The files include pending edits, and their texts stay in memory.
  */
 
-import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
-import { dataKindOf, splitDataEnding } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { toUtf8, utf8Length } from '../../../../src-shared/base/utf8.ts'
+import { compareCodeUnits } from '../../../../src-shared/basics/compare.ts'
+import { dataKindOf, splitDataEnding } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { toUtf8, utf8Length } from '../../../../src-shared/basics/utf8.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { kindBytes, typeOf } from '../../../../src-shared/files/media.ts'
 import { type NoteNames, type NotePath, namesOf } from '../../../../src-shared/links/note-names.ts'

@@ -4,17 +4,17 @@
  * incoming side, and "theirs" the group's. README.md lists the cases.
  */
 
-import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import {
   type DataKind,
   dataKindOfPath,
   splitDataEnding,
-} from '../../../../src-shared/base/data-kind.ts'
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
-import { type Slice, sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
-import { toUtf8 } from '../../../../src-shared/base/utf8.ts'
+} from '../../../../src-shared/basics/data-kind.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
+import { type Slice, sleep, timeSlices } from '../../../../src-shared/basics/time-slices.ts'
+import { toUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import { numberUntilFree } from '../../../../src-shared/files/choosing.ts'
 import {
   addressOf,

@@ -3,10 +3,10 @@
  * as a note. It also finds the earlier texts that those writes need as merge bases.
  */
 
-import { type DataKind, dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
-import { toUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { type DataKind, dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
+import { toUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../../src-shared/files/file.ts'
 import {
   type CopyKind,

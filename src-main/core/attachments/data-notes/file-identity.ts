@@ -5,10 +5,10 @@ import {
   dataKindField,
   dataKindOfPath,
   splitDataEnding,
-} from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
-import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
+} from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
+import { fromUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import {
   canvasLengthMax,
   emptyCanvas,

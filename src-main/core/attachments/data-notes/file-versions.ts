@@ -3,11 +3,11 @@
  * lists of both sides to find a merge base.
  */
 
-import { pushTo } from '../../../../src-shared/base/collections.ts'
-import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
-import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Slice } from '../../../../src-shared/base/time-slices.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import { compareCodeUnits } from '../../../../src-shared/basics/compare.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import type { Slice } from '../../../../src-shared/basics/time-slices.ts'
 import { addressOf, type FileRecord, type NamedFile } from '../../../../src-shared/files/file.ts'
 import { copyKindOf, originalPathOf } from '../../../../src-shared/files/replacing.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'

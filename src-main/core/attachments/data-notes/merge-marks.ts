@@ -2,7 +2,7 @@
  * A merge mark records that one save of a file has been merged into a data note. It is a short hash in one of the note's fields, and is
  * written together with the merge, so that a retry after a crash does not merge the save twice [P8].
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'

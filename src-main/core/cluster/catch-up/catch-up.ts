@@ -1,5 +1,5 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { isMemberOf } from '../../../consensus/raft/entry.ts'
 import type { Journal, Log } from '../../../consensus/replica/ports.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { ConfState } from '../../../consensus/raft/entry.ts'
 import type { MessageOf } from '../../../consensus/raft/message.ts'
 import type { Committed, Taking } from '../../../consensus/raft/take-committed.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { MemberRecord } from '../../../../src-shared/members/member.ts'
 import { areAddresses } from '../../../logic/replicated/members/context.ts'
 import {

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import { sleep } from '../../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import { sleep } from '../../../../src-shared/basics/time-slices.ts'
 
 /** How long discovery stays on after the user last looked for devices. */
 export const searchMs = 60_000

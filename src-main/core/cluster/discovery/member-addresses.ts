@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { textField } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import type { Reached } from '../../../../src-shared/ipc/devices.ts'

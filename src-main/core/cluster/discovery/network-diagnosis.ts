@@ -1,4 +1,4 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { Message } from '../../../../src-shared/i18n/message.ts'
 import type { DoctorReport } from '../../../../src-shared/ipc/devices.ts'
 import type { MemberRecord } from '../../../../src-shared/members/member.ts'

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 
 /** The poll interval, and how long a discovered member must be without a link to count as unreachable. */
 export const unreachablePollMs = 2_000

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { type Confirmed, type ConfirmedFile, storedLacksMax } from './confirmed-file.ts'
 import type { ReplicationStatus } from './replication-status.ts'
 

@@ -1,6 +1,6 @@
-import { assert } from '../../../../src-shared/base/assert.ts'
-import { type DataKind, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import { type DataKind, dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { FieldMap } from '../../../../src-shared/notes/replicated/field-map.ts'
 
 /** Stale entries allowed before compaction, as a multiple of the number of notes. */

@@ -1,4 +1,4 @@
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { RoomShortage } from '../../../../src-shared/ipc/status.ts'
 import type { RaftStatus } from '../../../consensus/raft/raw-node.ts'
 import type { StatusRow, StatusTable } from '../../../network/transport/member-messages.ts'

@@ -1,5 +1,5 @@
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
-import type { Random } from '../../../../src-shared/base/random.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
 import type { MemoryStorage } from '../../../consensus/raft/log/memory-storage.ts'
 import { RawNode } from '../../../consensus/raft/raw-node.ts'
 import type { Log } from '../../../consensus/replica/ports.ts'

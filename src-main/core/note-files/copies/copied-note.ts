@@ -1,5 +1,5 @@
 /** A note as a phone puts it into a zip. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { authoredCommands } from '../../../logic/edits/parcels/handover.ts'
 import { unpackParcels } from '../../../logic/edits/parcels/parcel-list.ts'

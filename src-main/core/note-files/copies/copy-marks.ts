@@ -3,7 +3,7 @@
  * of the next one, although no version of the note may have its text.
  */
 import { z } from 'zod'
-import { jsonIn } from '../../../../src-shared/base/json.ts'
+import { jsonIn } from '../../../../src-shared/basics/json.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { fieldLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'

@@ -1,6 +1,6 @@
 import { analyse } from 'chardet'
 import iconv from 'iconv-lite'
-import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { fromUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 
 export interface DecodedText {

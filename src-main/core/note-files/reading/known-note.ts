@@ -1,6 +1,6 @@
 /** A note that a file may belong to, and the texts that it has had. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type { FieldMap } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'

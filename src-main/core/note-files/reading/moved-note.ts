@@ -1,5 +1,5 @@
 /** Decides a note's notebook after its file has moved. */
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import { formerNamesIn, namesOf, remembering } from '../../../../src-shared/links/note-names.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { notebookOfPath, splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'

@@ -1,5 +1,5 @@
-import { folderOf } from '../../../../src-shared/base/paths.ts'
-import { isWellFormed } from '../../../../src-shared/base/utf8.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
+import { isWellFormed } from '../../../../src-shared/basics/utf8.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { titleLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'

@@ -1,4 +1,4 @@
-import { utf8Length, withinBytes } from '../../../../src-shared/base/utf8.ts'
+import { utf8Length, withinBytes } from '../../../../src-shared/basics/utf8.ts'
 
 /** These leave room for a number and an extension within the limits for a name and a path. */
 export const stemBytesMax = 200

@@ -2,7 +2,7 @@
  * What the exchange of parcels does to a note's document. A parcel is a pending command that is sealed: it no longer changes, so
  * other devices can store, show and propose it. carrier.ts does the networking.
  */
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { longTextLength } from '../../../logic/edits/advance.ts'

@@ -1,5 +1,5 @@
 /** Rules about the devices that hold a note's parcels (see "Carrying" in ../README.md): who proposes first, and who has a copy. */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { isTrashRecord } from '../../../../src-shared/notes/edited-in-trash.ts'
 import type { Carried } from '../../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'

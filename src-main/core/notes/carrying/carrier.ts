@@ -3,9 +3,9 @@
  * and runs a `ParcelSender` for each peer. See "Carrying" in ../README.md.
  */
 import { z } from 'zod'
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import { type DeviceId, isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import { type DeviceId, isNoteId, type NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
 import type { CarriedNotes } from './carried-notes.ts'
 import { type Shipment, shipmentSchema } from './parcel-codec.ts'

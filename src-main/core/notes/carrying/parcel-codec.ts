@@ -3,7 +3,7 @@
  * versions read this form, so a change needs new request names (parcel-sender.ts).
  */
 import { z } from 'zod'
-import { isNoteId } from '../../../../src-shared/base/ids.ts'
+import { isNoteId } from '../../../../src-shared/basics/ids.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { validateCommand } from '../../../../src-shared/notes/replicated/command-check.ts'
 import {

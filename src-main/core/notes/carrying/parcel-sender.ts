@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { keyOf, type Parcel } from '../../../logic/edits/parcels/parcel.ts'

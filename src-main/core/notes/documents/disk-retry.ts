@@ -1,4 +1,4 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { TransientFailure } from '../../../storage/disk/disk.ts'
 
 /** How often a full disk is tried again. */

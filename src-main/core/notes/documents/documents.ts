@@ -6,9 +6,9 @@
  * commands. log-follower.ts handles the other direction, the changes that the group has committed.
  */
 
-import { assert } from '../../../../src-shared/base/assert.ts'
-import { type NoteId, newNoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import { type NoteId, newNoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { StepBatch, WindowId } from '../../../../src-shared/ipc/contract.ts'
 import { type TextStep, unknownAuthor } from '../../../../src-shared/ipc/steps.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'

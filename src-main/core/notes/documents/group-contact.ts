@@ -1,5 +1,5 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 
 /** An edit that was pending longer, or a change that arrived longer ago, does not count as live typing. */
 export const liveMs = 5_000

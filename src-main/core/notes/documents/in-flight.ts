@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 
 /** The proposer stays within these limits, so that the connection to the leader need not drop messages. */
 export const inFlightNotesMax = 256

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { AppliedChange, Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { advance, needsLongMerge, withLaterTyping } from '../../../logic/edits/advance.ts'
 import { type Document, noneOffline } from '../../../logic/edits/document.ts'

@@ -4,14 +4,14 @@
  * edits that devices have passed to each other), `carried` also gives the positions in the text that includes those.
  */
 import { z } from 'zod'
-import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import {
   type DeviceId,
   isDeviceId,
   isNoteId,
   type NoteId,
-} from '../../../../src-shared/base/ids.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+} from '../../../../src-shared/basics/ids.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import type { Present, WindowId } from '../../../../src-shared/ipc/contract.ts'
 import { type Cursor, scriptAuthor, unknownAuthor } from '../../../../src-shared/ipc/steps.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'

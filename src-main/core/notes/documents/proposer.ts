@@ -6,9 +6,9 @@
  * A queue may also hold parcels: commands that devices exchanged while they had no leader. Each device that holds a parcel may
  * propose it, so the holders take turns.
  */
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Carried } from '../../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'

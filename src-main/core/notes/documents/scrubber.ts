@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Outbox } from '../../../storage/outbox/outbox.ts'
 

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 
 /**
  * A lock for each note, which keeps its writes in their order of arrival even if one waits for a thread or for the note's text. A

@@ -1,4 +1,4 @@
-import { firstWhere } from '../../../../src-shared/base/collections.ts'
+import { firstWhere } from '../../../../src-shared/basics/collections.ts'
 import { type Age, byAge } from '../../../../src-shared/notes/list-order.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NotesByIndex } from '../../cluster/replication/notes-by-index.ts'
 import { type OpenNote, waitingSince } from '../documents/open-note.ts'
 

@@ -1,7 +1,7 @@
 /** The request that lists notes, its validation, and the responses for a page of notes and for a single one. */
 
-import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { DataNotesOption } from '../../../../src-shared/basics/data-kind.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { NoteSummary } from '../../../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
 import type { Age } from '../../../../src-shared/notes/list-order.ts'

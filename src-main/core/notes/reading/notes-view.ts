@@ -2,17 +2,17 @@
  * Lists, summarizes and searches the notes as this device shows them: the applied state with the pending commands on top.
  */
 
-import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import {
   type DataKind,
   type DataNotesOption,
   dataKindIn,
   dataKindOf,
   isIncluded,
-} from '../../../../src-shared/base/data-kind.ts'
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
+} from '../../../../src-shared/basics/data-kind.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
+import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import { sleep, timeSlices } from '../../../../src-shared/basics/time-slices.ts'
 import type {
   Durability,
   FirstRow,

@@ -1,6 +1,6 @@
 /** The opaque `cursor` of the API's list: the last note of the page before. */
-import { isNoteId } from '../../../../src-shared/base/ids.ts'
-import { isWallTime } from '../../../../src-shared/base/json.ts'
+import { isNoteId } from '../../../../src-shared/basics/ids.ts'
+import { isWallTime } from '../../../../src-shared/basics/json.ts'
 import type { Age } from '../../../../src-shared/notes/list-order.ts'
 
 /** Where the next page begins; null after an empty one. */

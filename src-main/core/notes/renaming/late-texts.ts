@@ -1,6 +1,6 @@
-import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import {
   isInlineTag,

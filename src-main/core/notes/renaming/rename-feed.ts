@@ -1,6 +1,6 @@
 /** The latest renames of notebooks and tags, as windows and guests get them. */
 import { z } from 'zod'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
 import type { Peers } from '../../../network/transport/peer-requests.ts'
 import { renameEntrySchema } from './rename-job.ts'

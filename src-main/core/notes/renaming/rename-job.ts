@@ -3,7 +3,7 @@
  * far it has got, so that a restart can finish it. The property names are part of the file format.
  */
 import { z } from 'zod'
-import { isNoteId } from '../../../../src-shared/base/ids.ts'
+import { isNoteId } from '../../../../src-shared/basics/ids.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { connectionIdPattern } from '../../../../src-shared/ipc/assistants.ts'

@@ -1,6 +1,6 @@
 /** Stores this device's rename jobs, one numbered file each, so that a restart can finish them. Migrates the files of earlier releases. */
-import { newEpoch } from '../../../../src-shared/base/ids.ts'
-import type { Random } from '../../../../src-shared/base/random.ts'
+import { newEpoch } from '../../../../src-shared/basics/ids.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
 import {
   makeDurableDir,
   removeForGood,

@@ -2,8 +2,8 @@
  * Text edits that a script makes against a revision, not against the displayed text. They are rebased over the later committed
  * changes and the pending ones, so that they merge and never overwrite.
  */
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { fitsInBytes } from '../../../../src-shared/base/utf8.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import { fitsInBytes } from '../../../../src-shared/basics/utf8.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { scriptAuthor } from '../../../../src-shared/ipc/steps.ts'

@@ -1,6 +1,6 @@
 /** Edits of everything but a note's text. */
 
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import type { TagsEdit } from '../../../../src-shared/ipc/contract.ts'
 import { noTrashRecord, trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'

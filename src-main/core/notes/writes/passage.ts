@@ -1,6 +1,6 @@
 /** Find and replace for scripts and assistants. The passage must occur exactly once in the note. */
 
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { type ApiError, failWith } from '../../requests/errors.ts'
 import { describeNearPassage } from './near-passage.ts'
 

@@ -1,5 +1,5 @@
 /** Lets a write do its diff or merge in a thread. The user may type meanwhile, so the work is repeated if the text has changed. */
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { ApiError } from '../../requests/errors.ts'

@@ -1,7 +1,7 @@
 /** Sets one property of a note, whether or not a window has it open. */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
 import { explainPropertyError } from '../../../../src-shared/properties/property-errors.ts'

@@ -1,5 +1,5 @@
 /** Applies replacements of text ranges to a document, as one pending change. */
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import { disjointEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { diffLines } from '../../../../src-shared/merging/diff.ts'

@@ -2,7 +2,7 @@
  * Edits that bring old text back. Each is recorded in a field of the note, so that a merge keeps only one copy of the text if
  * another device has restored it too [D7].
  */
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { isIdle, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { restorationMark } from '../../../logic/edits/metadata-edits.ts'

@@ -2,7 +2,7 @@
  * Edits that Quire makes by itself after a rename. They keep the note's date, and are recorded in one of its fields, so that a merge
  * can let people's edits win over them.
  */
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'

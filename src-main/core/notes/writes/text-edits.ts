@@ -1,7 +1,7 @@
 /** Merging a text into a note, and appending one. These edits name no revision, so they work however much the note has changed. */
 
-import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { validateText } from '../../../../src-shared/notes/replicated/command-check.ts'
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { replacing, splice } from '../../../../src-shared/notes/replicated/splice.ts'

@@ -1,5 +1,5 @@
 /** The errors of a write, and the response for each way in which its commands can end. */
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Document } from '../../../logic/edits/document.ts'

@@ -1,6 +1,6 @@
 /** Writes by scripts and menus, and their result. */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { TagsEdit } from '../../../../src-shared/ipc/contract.ts'

@@ -1,6 +1,6 @@
 import { readFile, stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { fromUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import { pageBytesMax, typedPageAddress } from '../../../../src-shared/ipc/clips.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { type Connection, withDevice } from '../connection.ts'

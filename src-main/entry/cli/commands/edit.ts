@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { fromUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import { ApiError } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context } from '../command.ts'
 import { type Connection, withDevice } from '../connection.ts'

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs'
 import { open, rm, writeFile } from 'node:fs/promises'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { checkUp } from '../../../app/doctor/inspect.ts'
 import { salvageNotes } from '../../../app/doctor/salvage.ts'
 import { zipOfNotes } from '../../../features/export/write-zip.ts'

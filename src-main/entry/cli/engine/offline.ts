@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { type DeviceOptions, openDevice } from '../../../app/device/open-device.ts'
 import { invitationFile } from '../../../core/data-dir/layout.ts'
 import type { ChannelAddress } from '../../serve/api-file.ts'

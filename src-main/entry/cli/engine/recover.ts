@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { openDevice } from '../../../app/device/open-device.ts'
 import { confirmationText } from '../device-lines.ts'
 import { loopbackOnly } from './offline.ts'

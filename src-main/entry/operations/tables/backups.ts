@@ -2,7 +2,7 @@
 
 import { isAbsolute } from 'node:path'
 import { z } from 'zod'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { textField } from '../../../../src-shared/i18n/fields.ts'
 import {
   passphraseLengthMax,

@@ -1,7 +1,7 @@
 /** Daily notes. */
 
 import { z } from 'zod'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { calendarDay, dailyNote } from '../../../../src-shared/ipc/daily.ts'
 import { period, weekRule } from '../../../../src-shared/ipc/periodic.ts'
 import { string } from '../../../../src-shared/ipc/public-schema.ts'

@@ -1,7 +1,7 @@
 /** Managing the members of the group, and leaving it. */
 
 import { z } from 'zod'
-import { type DeviceId, isDeviceId } from '../../../../src-shared/base/ids.ts'
+import { type DeviceId, isDeviceId } from '../../../../src-shared/basics/ids.ts'
 import {
   destructiveAction,
   doctorReport,

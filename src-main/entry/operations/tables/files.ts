@@ -1,8 +1,8 @@
 /** Attachments. */
 
 import { z } from 'zod'
-import { isNoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { isNoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { canvasLengthMax, emptyCanvas, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
 import { type FileInfo, unreadReasons } from '../../../../src-shared/ipc/files.ts'

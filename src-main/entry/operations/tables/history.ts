@@ -1,8 +1,8 @@
 /** The versions of a note, and merges that wait for a review. */
 
 import { z } from 'zod'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import {
   conflictExcerpt,

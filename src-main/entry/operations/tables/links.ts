@@ -1,8 +1,8 @@
 /** Links and renames. All wait until the link index is current, and leave out the trash. */
 
 import { z } from 'zod'
-import { isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { isNoteId, type NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { LinkOrigin } from '../../../../src-shared/ipc/link-origin.ts'
 import {
   composedLengthMax,

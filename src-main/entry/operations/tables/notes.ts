@@ -1,7 +1,7 @@
 /** Listing, reading and writing notes, and renaming notebooks and tags. */
 
 import { z } from 'zod'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { type NoteSummary, summariesPerRequestMax } from '../../../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
 import {

@@ -1,7 +1,7 @@
 /** Both sides of adding a device. */
 
 import { z } from 'zod'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import {
   codeFields,
   collectionsFields,

@@ -1,7 +1,7 @@
 /** All notes as they were at a past moment, and restoring them. */
 
 import { z } from 'zod'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { summariesPerRequestMax } from '../../../../src-shared/ipc/contract.ts'
 import { boolean, int, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { noteIdSchema, timeSchema } from '../../../../src-shared/ipc/schemas.ts'

@@ -1,8 +1,8 @@
 /** Searching, and finding a note by name. */
 
 import { z } from 'zod'
-import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
-import { isNoteId } from '../../../../src-shared/base/ids.ts'
+import type { DataNotesOption } from '../../../../src-shared/basics/data-kind.ts'
+import { isNoteId } from '../../../../src-shared/basics/ids.ts'
 import { searchLimitMax, searchSorts } from '../../../../src-shared/ipc/contract.ts'
 import { dataKindSchema } from '../../../../src-shared/ipc/note-schemas.ts'
 import {

@@ -1,8 +1,8 @@
 /** Lists and changes the tasks of all notes. */
 
 import { z } from 'zod'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import {
   type ChangedTask,
   calendarDay,

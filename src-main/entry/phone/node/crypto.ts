@@ -1,7 +1,7 @@
 /** Stands in for `node:crypto`. A browser's own SHA-256 takes no stream. */
 import { sha256 } from '@noble/hashes/sha2.js'
-import { toHex } from '../../../../src-shared/base/bytes.ts'
-import { toUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { toHex } from '../../../../src-shared/basics/bytes.ts'
+import { toUtf8 } from '../../../../src-shared/basics/utf8.ts'
 
 interface Hash {
   update(data: string | Uint8Array): Hash

@@ -1,5 +1,5 @@
 /** Stands in for `node:zlib`. */
-import { toUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { toUtf8 } from '../../../../src-shared/basics/utf8.ts'
 
 /** Four tables of 256 remainders, to take four bytes in a step. */
 const tables = new Int32Array(4 * 256)

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import { RateLimit } from '../../../features/guests/allowance.ts'
 
 /** With those of the local API they fit a limit of 1,024 descriptors. */

@@ -8,7 +8,7 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import type { Duplex } from 'node:stream'
 import { TLSSocket } from 'node:tls'
 import { getRequestListener, type HttpBindings } from '@hono/node-server'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
 import { socketPath } from '../../../features/guests/link-protocol.ts'

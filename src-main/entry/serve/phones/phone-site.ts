@@ -1,6 +1,6 @@
 import { isIPv4, isIPv6 } from 'node:net'
 import { createSecureContext, type SecureContext } from 'node:tls'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
 import type {
   ListenerError,

@@ -1,9 +1,9 @@
 /** Fetches pictures that a note links to by URL. A request tells the server that the note is being read, so the user must opt in. */
 
 import type { IncomingMessage } from 'node:http'
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
-import { percentDecodedOrNull } from '../../../../src-shared/base/utf8.ts'
+import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
+import { percentDecodedOrNull } from '../../../../src-shared/basics/utf8.ts'
 import { kindBytes, mediaKindOf, typeOf } from '../../../../src-shared/files/media.ts'
 import { sentences } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'

@@ -1,5 +1,5 @@
 /** Moves what only a guest has, from a log that its host has lost into the host's present one [V21]. */
-import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { type FileRecord, fileKey, toNamedFile } from '../../../../src-shared/files/file.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { migrateFiles, type Relink } from '../../../core/attachments/migrate-files.ts'

@@ -1,5 +1,5 @@
 /** All that a guest has of one note and its host lacks, in order: lost versions, lost metadata, pending edits and repaired links. */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Relink } from '../../../core/attachments/migrate-files.ts'

@@ -1,6 +1,6 @@
 /** The versions of a note's text that only a lost log has, as parcels. So they are merged like any offline edit [G10]. */
-import { assert } from '../../../../src-shared/base/assert.ts'
-import { dataKindIn } from '../../../../src-shared/base/data-kind.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import { dataKindIn } from '../../../../src-shared/basics/data-kind.ts'
 import type { CreateNote, NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'

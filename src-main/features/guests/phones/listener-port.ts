@@ -1,7 +1,7 @@
 /** What `Phones` needs of the listener, which a shell supplies. */
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../../src-shared/base/random.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
 import type { Text } from '../../../../src-shared/i18n/fields.ts'
 import type { PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
 import type { Log } from '../../../consensus/replica/ports.ts'

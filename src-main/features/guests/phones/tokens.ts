@@ -1,7 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
-import { toHex } from '../../../../src-shared/base/bytes.ts'
-import type { Random } from '../../../../src-shared/base/random.ts'
-import { toUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { toHex } from '../../../../src-shared/basics/bytes.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
+import { toUtf8 } from '../../../../src-shared/basics/utf8.ts'
 
 const tokenBytes = 32
 

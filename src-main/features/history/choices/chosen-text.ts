@@ -3,7 +3,7 @@
  * text as it was merged. The user may have edited it since, so this file finds those passages again and keeps the later edits.
  */
 
-import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
+import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { indentOf } from '../../../../src-shared/merging/segments.ts'

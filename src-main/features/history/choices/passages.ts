@@ -3,7 +3,7 @@
  * original passage. `swaps.ts` needs this to replace only what both sides edited.
  */
 
-import { countsOf, firstWhere } from '../../../../src-shared/base/collections.ts'
+import { countsOf, firstWhere } from '../../../../src-shared/basics/collections.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { cellsMax } from '../../../../src-shared/merging/matching.ts'
 import { outlineOf } from '../../../../src-shared/merging/outline.ts'

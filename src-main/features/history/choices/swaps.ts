@@ -4,8 +4,8 @@
  * about structure, the whole range is replaced with the chosen side, plus the other side's undisputed passages.
  */
 
-import { countsOf } from '../../../../src-shared/base/collections.ts'
-import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
+import { countsOf } from '../../../../src-shared/basics/collections.ts'
+import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
 import {

@@ -3,7 +3,7 @@
  * lines in a view spec. The code is pure, so that a worker thread can run it.
  */
 
-import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../../src-shared/basics/data-kind.ts'
 import {
   locateItems,
   withinBraces,

@@ -3,7 +3,7 @@
  * was deleted comes back whole, with those of its edges whose other end still exists.
  */
 
-import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../../src-shared/basics/data-kind.ts'
 import {
   type Canvas,
   emptyCanvas,

@@ -1,7 +1,7 @@
 /** Searches one note for deleted text: finds the newest version that matches a query which the current text no longer matches. */
 
-import { type DataKind, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
-import type { Slice } from '../../../../src-shared/base/time-slices.ts'
+import { type DataKind, dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import type { Slice } from '../../../../src-shared/basics/time-slices.ts'
 import { withBlankDrawingData, withoutDrawingData } from '../../../../src-shared/drawings/words.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import {

@@ -3,10 +3,10 @@
  * so the note's history is searched again. `reinsertion.ts` computes the edit.
  */
 
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import { sleep, timeSlices } from '../../../../src-shared/basics/time-slices.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'

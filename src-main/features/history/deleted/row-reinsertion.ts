@@ -1,6 +1,6 @@
 /** Fits deleted rows of a Markdown table to the columns that the table has now, before they are put back [H9]. */
 
-import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
+import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { isHeadOfTable, type Segment, segmentsOf } from '../../../../src-shared/merging/segments.ts'
 import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'

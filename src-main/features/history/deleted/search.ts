@@ -3,15 +3,15 @@
  * A match is hidden as soon as its note or version is deleted permanently, even after it was found [H8].
  */
 
-import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import {
   type DataNotesOption,
   dataKindIn,
   dataKindOf,
   isIncluded,
-} from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
+} from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { sleep, timeSlices } from '../../../../src-shared/basics/time-slices.ts'
 import type { DeletedMatch, DeletedSearchProgress } from '../../../../src-shared/ipc/history.ts'
 import { type DeletedQuery, readDeletedQuery } from '../../../../src-shared/notes/deleted-query.ts'
 import { type HeldNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'

@@ -1,6 +1,6 @@
 /** Classifies commands as the actions that "Go back in time" names in its list of recent changes, such as "edited" or "moved". */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { type ActionKind, actionKinds, type BurstAction } from '../../../../src-shared/ipc/past.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 

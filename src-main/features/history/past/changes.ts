@@ -1,6 +1,6 @@
 /** Compares a note at a past moment with the note today, and plans what restoring it would set. Nothing is written here. */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import {
   isUnknown,
   missingCauseOf,

@@ -4,8 +4,8 @@
  * this goes by whether the group could have such notes then. In doubt a note counts, because restoring then leaves it alone.
  */
 
-import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { MemberEntry } from '../../../../src-shared/members/member.ts'
 import { hasMarks } from '../../../core/attachments/data-notes/merge-marks.ts'
 import type { NoteState } from '../../../core/notes/reading/note-state.ts'

@@ -4,7 +4,7 @@
  * back too far. A command is "brought" if it was made in another group and copied into this one when its device joined.
  */
 
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { HeldNote } from '../../../../src-shared/notes/evicted-text.ts'
 import { broughtField } from '../../../storage/history-files/authors.ts'
 import type { StepFrame } from '../../../storage/history-files/frames.ts'

@@ -3,15 +3,15 @@
  * notes that have not changed since, and the old texts of the others are read and matched one by one.
  */
 
-import { firstWhere } from '../../../../src-shared/base/collections.ts'
+import { firstWhere } from '../../../../src-shared/basics/collections.ts'
 import {
   type DataNotesOption,
   dataKindOf,
   isIncluded,
-} from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
-import type { Slice } from '../../../../src-shared/base/time-slices.ts'
+} from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
+import type { Slice } from '../../../../src-shared/basics/time-slices.ts'
 import { asMarkdown } from '../../../../src-shared/canvas/projection.ts'
 import { withoutDrawingData } from '../../../../src-shared/drawings/words.ts'
 import type { SearchHit } from '../../../../src-shared/ipc/contract.ts'

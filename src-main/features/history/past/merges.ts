@@ -3,7 +3,7 @@
  * a former name, and that other note then goes to Trash. A merge of a note without a name, or of namesakes, leaves none.
  */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { type FormerName, formerNamesIn, namesOf } from '../../../../src-shared/links/note-names.ts'
 import { type HeldNote, headOfHeld } from '../../../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'

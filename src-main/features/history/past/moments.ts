@@ -3,7 +3,7 @@
  * changes without a long pause. Commands are dated by their authors' clocks, so the dates need not rise along the log.
  */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { ActionKind, Burst, Moment, NoteMerge } from '../../../../src-shared/ipc/past.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { countActions, dominantAction } from './actions.ts'

@@ -3,9 +3,9 @@
  * permanently at any time. So each result is checked for that just before it is returned [H13].
  */
 
-import { dataKindIn } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { dataKindIn } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { type NoteSummary, summariesPerRequestMax } from '../../../../src-shared/ipc/contract.ts'

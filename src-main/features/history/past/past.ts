@@ -3,8 +3,8 @@
  * that it reads is cached, and dropped when it has not been used for a while.
  */
 
-import type { DataNotesOption } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { DataNotesOption } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { Burst } from '../../../../src-shared/ipc/past.ts'
 import { firstOfPast, type ListPast, listPast, searchPast } from './listing.ts'
 import type { PlacedRename } from './moments.ts'

@@ -3,10 +3,10 @@
  * others and the history loses nothing.
  */
 
-import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
-import { type NoteId, newNoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../../src-shared/base/random.ts'
+import { compareCodeUnits } from '../../../../src-shared/basics/compare.ts'
+import { type NoteId, newNoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { PastChange, Restored, RestoreScope } from '../../../../src-shared/ipc/past.ts'

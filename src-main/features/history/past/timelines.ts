@@ -3,10 +3,10 @@
  * commands, and the frames (records) of its history file. Before each query, only the files of changed notes are read again.
  */
 
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
-import { Lock } from '../../../../src-shared/base/lock.ts'
-import { type Slice, sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
+import { type Slice, sleep, timeSlices } from '../../../../src-shared/basics/time-slices.ts'
 import {
   type ActionKind,
   type Burst,

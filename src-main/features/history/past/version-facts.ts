@@ -3,7 +3,7 @@
  * longer than building the row, so the results are cached.
  */
 
-import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
+import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import { asMarkdown } from '../../../../src-shared/canvas/projection.ts'
 import { linksIn } from '../../../../src-shared/files/links.ts'
 import { deepCopy } from '../../../../src-shared/links/note-links.ts'

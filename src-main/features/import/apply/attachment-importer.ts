@@ -1,8 +1,8 @@
-import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
-import { foldCase } from '../../../../src-shared/base/fold.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
-import { toUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
+import { foldCase } from '../../../../src-shared/basics/fold.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
+import { toUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import {
   addressOf,
   type FileRecord,

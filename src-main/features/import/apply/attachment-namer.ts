@@ -1,5 +1,5 @@
 /** Gives an import's stored attachments their names, and reports them: at once, or together if they had to wait. */
-import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
 import { type Address, type AttachmentImporter, newNameReason } from './attachment-importer.ts'
 import type { ChangedPaths } from './changed-paths.ts'

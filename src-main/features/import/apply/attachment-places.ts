@@ -3,8 +3,8 @@
  * nothing shows that they are two. Otherwise it is the stored one with its content, or gets a name of its own.
  */
 
-import { pushTo } from '../../../../src-shared/base/collections.ts'
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { addHashSuffix } from '../../../../src-shared/files/choosing.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../../src-shared/files/media.ts'

@@ -1,5 +1,5 @@
 /** Finds the notes that link to an import's waiting attachments, and gives each attachment its path [I48]. */
-import { pushTo } from '../../../../src-shared/base/collections.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { FileNames, homeOf } from '../../../../src-shared/files/links.ts'
 import { nameKey } from '../../../../src-shared/markdown/paths.ts'

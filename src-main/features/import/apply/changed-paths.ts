@@ -1,5 +1,5 @@
 /** [I21] [I48] The paths of an export that are others in Quire, and the rewriting of its links to them. */
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type Item, readCanvas, textOf, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { kindOf } from '../../../../src-shared/canvas/cards.ts'
 import { type FileNames, homeOf } from '../../../../src-shared/files/links.ts'

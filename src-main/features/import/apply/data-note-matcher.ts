@@ -1,6 +1,6 @@
 /** [I49] Says which canvas or view spec in Quire a file is. README.md has the order of the rules. */
-import { countsOf, pushTo } from '../../../../src-shared/base/collections.ts'
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { countsOf, pushTo } from '../../../../src-shared/basics/collections.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { readCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { wordsOf } from '../../../../src-shared/canvas/cards.ts'
 

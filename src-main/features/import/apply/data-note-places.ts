@@ -3,15 +3,15 @@
  * under a name that a note has or had becomes a new note.
  */
 
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import { pushTo } from '../../../../src-shared/base/collections.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import {
   type DataKind,
   dataKindOfPath,
   splitDataEnding,
-} from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
+} from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { addHashSuffix, numberUntilFree } from '../../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, fileKey, sourceOf } from '../../../../src-shared/files/file.ts'
 import { originalPathOf } from '../../../../src-shared/files/replacing.ts'

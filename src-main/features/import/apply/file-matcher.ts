@@ -1,7 +1,7 @@
 /** Finds the notes of an import's files: by manifest or key, and otherwise by asking the matcher. */
 
-import { countsOf, pushTo } from '../../../../src-shared/base/collections.ts'
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
+import { countsOf, pushTo } from '../../../../src-shared/basics/collections.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import { nameKey } from '../../../../src-shared/markdown/paths.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import {

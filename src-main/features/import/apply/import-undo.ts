@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../../src-shared/files/file.ts'
 import { causeOf, type Text, textField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'

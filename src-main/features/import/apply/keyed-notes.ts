@@ -1,6 +1,6 @@
 /** [I20] Finds the notes of an app that has keys. A key that one note has names it, and twins are told apart by their texts. */
-import { countsOf, pushTo } from '../../../../src-shared/base/collections.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { countsOf, pushTo } from '../../../../src-shared/basics/collections.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { ImportedNote } from '../../../core/note-files/reading/imported-note.ts'
 import type { KnownNote, NoteTexts } from '../../../core/note-files/reading/known-note.ts'
 import type { HeldFile } from './file-matcher.ts'

@@ -1,5 +1,5 @@
-import { pushTo } from '../../../../src-shared/base/collections.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { linkKey } from '../../../../src-shared/links/name-table.ts'
 import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
 import type { MarkdownText } from '../../../core/note-files/markdown-file.ts'

@@ -1,6 +1,6 @@
 /** The former names of attachments that an import has found under new ones. Their content stays, so no bytes are deleted. */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { FileNames, linksIn } from '../../../../src-shared/files/links.ts'
 import { isDataFile } from '../../../core/attachments/data-notes/data-files.ts'

@@ -5,7 +5,7 @@
  * The matcher decides on all other files. Only a file's changes since its last import are applied, merged with the edits made in Quire.
  */
 
-import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { readField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'

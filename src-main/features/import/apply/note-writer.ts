@@ -1,8 +1,8 @@
 /** Creates or updates the note of one imported file. */
 
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { recordNamedSince } from '../../../../src-shared/links/note-names.ts'

@@ -1,5 +1,5 @@
 /** [I20] Files whose names differ only in a counter. An exporter numbers its twins anew each time, so such a path names no note. */
-import { pushTo } from '../../../../src-shared/base/collections.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import type { KnownNote, NoteTexts } from '../../../core/note-files/reading/known-note.ts'
 import type { TwinFile } from '../../../logic/matching/match-twins.ts'
 import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'

@@ -1,6 +1,6 @@
 /** The attachments of a preview. It stores nothing, and reads only the canvases and view specs, to count those that will be notes. */
-import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
+import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { originalPathOf } from '../../../../src-shared/files/replacing.ts'
 import {
   dataBytesMax,

@@ -1,6 +1,6 @@
 /** [I44] Finds the notes of files whose text is wholly new: by their path in a source of the same name. */
-import { pushTo } from '../../../../src-shared/base/collections.ts'
-import { compareCodeUnits } from '../../../../src-shared/base/compare.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import { compareCodeUnits } from '../../../../src-shared/basics/compare.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import type { FileName } from './known-files.ts'
 import { type Listing, toFilePath, Vaults } from './vaults.ts'

@@ -1,4 +1,4 @@
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'

@@ -1,5 +1,5 @@
 /** [I21] A twin keeps the path that it has in Quire, whatever its number in the export, and a new twin takes no other's path. */
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import type { VaultPath } from '../../../../src-shared/markdown/paths.ts'
 import { joinPath } from '../../../../src-shared/notes/file-path.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'

@@ -1,7 +1,7 @@
 /** Finds a page's article and writes it as Markdown. It runs in the reader, and requests nothing. */
 import { randomUUID } from 'node:crypto'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { utf8Length } from '../../../../src-shared/base/utf8.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import { utf8Length } from '../../../../src-shared/basics/utf8.ts'
 import {
   closest,
   type HtmlElement,

@@ -1,9 +1,9 @@
 /** The steps of one clip: the page, its article, the pictures, and then the note. */
 
-import { assert } from '../../../../src-shared/base/assert.ts'
-import { Lock } from '../../../../src-shared/base/lock.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
-import { fitsInBytes } from '../../../../src-shared/base/utf8.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
+import { fitsInBytes } from '../../../../src-shared/basics/utf8.ts'
 import { englishOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import {

@@ -1,5 +1,5 @@
 /** A clipped note's title and properties. */
-import { withinBytes } from '../../../../src-shared/base/utf8.ts'
+import { withinBytes } from '../../../../src-shared/basics/utf8.ts'
 import { type HtmlElement, selectAll } from '../../../../src-shared/html/dom.ts'
 import { isPageAddress } from '../../../../src-shared/ipc/clips.ts'
 import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'

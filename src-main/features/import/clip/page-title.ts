@@ -1,5 +1,5 @@
 /** A clipped note's title. It loses the site's name only if the page shows which part that is. */
-import { utf8Length } from '../../../../src-shared/base/utf8.ts'
+import { utf8Length } from '../../../../src-shared/basics/utf8.ts'
 import {
   ancestorsOf,
   classOf,

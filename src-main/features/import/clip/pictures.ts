@@ -1,5 +1,5 @@
 /** Downloads an article's pictures within the limits of one clip, and writes them into its text. */
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { mediaKindOf, typeOf } from '../../../../src-shared/files/media.ts'
 import { escapeMarkdown, linkDestination } from '../../../../src-shared/html/escape.ts'
 import { causeOf, type Text } from '../../../../src-shared/i18n/fields.ts'

@@ -1,6 +1,6 @@
 /** Rewrites the parts of a page that Readability would drop or garble, because it judges by class names and runs after scripts. */
 
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import { cleanListings } from '../../../../src-shared/html/code-listings.ts'
 import {
   classOf,

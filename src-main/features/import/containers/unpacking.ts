@@ -1,5 +1,5 @@
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
-import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
+import { fromUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import type { CodePageGuess } from '../../../../src-shared/ipc/imports.ts'

@@ -6,7 +6,7 @@ import {
   getFileNameLowLevel,
   RandomAccessReader,
 } from 'yauzl'
-import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { fromUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import { causeOf, TextError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'

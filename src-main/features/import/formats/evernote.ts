@@ -1,4 +1,4 @@
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import {
   closest,
   type HtmlElement,

@@ -1,4 +1,4 @@
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type HtmlElement, remove, selectAll } from '../../../../src-shared/html/dom.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'

@@ -1,4 +1,4 @@
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'

@@ -1,5 +1,5 @@
-import { jsonIn } from '../../../../src-shared/base/json.ts'
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
+import { jsonIn } from '../../../../src-shared/basics/json.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { linkDestination, linkLabel } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { joinPath, stemOf } from '../../../../src-shared/notes/file-path.ts'

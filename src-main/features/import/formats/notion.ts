@@ -1,4 +1,4 @@
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { parseHtml } from '../../../../src-shared/html/dom.ts'
 import { escapeMarkdown, linkLabel, markdownTable } from '../../../../src-shared/html/escape.ts'
 import { stemOf } from '../../../../src-shared/notes/file-path.ts'

@@ -1,4 +1,4 @@
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { joinPath } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'

@@ -1,5 +1,5 @@
-import { jsonIn } from '../../../../src-shared/base/json.ts'
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { jsonIn } from '../../../../src-shared/basics/json.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { escapeMarkdown, fenceCode, markdownTable } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { joinPath } from '../../../../src-shared/notes/file-path.ts'

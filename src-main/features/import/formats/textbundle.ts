@@ -1,4 +1,4 @@
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterLengthMax } from '../../../../src-shared/markdown/front-matter.ts'
 import { headingsOf } from '../../../../src-shared/markdown/structure.ts'

@@ -1,4 +1,4 @@
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { withOriginalLinks } from '../../../core/note-files/export-links.ts'
 import type { ManifestEntry } from '../../../core/note-files/manifest.ts'

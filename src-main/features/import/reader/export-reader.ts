@@ -1,9 +1,9 @@
 /** Reads the exports in one scratch file in another process, and starts that again after each file that exceeds a limit [I45]. */
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { assert } from '../../../../src-shared/base/assert.ts'
-import { Lock } from '../../../../src-shared/base/lock.ts'
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
+import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { rejectedFile } from '../../../core/note-files/reading/report-lines.ts'

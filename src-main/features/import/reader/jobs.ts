@@ -1,8 +1,8 @@
 /** What runs in the reader's process: all unpacking, parsing and converting. */
 
-import { assert } from '../../../../src-shared/base/assert.ts'
-import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { chunkBytesMax, startWatchdog } from '../../../core/subprocess/child.ts'
 import { noOffload } from '../../../logic/scheduling/offload.ts'

@@ -1,5 +1,5 @@
 /** What a device and its reader say to each other. The reader does one job at a time. */
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
 import type { Article, Page } from '../clip/article.ts'
 import type { UnpackOptions } from '../containers/unpacking.ts'

@@ -1,5 +1,5 @@
 /** The items of an export as the device gets them: Markdown files are decoded, and a Quire export's manifest is applied. */
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { manifestName } from '../../../../src-shared/notes/file-names.ts'
 import { normalizePath } from '../../../../src-shared/notes/file-path.ts'

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
-import { withinBytes } from '../../../../src-shared/base/utf8.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
+import { withinBytes } from '../../../../src-shared/basics/utf8.ts'
 import { linkTo } from '../../../../src-shared/files/links.ts'
 import { escapeMarkdown, linkLabel } from '../../../../src-shared/html/escape.ts'
 import { pathFrom } from '../../../../src-shared/markdown/paths.ts'

@@ -1,6 +1,6 @@
 /** Reading the entries of an export as text or JSON. */
 import iconv from 'iconv-lite'
-import { jsonIn } from '../../../../src-shared/base/json.ts'
+import { jsonIn } from '../../../../src-shared/basics/json.ts'
 import { causeOf, sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import {

@@ -1,7 +1,7 @@
 /** Changes to the Markdown of other apps. */
 
 import { stringify } from 'yaml'
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'

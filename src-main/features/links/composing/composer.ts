@@ -1,6 +1,6 @@
 /** Extracts a selection and merges notes. The order of the writes keeps every word through a crash; README.md has it. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { composedLengthMax, type Renamed } from '../../../../src-shared/ipc/links.ts'
 import { namesOf, pathOf, remembering } from '../../../../src-shared/links/note-names.ts'

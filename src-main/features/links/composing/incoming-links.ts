@@ -1,6 +1,6 @@
 /** Redirects the links in the notes that take no part in an extraction or a merge, and takes that back. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'

@@ -1,5 +1,5 @@
 /** Gives one note the properties of another, and drops no value. Pure. */
-import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
+import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import {
   type FrontMatter,

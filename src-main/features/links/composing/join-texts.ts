@@ -1,6 +1,6 @@
 /** Appends one note's text to another's, so that each footnote, block and heading can still be told from the others. Pure. */
 
-import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
+import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import { headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import { namedHeadingsOf } from '../../../../src-shared/links/heading-names.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'

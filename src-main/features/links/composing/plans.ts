@@ -1,5 +1,5 @@
 /** Works out the texts that an extraction or a merge leaves, and where links lead afterwards. Pure. */
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { type FileNames, type LinkHome, rehomingEdits } from '../../../../src-shared/files/links.ts'
 import { wikiLinkTo } from '../../../../src-shared/links/link-spelling.ts'
 import type { NameTable } from '../../../../src-shared/links/name-table.ts'

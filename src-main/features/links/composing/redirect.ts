@@ -1,5 +1,5 @@
 /** Keeps links leading to the same words when text moves from one note to another. Pure. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { noteLink } from '../../../../src-shared/ipc/note-link.ts'
 import { type Anchor, followChain, headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import { isPlainPath, pathLink, wikiLinkTo } from '../../../../src-shared/links/link-spelling.ts'

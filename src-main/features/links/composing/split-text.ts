@@ -1,6 +1,6 @@
 /** Splits a text into a selection and the rest. Each part gets the footnotes and link definitions that it uses. Pure. */
-import { lineBreakOf } from '../../../../src-shared/base/line-break.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'

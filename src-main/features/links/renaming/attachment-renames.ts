@@ -1,9 +1,9 @@
 /** Renames and moves a file together with the links and cards that mean it. */
 
-import { dataKindOfPath, splitDataEnding } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
+import { dataKindOfPath, splitDataEnding } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import {
   addressOf,
   type FileRecord,

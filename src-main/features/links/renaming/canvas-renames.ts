@@ -1,6 +1,6 @@
 /** Keeps the cards of canvases pointing at their notes and files. */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { type Item, readCanvas, textOf } from '../../../../src-shared/canvas/canvas.ts'
 import { type CardKind, kindOf, wikiNameOf } from '../../../../src-shared/canvas/cards.ts'
 import {

@@ -1,5 +1,5 @@
 /** Works out how the links to files change when files get other paths. Pure. */
-import { fileNameOf, folderOf } from '../../../../src-shared/base/paths.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import {
   FileNames,

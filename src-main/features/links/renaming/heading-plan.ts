@@ -1,6 +1,6 @@
 /** Works out the edits that rename a heading, and those that keep the links to it working. Pure. */
-import { pushTo } from '../../../../src-shared/base/collections.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { followChain, headingSlug, headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import {
   type HeadingName,

@@ -1,7 +1,7 @@
 /** Renames a heading together with the links to it, and undoes that. */
-import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Renamed } from '../../../../src-shared/ipc/links.ts'

@@ -1,6 +1,6 @@
 /** Writes that put notes into other notebooks, with the repair of the links that this would break. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import type { NoteReader } from '../../../core/link-index/note-reader.ts'
 import type { ApiError } from '../../../core/requests/errors.ts'

@@ -1,6 +1,6 @@
 /** Renames and moves notes together with the links to them, and undoes that. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { AssistantConnection } from '../../../../src-shared/ipc/assistants.ts'

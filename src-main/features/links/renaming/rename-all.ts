@@ -1,6 +1,6 @@
 /** Renames a notebook together with the links that name it, and a tag together with its uses in texts. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { isInlineTag, planTagRename } from '../../../../src-shared/links/inline-tags.ts'

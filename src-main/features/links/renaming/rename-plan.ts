@@ -1,6 +1,6 @@
 /** Works out all that a rename or a move changes, without changing anything. */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import {
   invertRewrites,
   type LinkRewrite,

@@ -1,9 +1,9 @@
 /** [E21] Carries out every kind of rename as one job, and finishes it after a crash. README.md lists the steps. */
 
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { Lock } from '../../../../src-shared/base/lock.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { AssistantConnection } from '../../../../src-shared/ipc/assistants.ts'
 import type { RenameProgress } from '../../../../src-shared/ipc/status.ts'
 import { isSamePath, type NotePath, namesOf } from '../../../../src-shared/links/note-names.ts'

@@ -6,7 +6,7 @@
  * in the log then finds that the name is no longer a former one. Without a leader it acts at once, and a merge keeps two equal
  * rewrites once.
  */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { AssistantConnection } from '../../../../src-shared/ipc/assistants.ts'
 import type { Repair } from '../../../core/notes/renaming/rename-job.ts'
 import type { Created } from '../../../core/notes/writes/writes.ts'

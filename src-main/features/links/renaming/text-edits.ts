@@ -1,6 +1,6 @@
 /** What a rename does to one note's text, and the former name that an edit leaves. */
-import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import {
   renameInlineTag,

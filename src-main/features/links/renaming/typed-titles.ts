@@ -2,8 +2,8 @@
  * Notes that are named by their first line. While a window types in that line the note keeps its name, so that a half-typed word
  * neither captures nor breaks links. The rename happens when the cursor leaves the line.
  */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type { Renamed } from '../../../../src-shared/ipc/links.ts'
 import { deepCopy } from '../../../../src-shared/links/note-links.ts'

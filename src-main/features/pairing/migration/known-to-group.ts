@@ -2,7 +2,7 @@
  * Reads the histories of the new group's notes, and fetches them from other members where needed. A migration uses them to tell which
  * local changes the group already has. Timestamps cannot tell that for a device that was restored from a backup.
  */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
 import { textsBefore } from '../../../storage/history-files/note-history.ts'

@@ -1,6 +1,6 @@
 /** Captures all that a device holds of its old group, as the source for recovering that group or migrating into another [E10]. */
-import { assert } from '../../../../src-shared/base/assert.ts'
-import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../../src-shared/files/file.ts'
 import type { Replacement } from '../../../../src-shared/files/replacing.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'

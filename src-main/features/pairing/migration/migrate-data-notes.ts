@@ -4,8 +4,8 @@
  * ordinary migration of notes and attachments.
  */
 
-import { dataKindOfPath } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import {
   addressOf,
   type FileRecord,

@@ -1,6 +1,6 @@
 /** Migrates one note to another group together with its versions. migrate-notes.ts decides which notes are migrated. */
-import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
-import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/base/ids.ts'
+import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
 import {

@@ -1,5 +1,5 @@
 /** Migrates the title, tags and fields of a note that has no common version with the group's. */
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { keysOf, tagKey } from '../../../core/notes/diverged/details.ts'

@@ -3,8 +3,8 @@
  * group may be the same group, an unrelated one, or a related one: after a recovery, two groups have the same log up to their
  * split. A migration is repeated after a crash, so it skips the notes that it has migrated already.
  */
-import { dataKindIn, dataKindOf } from '../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { dataKindIn, dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { isFormerData } from '../../../core/attachments/data-notes/file-versions.ts'
 import { migrateFiles, type Relink } from '../../../core/attachments/migrate-files.ts'

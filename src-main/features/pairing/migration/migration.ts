@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import type { KnownToGroup } from './known-to-group.ts'
 import type { LastState } from './last-state.ts'

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { IntakeGroup } from '../../../core/attachments/data-notes/data-intake.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'

@@ -1,6 +1,6 @@
 /** Turns the versions of a note into commands for another group. They are ordinary commands, which every release applies. */
-import { assert } from '../../../../src-shared/base/assert.ts'
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type {
   ChangeNote,
   MergedFrom,

@@ -1,6 +1,6 @@
 /** Additions whose code is checked, and that wait for a majority [E32]. Runs on the host and on the joiner. */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { QueuedAddition } from '../../../../src-shared/ipc/status.ts'

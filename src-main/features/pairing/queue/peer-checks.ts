@@ -1,5 +1,5 @@
 /** Connects the two devices of a queued addition, so that each learns of the other's cancellation. */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { type Credential, newCredential } from '../../../network/identity/credential.ts'
 import {
   type QueueCheck,

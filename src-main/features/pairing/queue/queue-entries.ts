@@ -1,7 +1,7 @@
 /** Keeps the queue's entries on disk, and moves them from stage to stage. */
-import type { Clock } from '../../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
-import { Lock } from '../../../../src-shared/base/lock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { dayMs } from '../../../../src-shared/time/local-time.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import {

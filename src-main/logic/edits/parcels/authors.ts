@@ -2,7 +2,7 @@
  * Finds the device that wrote a command in the log. A parcel is committed under an alias if its author was removed or its seq was taken
  * (slots.ts). An alias is a hash, so the author is found by computing each member's possible aliases.
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { MemberTable } from '../../../../src-shared/members/member.ts'
 import { keyOf, type Stamp } from './parcel.ts'
 import { aliasOf } from './slots.ts'

@@ -5,7 +5,7 @@
  * The queue of such a document begins with stand-in commands that reproduce the parcels' effect, so code that reads a queue need not
  * know about parcels. This device's newer, unsealed commands follow, and are not sent while a parcel is left [G6].
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { unknownAuthor } from '../../../../src-shared/ipc/steps.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'

@@ -3,7 +3,7 @@
  * of other devices) that it held, and those are committed before the purge. So the purge "covers" them: its `seen` index advances as
  * they are applied [G12]. `covers` counts them, which reveals a parcel that arrives later.
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand, PurgeNote } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { touchedAt } from '../../replicated/purging.ts'

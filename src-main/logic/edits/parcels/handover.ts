@@ -2,7 +2,7 @@
  * Moves a queue with parcels to a device's new id. The parcels keep their authors and seqs [G4], so they are still applied once if
  * another holder brings them too.
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import type { PendingNote } from '../pending.ts'

@@ -3,7 +3,7 @@
  * how devices sync without a majority. A replay merges the parcels with the committed text for display, one run at a time; a run is a
  * series of parcels that were each typed on the result of the one before. See README.md.
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Changes } from '../../../../src-shared/notes/replicated/splice.ts'

@@ -3,7 +3,7 @@
  * Only that parcel is ever in flight [G6]. A command holds its conflict record in `receipt`, which is the stored name.
  */
 
-import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
+import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import type {

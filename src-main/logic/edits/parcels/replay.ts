@@ -3,7 +3,7 @@
  * text, it merges one run of parcels after the other (runs.ts). Checkpoints let the next replay skip the runs that have not changed.
  */
 
-import { dataKindOf } from '../../../../src-shared/base/data-kind.ts'
+import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { guessDataKind } from '../../../../src-shared/merging/data-notes/readable.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'

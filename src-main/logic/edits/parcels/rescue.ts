@@ -3,7 +3,7 @@
  * parcels, so they all derive the same id for that note.
  */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand, SetField } from '../../../../src-shared/notes/replicated/command.ts'
 import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'

@@ -7,7 +7,7 @@
  * clock, which every release passes on unchanged: the clock jumps to a multiple of `mergeClockStep`, whereas a parcel that continues
  * a run adds at most one.
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { Parcel } from './parcel.ts'
 
 /** How a device's displayed text relates to the text after the last parcel. */

@@ -2,7 +2,7 @@
  * A parcel's slot is the client and seq under which it enters the log. The group accepts each slot once [A1], and every holder
  * derives the same slot from the applied note, so a parcel is applied once however many devices propose it.
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
 import { keyOf, type Parcel, type Stamp } from './parcel.ts'

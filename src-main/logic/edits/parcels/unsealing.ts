@@ -1,5 +1,5 @@
 /** Turns parcels back into ordinary pending commands, for a group that cannot take them as they are. Each stays a version. */
-import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../../src-shared/basics/data-kind.ts'
 import { guessDataKind } from '../../../../src-shared/merging/data-notes/readable.ts'
 import type { ChangeNote, NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'

@@ -2,7 +2,7 @@
  * Chooses the merge base when an edit restores an old version. Text that two devices have both brought back belongs in the base;
  * otherwise the merge would see two additions, and could keep it twice [D7].
  */
-import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
+import type { DataKind } from '../../../../src-shared/basics/data-kind.ts'
 import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'

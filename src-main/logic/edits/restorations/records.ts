@@ -2,7 +2,7 @@
  * Records which edits of a note restored an old version, so that a merge can recognize two devices restoring the same text [D7]. The
  * records are note fields, which older releases store and replicate without understanding them.
  */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'

@@ -3,8 +3,8 @@
  * to the other side too, so that the merge sees only what people wrote. A site is one such link part or tag in a text (sites.ts).
  */
 
-import { countsOf } from '../../../../src-shared/base/collections.ts'
-import type { DataKind } from '../../../../src-shared/base/data-kind.ts'
+import { countsOf } from '../../../../src-shared/basics/collections.ts'
+import type { DataKind } from '../../../../src-shared/basics/data-kind.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'

@@ -2,8 +2,8 @@
  * Records the links and tags that renames have rewritten in a note, so that a merge can tell them from what a person wrote. The records
  * are note fields, which older releases store and replicate without understanding them.
  */
-import { pushTo } from '../../../../src-shared/base/collections.ts'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'

@@ -1,5 +1,5 @@
 /** A query's table as the API and the window get it. */
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type {
   Cell,
   ViewColumn,

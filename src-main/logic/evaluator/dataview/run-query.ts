@@ -1,5 +1,5 @@
 /** Runs a Dataview query to its columns and rows. */
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { ViewProblem, ViewResult } from '../../../../src-shared/ipc/views.ts'
 import { Fault, overLimit, type Source, withPosition } from '../../../../src-shared/views/faults.ts'
 import { resultSizeMax } from '../../../../src-shared/views/limits.ts'

@@ -1,7 +1,7 @@
 /** Finds the notes that `FROM` names. */
 
-import { foldCase } from '../../../../src-shared/base/fold.ts'
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
+import { foldCase } from '../../../../src-shared/basics/fold.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import { isWithin, withNotebookSpaces } from '../equality.ts'
 import type { Expression } from '../expression.ts'
 import type { Run, Work } from '../run.ts'

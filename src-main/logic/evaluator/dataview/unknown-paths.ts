@@ -1,5 +1,5 @@
 /** Says which whole path may be meant where `FROM` names neither a notebook nor a note. */
-import { foldCase } from '../../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../../src-shared/basics/fold.ts'
 import { listOf, quoteName } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import { Fault, shorten } from '../../../../src-shared/views/faults.ts'

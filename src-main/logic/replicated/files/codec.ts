@@ -1,6 +1,6 @@
 /** Encodes file commands and snapshot records as JSON arrays. Part of the replicated format. */
-import { type DeviceId, isDeviceId } from '../../../../src-shared/base/ids.ts'
-import { isCount, isWallTime } from '../../../../src-shared/base/json.ts'
+import { type DeviceId, isDeviceId } from '../../../../src-shared/basics/ids.ts'
+import { isCount, isWallTime } from '../../../../src-shared/basics/json.ts'
 import {
   type FileCommand,
   filesPerCommandMax,

@@ -1,5 +1,5 @@
 /** The commands that change a device's record in the replicated member table, and their results. table.ts applies them. */
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { MaxVoters } from '../../../../src-shared/members/member.ts'
 
 interface DeviceCommandHeader {

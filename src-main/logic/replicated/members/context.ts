@@ -1,9 +1,9 @@
 /** Raft's configuration changes name only ids. A device's name, addresses and key fingerprint (`pin`) travel in their context. */
-import { concatBytes } from '../../../../src-shared/base/bytes.ts'
-import { type DeviceId, isDeviceId } from '../../../../src-shared/base/ids.ts'
-import { readJson, writeJson } from '../../../../src-shared/base/json.ts'
-import { fail, failMalformed, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { isWellFormed } from '../../../../src-shared/base/utf8.ts'
+import { concatBytes } from '../../../../src-shared/basics/bytes.ts'
+import { type DeviceId, isDeviceId } from '../../../../src-shared/basics/ids.ts'
+import { readJson, writeJson } from '../../../../src-shared/basics/json.ts'
+import { fail, failMalformed, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import { isWellFormed } from '../../../../src-shared/basics/utf8.ts'
 import {
   addressesMax,
   addressLengthMax,

@@ -1,6 +1,6 @@
 /** The replicated table of the devices that are or were in the group: applies configuration changes and device commands to it. */
-import { assert } from '../../../../src-shared/base/assert.ts'
-import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { assert } from '../../../../src-shared/basics/assert.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type {
   MemberEntry,
   MemberRecord,

@@ -1,7 +1,7 @@
 /** Stored elements as Excalidraw needs them. */
 import { restoreElements } from '@excalidraw/excalidraw'
 import type { ExcalidrawElement } from '@excalidraw/excalidraw/element/types'
-import { isFields } from '../../../../src-shared/base/json.ts'
+import { isFields } from '../../../../src-shared/basics/json.ts'
 import type { DrawingElement } from '../../../../src-shared/drawings/element.ts'
 import type { Drawing } from '../../../../src-shared/drawings/read.ts'
 import { linkOf } from '../element-links.ts'

@@ -2,9 +2,9 @@
 
 import { exportToSvg } from '@excalidraw/excalidraw'
 import type { BinaryFileData } from '@excalidraw/excalidraw/types'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { isFields } from '../../../../src-shared/base/json.ts'
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { isFields } from '../../../../src-shared/basics/json.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import { numberIn, stringIn } from '../../../../src-shared/drawings/element.ts'
 import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { type Drawing, readDrawing } from '../../../../src-shared/drawings/read.ts'

@@ -1,6 +1,6 @@
 import { Check, TriangleAlert } from 'lucide-react'
 import { type KeyboardEvent, useId } from 'react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ChangedNote } from '../../../../src-shared/ipc/assistants.ts'
 import { useNoteStore } from '../../../notes/notes-store.ts'

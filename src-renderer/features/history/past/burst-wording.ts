@@ -1,6 +1,6 @@
 /** Describes a burst, a run of changes without a long pause, in the list of recent changes of "Go back in time". */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ActionKind, Burst } from '../../../../src-shared/ipc/past.ts'
 import { escapeBidi } from '../../../ui/bidi.ts'

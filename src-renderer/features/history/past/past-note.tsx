@@ -1,7 +1,7 @@
 /** The right pane of "Go back in time". `index` is the log index of the moment that is shown. */
 
 import { useMemo, useState } from 'react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { isUnknown, type PastChange, type PastSummary } from '../../../../src-shared/ipc/past.ts'

@@ -1,7 +1,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { Pin } from 'lucide-react'
 import { type KeyboardEvent, useCallback, useId, useMemo, useRef } from 'react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PastSummary } from '../../../../src-shared/ipc/past.ts'
 import { matchesOf } from '../../../../src-shared/notes/search-matches.ts'

@@ -2,7 +2,7 @@
 
 import { History, Search } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { SearchHit } from '../../../../src-shared/ipc/contract.ts'
 import {

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PastChange, Restored, RestoreScope } from '../../../../src-shared/ipc/past.ts'
 import { attempt, errorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'

@@ -4,8 +4,8 @@
  */
 
 import { useQuery } from '@tanstack/react-query'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type { CallError } from '../../../../src-shared/i18n/fields.ts'
 import type { PastSummary, RestoreScope } from '../../../../src-shared/ipc/past.ts'
 import { hasQuery } from '../../../../src-shared/notes/query.ts'

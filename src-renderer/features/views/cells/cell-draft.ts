@@ -4,7 +4,7 @@
  * Invariant: a draft that was not changed means no change, and neither does a cell that is pasted onto itself.
  */
 
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { DraftField } from '../../../../src-shared/ipc/drafts.ts'
 import type { Cell, ValueType, ViewColumn } from '../../../../src-shared/ipc/views.ts'

@@ -2,7 +2,7 @@
 
 import { Globe, ImageOff } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { fileNameOf } from '../../../../src-shared/base/paths.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell } from '../../../../src-shared/ipc/views.ts'

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Target } from '../../../../src-shared/ipc/views.ts'
 import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'

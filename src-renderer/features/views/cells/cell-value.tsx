@@ -13,7 +13,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell, Target, ViewRow } from '../../../../src-shared/ipc/views.ts'
 import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'

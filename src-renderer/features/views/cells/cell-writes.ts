@@ -1,8 +1,8 @@
 /** Sends the edits of cells to the device, also after a lost connection, and knows which of them the views do not show yet. */
 
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { Lock } from '../../../../src-shared/base/lock.ts'
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Cell } from '../../../../src-shared/ipc/views.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import {
   errorMessage,
   LostConnection,

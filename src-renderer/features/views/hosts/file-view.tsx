@@ -1,6 +1,6 @@
 import { Undo2 } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { FileText } from '../../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../../bridge/bridge.ts'

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode, useEffect } from 'react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { subjectOf } from '../../../../src-shared/ipc/link-origin.ts'
 import type { Cell } from '../../../../src-shared/ipc/views.ts'

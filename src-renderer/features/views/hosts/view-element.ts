@@ -3,7 +3,7 @@
  * page, so its creator need not unmount it.
  */
 import type { EditorView } from '@codemirror/view'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { ViewLanguage } from '../../../../src-shared/ipc/views.ts'
 import { createStore, type Store } from '../../../ui/store.ts'
 import { heightOf, rememberHeight } from './view-heights.ts'

@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { rewrite, type ViewSpecChange } from '../../../../src-shared/views/editing/rewrite.ts'
 

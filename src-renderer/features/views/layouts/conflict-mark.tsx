@@ -1,5 +1,5 @@
 import { GitMerge } from 'lucide-react'
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { useNoteStore } from '../../../notes/notes-store.ts'
 import { useSelected } from '../../../ui/store.ts'

@@ -1,6 +1,6 @@
 /** Where the cells of a pasted block go. */
 
-import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewColumn } from '../../../../src-shared/ipc/views.ts'
 import type { Block } from '../cells/cell-block.ts'

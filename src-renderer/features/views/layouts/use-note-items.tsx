@@ -1,5 +1,5 @@
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
-import { fail } from '../../../../src-shared/base/outcome.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { fail } from '../../../../src-shared/basics/outcome.ts'
 import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRow } from '../../../../src-shared/ipc/views.ts'

@@ -1,4 +1,4 @@
-import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { CardField } from '../../../../src-shared/ipc/drafts.ts'
 import type { ViewGroup } from '../../../../src-shared/ipc/views.ts'
 import type { PropertyValue } from '../../../../src-shared/properties/property-change.ts'

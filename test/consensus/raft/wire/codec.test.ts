@@ -21,7 +21,7 @@ import {
   decodeSnapshotMetadata,
   encodeSnapshotMetadata,
 } from '../../../../src-main/consensus/raft/wire/snapshot.ts'
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import {
   presenceConfState,
   presenceEntry,

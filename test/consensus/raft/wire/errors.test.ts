@@ -15,7 +15,7 @@ import {
 import { decodeMessage, encodeMessage } from '../../../../src-main/consensus/raft/wire/message.ts'
 import { decode, nestingMax } from '../../../../src-main/consensus/raft/wire/reader.ts'
 import { decodeSnapshotMetadata } from '../../../../src-main/consensus/raft/wire/snapshot.ts'
-import { InvariantBroken } from '../../../../src-shared/base/assert.ts'
+import { InvariantBroken } from '../../../../src-shared/basics/assert.ts'
 import { decodeConfState, decodeEntry } from '../../../support/wire-parts.ts'
 
 const safeMax = BigInt(Number.MAX_SAFE_INTEGER)

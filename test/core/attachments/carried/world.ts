@@ -12,7 +12,7 @@ import { type NotesState, newState } from '../../../../src-main/logic/replicated
 import { ConditionWaiter } from '../../../../src-main/logic/scheduling/condition-waiter.ts'
 import { Peers } from '../../../../src-main/network/transport/peer-requests.ts'
 import { Contents } from '../../../../src-main/storage/contents/contents.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { addressOf, type FileRecord, type NamedFile } from '../../../../src-shared/files/file.ts'
 import { replaceCommand } from '../../../../src-shared/files/replacing.ts'
 import { ManualClock } from '../../../network/transport/manual-clock.ts'

@@ -14,7 +14,7 @@ import {
 import { ReplicationStatus } from '../../../../src-main/core/cluster/replication/replication-status.ts'
 import { Peers } from '../../../../src-main/network/transport/peer-requests.ts'
 import { replaceFile } from '../../../../src-main/storage/disk/durable.ts'
-import { fail } from '../../../../src-shared/base/outcome.ts'
+import { fail } from '../../../../src-shared/basics/outcome.ts'
 import { ManualClock } from '../../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
 

@@ -7,7 +7,7 @@ import {
   presenceRequest,
 } from '../../../../src-main/core/notes/documents/presence.ts'
 import { Peers } from '../../../../src-main/network/transport/peer-requests.ts'
-import { fail } from '../../../../src-shared/base/outcome.ts'
+import { fail } from '../../../../src-shared/basics/outcome.ts'
 import { turns } from '../../../app/support/desk.ts'
 import { ManualClock } from '../../../network/transport/manual-clock.ts'
 import type { Device } from '../../../sim/carrying/device.ts'

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { revertChange } from '../../../../src-main/features/history/revert-change.ts'
 import { difference, textOf } from '../../../../src-renderer/session/difference.ts'
-import { type DataKind, dataKindIn } from '../../../../src-shared/base/data-kind.ts'
+import { type DataKind, dataKindIn } from '../../../../src-shared/basics/data-kind.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { value } from '../../../app/support/devices.ts'

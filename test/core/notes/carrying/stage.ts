@@ -1,5 +1,5 @@
 import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
-import { fail } from '../../../../src-shared/base/outcome.ts'
+import { fail } from '../../../../src-shared/basics/outcome.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { Device, type Surroundings } from '../../../sim/carrying/device.ts'
 import { GroupLog } from '../../../sim/carrying/group-log.ts'

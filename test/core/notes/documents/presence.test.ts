@@ -11,7 +11,7 @@ import {
 } from '../../../../src-main/core/notes/documents/presence.ts'
 import { openDocument } from '../../../../src-main/logic/edits/opening.ts'
 import { Peers } from '../../../../src-main/network/transport/peer-requests.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { turns } from '../../../app/support/desk.ts'
 import { DeskWindow } from '../../../app/support/desk-window.ts'
 import { applied, Household, textOf, until, wait } from '../../../app/support/devices.ts'

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { Device } from '../../../../src-main/app/device/open-device.ts'
 import { systemClock } from '../../../../src-main/storage/host/system-clock.ts'
-import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { RestoreScope } from '../../../../src-shared/ipc/past.ts'
 import { topOf } from '../../../../src-shared/notes/list-order.ts'
 import { until, value } from '../../../app/support/devices.ts'

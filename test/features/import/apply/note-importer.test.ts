@@ -10,7 +10,7 @@ import {
   displayPathLengthMax,
   rejectedFile,
 } from '../../../../src-main/core/note-files/reading/report-lines.ts'
-import { isWellFormed } from '../../../../src-shared/base/utf8.ts'
+import { isWellFormed } from '../../../../src-shared/basics/utf8.ts'
 import { bytesOf, ImportBench } from '../../../app/support/import-bench.ts'
 import { missingData } from '../../../support/expected-skips.ts'
 import { testIf } from '../../../support/skipping.ts'

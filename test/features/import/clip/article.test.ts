@@ -8,7 +8,7 @@ import {
   pictureLimits,
   textOf,
 } from '../../../../src-main/features/import/clip/pictures.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { htmlToMarkdown } from '../../../../src-shared/html/to-markdown.ts'
 import { typedPageAddress } from '../../../../src-shared/ipc/clips.ts'
 import { frontMatterOf, textUnder } from '../../../../src-shared/markdown/front-matter.ts'

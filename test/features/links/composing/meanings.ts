@@ -5,7 +5,7 @@ import {
   planMerge,
 } from '../../../../src-main/features/links/composing/plans.ts'
 import { redirectEdits } from '../../../../src-main/features/links/composing/redirect.ts'
-import { pushTo } from '../../../../src-shared/base/collections.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import { FileNames } from '../../../../src-shared/files/links.ts'
 import { findBlock, findSection } from '../../../../src-shared/links/anchors.ts'
 import { NameTable } from '../../../../src-shared/links/name-table.ts'

@@ -9,7 +9,7 @@ import {
 } from '../../../../src-main/logic/edits/removal.ts'
 import { withPendingCommands } from '../../../../src-main/logic/edits/shown-note.ts'
 import { dataNotesFormat } from '../../../../src-main/logic/replicated/format.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
 import { Desk, FakeLog } from '../../../app/support/desk.ts'
 import { value } from '../../../app/support/devices.ts'

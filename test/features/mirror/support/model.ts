@@ -3,7 +3,7 @@
  * is, and each saved word `wNz` is unique; titles and other lines repeat.
  */
 import { expect } from 'vitest'
-import { folderOf } from '../../../../src-shared/base/paths.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import type { DiskKind, Inode } from './memory-files.ts'
 import { MirroredDesk, root } from './mirrored-desk.ts'
 

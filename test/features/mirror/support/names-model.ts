@@ -1,7 +1,7 @@
 /** People who create, fill, rename and swap files of three names. The model knows which file is which, and none of the mirror's rules. */
 import fc from 'fast-check'
 import { expect } from 'vitest'
-import { dataKindField } from '../../../../src-shared/base/data-kind.ts'
+import { dataKindField } from '../../../../src-shared/basics/data-kind.ts'
 import { MirroredDesk, root } from './mirrored-desk.ts'
 import type { TextWith } from './new-files.ts'
 

@@ -7,7 +7,7 @@ import {
 import { createImports } from '../../../../src-renderer/features/import/imports.ts'
 import { batchesOf, importBatchFiles } from '../../../../src-renderer/features/import/sending.ts'
 import { fileName } from '../../../../src-renderer/notes/drag-out.ts'
-import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { fileBytesMax } from '../../../../src-shared/files/file.ts'
 
 const preview = { formats: [{ format: 'markdown' }], refused: [], warnings: [] }

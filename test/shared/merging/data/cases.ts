@@ -1,6 +1,6 @@
 /** A note of properties, a table and a list, what two sides do to it, and the data that a merge must give. */
 import { isDeepStrictEqual } from 'node:util'
-import type { Random } from '../../../../src-shared/base/random.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
 import { seededRandom } from '../../../support/seeded-random.ts'
 import { lists } from './lists.ts'
 import type { Model, Operation } from './model.ts'

@@ -1,5 +1,5 @@
 import type { SyntaxNode } from '@lezer/common'
-import type { Random } from '../../../../src-shared/base/random.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import {
   byId,

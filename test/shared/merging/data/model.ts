@@ -1,5 +1,5 @@
 /** What the generated properties, tables and lists have in common. Every part has an id, which the written text does not show. */
-import type { Random } from '../../../../src-shared/base/random.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
 
 export interface Model<Data> {
   create(random: Random): Data

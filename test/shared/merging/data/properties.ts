@@ -1,5 +1,5 @@
 import { parse } from 'yaml'
-import type { Random } from '../../../../src-shared/base/random.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
 import {
   byId,
   drawPredecessor,

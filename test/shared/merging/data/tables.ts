@@ -1,4 +1,4 @@
-import type { Random } from '../../../../src-shared/base/random.ts'
+import type { Random } from '../../../../src-shared/basics/random.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import {
   byId,

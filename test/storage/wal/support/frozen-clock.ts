@@ -1,4 +1,4 @@
-import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 
 /** A clock whose timers fire only when the test says so. */
 export class FrozenClock implements Clock {

@@ -1,5 +1,5 @@
 /** An attachment in a phone's zip takes back no deletion, replacement or rename that was made here [I31]. */
-import { fail, type Outcome, ok } from '../../../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../../../src-shared/basics/outcome.ts'
 import { addressOf, type NamedFile } from '../../../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../../../src-shared/files/media.ts'
 import { copyKindOf } from '../../../../../src-shared/files/replacing.ts'

@@ -1,5 +1,5 @@
 /** Finds the last state that a note here and a phone's copy of it have in common [I30]. */
-import type { NoteId } from '../../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../../src-shared/basics/ids.ts'
 import {
   type CopyMark,
   type MarkedCopy,

@@ -3,8 +3,8 @@ import {
   type DataKind,
   dataKindField,
   dataKindOf,
-} from '../../../../../src-shared/base/data-kind.ts'
-import type { NoteId } from '../../../../../src-shared/base/ids.ts'
+} from '../../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../../src-shared/basics/ids.ts'
 import { causeOf } from '../../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../../src-shared/i18n/message.ts'
 import { withField } from '../../../../../src-shared/notes/replicated/field-map.ts'

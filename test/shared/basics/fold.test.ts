@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { foldCase } from '../../../src-shared/base/fold.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
 
 test('upper and lower case of a letter fold to the same value', () => {
   const odd: string[] = []

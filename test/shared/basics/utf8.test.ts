@@ -7,7 +7,7 @@ import {
   toUtf8,
   utf8Length,
   withinBytes,
-} from '../../../src-shared/base/utf8.ts'
+} from '../../../src-shared/basics/utf8.ts'
 
 const wellFormed = fc.string({ unit: 'grapheme' })
 

@@ -5,7 +5,7 @@ import {
   isWallTime,
   readJson,
   writeJson,
-} from '../../../src-shared/base/json.ts'
+} from '../../../src-shared/basics/json.ts'
 
 test('a value round-trips through its bytes; invalid JSON or UTF-8 is undefined', () => {
   expect(readJson(writeJson({ a: [1, '😀', null] }))).toEqual({ a: [1, '😀', null] })

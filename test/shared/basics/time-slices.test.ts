@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runSlice, timeSlices } from '../../../src-shared/base/time-slices.ts'
+import { runSlice, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 
 test('a loop pauses when its slice is over, and the pause does not count towards the next', async () => {
   let now = 0
