@@ -98,7 +98,7 @@ function handleStaleMessage(raft: Raft, message: Message): Stepped {
   } else if (type === 'MsgStorageAppendResp') {
     if (message.index !== 0) {
       // The entries may have been overwritten since, even by entries with the same index and term. A later response covers them
-      // (see README.md, "Votes and acknowledgements wait for the disk").
+      // (see README.md, "Votes and acknowledgments wait for the disk").
       raft.logger.info(
         `${self} ignored entry appends from a ${type} message with lower term [term: ${term}]`,
       )
