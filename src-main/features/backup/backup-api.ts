@@ -107,8 +107,9 @@ function sourceOf(member: BackupParts): BackupSource {
   const isTrashed = new Map(counted.map((note) => [note.id, note.trashed]))
   for (const document of documents.withPending()) {
     const shown = shownNoteOf(document)
-    if (shown !== null && dataKindOf(shown.fields) === null)
-      isTrashed.set(document.noteId, shown.trashed)
+    if (shown === null || dataKindOf(shown.fields) !== null) continue
+    if (shown.purged) isTrashed.delete(document.noteId)
+    else isTrashed.set(document.noteId, shown.trashed)
   }
   const trashed = [...isTrashed.values()].filter(Boolean).length
   return {

@@ -241,7 +241,8 @@ export async function notesIn(
     const shown = withPendingCommands(note !== undefined && isLoaded(note) ? note : null, each)
     if (shown === null || dataKindOf(shown.fields) !== null) continue
     const { updatedAt, trashed, text } = shown
-    notes.set(id, { id, title: headOf({ ...shown, body: text }).title, updatedAt, trashed })
+    if (shown.purged) notes.delete(id)
+    else notes.set(id, { id, title: headOf({ ...shown, body: text }).title, updatedAt, trashed })
   }
   const data = withDataNotes ? (await BackupFiles.read(backup)).data.values() : []
   for (const { id, file, updatedAt, trashed, fields } of data) {

@@ -59,3 +59,18 @@ test('a note shows its restored picture if both were backed up with the other de
   expect(attachments.at(linked).state).toBe('active')
   expect(await bytesOf(device, linked)).toEqual(picture)
 })
+
+test('a backup neither lists nor counts a note that was purged with the other device off', async () => {
+  const [device, peer] = await house.group('Laptop', 'Desktop')
+  const create = async (body) => applied(await device.notes.create({ body }, wait)).id
+  const [kept, purged] = [await create('Garden\n'), await create('Roof\n')]
+  await house.stop(peer)
+  const { majority } = await device.member()
+  await until('the peer is missed', () => majority.isMissing)
+  value(await notesOn(device).trash(purged, { ms: 0 }))
+  value(await notesOn(device).purge(purged, { ms: 0 }))
+  const backup = value(await backupsOn(device).create(await house.newDir()))
+  const { notes } = value(await device.backup.contents(backup.path))
+  expect(notes.map(({ id }) => id)).toEqual([kept])
+  expect(backup).toMatchObject({ notes: 1, trashed: 0 })
+})
