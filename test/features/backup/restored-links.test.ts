@@ -63,7 +63,8 @@ test('a note shows its restored picture if both were backed up with the other de
 test('a backup neither lists nor counts a note that was purged with the other device off', async () => {
   const [device, peer] = await house.group('Laptop', 'Desktop')
   const create = async (body) => applied(await device.notes.create({ body }, wait)).id
-  const [kept, purged] = [await create('Garden\n'), await create('Roof\n')]
+  const kept = await create('Garden\n')
+  const purged = await create('Roof\n')
   await house.stop(peer)
   const { majority } = await device.member()
   await until('the peer is missed', () => majority.isMissing)
