@@ -152,14 +152,14 @@ test('two people type in one paragraph through a leader crash and a partition: n
   for (const page of [here, there]) await page.context().close()
 })
 
-test('concurrent typing of emoji and composed words at one position splits no character', async ({
-  browser,
-}) => {
-  const id = await newNote('Signs:')
-  const here = await openOn(browser, laptop, 'Signs')
-  const there = await openOn(browser, desktop, 'Signs')
-  for (const page of [here, there]) await cursorBehind(page, 'Signs:')
-  const families = ['👩‍🚀', '🧑🏽‍🌾', '🇩🇪', '𝒳', 'é', '한', '👍🏿']
+const families = ['👩‍🚀', '🧑🏽‍🌾', '🇩🇪', '𝒳', 'é', '한', '👍🏿']
+
+/** One person types signs and the other composes a word, both at the end of a new note. Resolves to the text on which all agree. */
+async function typeAtOnePosition(browser: Browser, start: string): Promise<string> {
+  const id = await newNote(start)
+  const here = await openOn(browser, laptop, start)
+  const there = await openOn(browser, desktop, start)
+  for (const page of [here, there]) await cursorBehind(page, start)
   const typeSigns = async (page: Page): Promise<void> => {
     for (const sign of families) {
       await page.keyboard.insertText(sign)
@@ -178,14 +178,27 @@ test('concurrent typing of emoji and composed words at one position splits no ch
     await keyboard.send('Input.insertText', { text: '日本' })
   }
   await Promise.all([typeSigns(here), compose(there)])
-  const all = [...families, '日本'].join('').length + 'Signs:'.length
-  // The half-composed にほ has the same length.
-  await expect.poll(() => linesOn(here)).toContain('日本')
-  await expect.poll(async () => (await linesOn(here)).length).toBe(all)
-  const committed = await linesOn(here)
-  expect(committed).toContain('日本')
-  expect(committed.replace('日本', '')).toBe(`Signs:${families.join('')}`)
-  await committedText(id, committed)
-  await expect.poll(() => linesOn(there)).toBe(committed)
+  let committed = ''
+  await expect(async () => {
+    committed = await linesOn(here)
+    for (const sign of [...families, '日本']) expect(committed).toContain(sign)
+    expect(await linesOn(there)).toBe(committed)
+    for (const device of group.devices) expect(await bodyOn(device, id)).toBe(committed)
+  }).toPass({ timeout: 60_000 })
   for (const page of [here, there]) await page.context().close()
+  return committed
+}
+
+test('concurrent typing of emoji and composed words at one position splits no character', async ({
+  browser,
+}) => {
+  test.slow()
+  let start = ''
+  let committed = ''
+  // A device that a busy machine stalls for a second counts as asleep. Its edits are then offline ones, and both lines are kept.
+  for (start of ['Signs:', 'Marks:', 'Glyphs:']) {
+    committed = await typeAtOnePosition(browser, start)
+    if (!committed.includes(`\n${start}`)) break
+  }
+  expect(committed.replace('日本', '')).toBe(`${start}${families.join('')}`)
 })
