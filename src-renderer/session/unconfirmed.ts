@@ -120,7 +120,10 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
       const isDisconnected = bridge.connection.get().kind !== 'open'
       // Saving a draft to an existing note takes one request, which is in flight already and needs no response.
       if (drafts.unconfirmed().some(({ note }) => isDisconnected || note === null)) return true
-      return sessions.unconfirmed().some((session) => isDisconnected || ageOf(session) >= unsavedMs)
+      // The badge says "Not saved yet" a little longer than an edit is overdue, and closing must agree with it.
+      const isLate = (session: NoteSession): boolean =>
+        ageOf(session) >= unsavedMs || overdue.get()?.notes.has(session.id) === true
+      return sessions.unconfirmed().some((session) => isDisconnected || isLate(session))
     },
     handOver: async () => {
       const deadline = new Promise((resolve) => setTimeout(resolve, unsavedMs))

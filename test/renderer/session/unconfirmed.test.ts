@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { followUnconfirmed, unsavedMs } from '../../../src-renderer/session/unconfirmed.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
+import { settledMs } from '../../../src-renderer/ui/use-settled.ts'
 import { DraftScene } from './draft-scene.ts'
 import { Authority, openView } from './session-scene.ts'
 
@@ -41,4 +42,38 @@ test('handing over commits a field only once the held keys have reached it', asy
   })
   await unconfirmed.handOver()
   expect(committed).toEqual(['urgent'])
+})
+
+test('closing asks about a new edit for as long as the note is shown as not saved', async () => {
+  const { session } = await openView(new Authority(''))
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const unsent = createStore(0)
+  const unconfirmed = followUnconfirmed({
+    bridge: { connection: createStore({ kind: 'open', visit: 1 } as const) },
+    sessions: { unsent, unconfirmed: () => (unsent.get() > 0 ? [session] : []) },
+    drafts: new DraftScene().openPage(),
+    status: createStore(null),
+    additions: new Map(),
+  })
+  const setUnsent = (count: number) => {
+    session.status.merge({ unsent: count, since: count > 0 ? performance.now() : null })
+    unsent.set(count)
+  }
+  setUnsent(1)
+  expect(unconfirmed.isAtRisk()).toBe(false)
+  await vi.advanceTimersByTimeAsync(unsavedMs)
+  expect(unconfirmed.isAtRisk()).toBe(true)
+
+  setUnsent(0)
+  expect(unconfirmed.isAtRisk()).toBe(false)
+  setUnsent(1)
+  expect(unconfirmed.notSaved.get()?.notes).toEqual(new Set([session.id]))
+  expect(unconfirmed.isAtRisk()).toBe(true)
+
+  setUnsent(0)
+  await vi.advanceTimersByTimeAsync(settledMs)
+  setUnsent(1)
+  expect(unconfirmed.notSaved.get()).toBeNull()
+  expect(unconfirmed.isAtRisk()).toBe(false)
 })
