@@ -2,8 +2,10 @@ import { expect, type Page } from '@playwright/test'
 import { value } from '../app/support/devices.ts'
 import { notesOn } from '../app/support/operations.ts'
 import { AxeBuilder } from './support/axe.ts'
-import { test } from './support/device-fixture.ts'
+import { refetchLateCode, test } from './support/device-fixture.ts'
 import type { TestDevice } from './support/test-device.ts'
+
+refetchLateCode()
 
 const atOnce = { ms: 0 }
 const banner = (page: Page) =>

@@ -1,12 +1,16 @@
 /** Keys that are typed before their target is ready. `slow-commands.spec.ts` tries every command; this file tries the kinds of key. */
+
 import { expect, type Page } from '@playwright/test'
 import { overdueMs, waitMsMax } from '../../src-renderer/ui/held-keys/limits.ts'
 import type { CallName } from '../../src-shared/ipc/calls.ts'
 import { AxeBuilder } from './support/axe.ts'
+import { refetchLateCode } from './support/device-fixture.ts'
 import { altKey, wordKey } from './support/keys.ts'
 import { press, runCommand, test } from './support/open-note.ts'
 import { slowDown } from './support/slow-device.ts'
 import type { TestDevice } from './support/test-device.ts'
+
+refetchLateCode()
 
 const source = 'See [[Fresh]]'
 

@@ -1,9 +1,13 @@
 /** What the user points at stays under the pointer, and only a pointer that moves selects. */
+
 import { expect, type Locator, type Page } from '@playwright/test'
+import { refetchLateCode } from './support/device-fixture.ts'
 import { press, test } from './support/open-note.ts'
 import { library, shelf } from './support/sample-views.ts'
 import { slowDown } from './support/slow-device.ts'
 import { never } from './support/window-proxy.ts'
+
+refetchLateCode()
 
 const notes = ['Garden', 'Harbor', 'Island', 'Jungle'].map((title, at) => ({
   body: `${title}\n\nA place.`,

@@ -1,8 +1,10 @@
 import { expect, type Page } from '@playwright/test'
 import { addPdfs } from './pdf-search-states.ts'
-import { test } from './support/device-fixture.ts'
+import { refetchLateCode, test } from './support/device-fixture.ts'
 
 /** Looking for notes in the window. */
+
+refetchLateCode()
 
 /** How many results the list loads at a time. */
 const searchHits = 50

@@ -2,9 +2,11 @@ import { expect, type Page } from '@playwright/test'
 import { openSettings } from './settings-states.ts'
 import { command } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'
-import { test } from './support/device-fixture.ts'
+import { refetchLateCode, test } from './support/device-fixture.ts'
 import { altKey, isMac, shownKeys } from './support/keys.ts'
 import type { TestDevice } from './support/test-device.ts'
+
+refetchLateCode()
 
 test.afterEach(({ consoleErrors }) => {
   expect(consoleErrors.filter((error) => error.includes('Content Security Policy'))).toEqual([])

@@ -4,12 +4,14 @@
  */
 import { expect, type Page } from '@playwright/test'
 import { type CommandId, commands, entryOf } from '../../src-shared/ipc/commands.ts'
-import { test } from './support/device-fixture.ts'
+import { refetchLateCode, test } from './support/device-fixture.ts'
 import { press } from './support/open-note.ts'
 import { addTextConflict } from './support/sample-history.ts'
 import { seed, slowDown } from './support/slow-device.ts'
 import type { TestDevice } from './support/test-device.ts'
 import { never } from './support/window-proxy.ts'
+
+refetchLateCode()
 
 /** No note has any of these letters. The first are typed at once, the next while things arrive, and the last when all is there. */
 const parts = { early: 'QZJ', during: 'XQJZ', late: 'ZZ' }

@@ -1,9 +1,13 @@
 /** On a slow device, an edit in a view or a task list goes to the entry that the user saw, and to no other note. */
+
 import { expect, type Page } from '@playwright/test'
+import { refetchLateCode } from './support/device-fixture.ts'
 import { press, test } from './support/open-note.ts'
 import { shelf } from './support/sample-views.ts'
 import { slowDown } from './support/slow-device.ts'
 import type { TestDevice } from './support/test-device.ts'
+
+refetchLateCode()
 
 const marker = 'paid in full'
 const bill = (state: string, remark = 'none', isPaid = false) =>

@@ -2,8 +2,10 @@
 import { expect, type Page } from '@playwright/test'
 import { value } from '../app/support/devices.ts'
 import { run } from '../app/support/operations.ts'
-import { test } from './support/device-fixture.ts'
+import { refetchLateCode, test } from './support/device-fixture.ts'
 import type { TestDevice } from './support/test-device.ts'
+
+refetchLateCode()
 
 /** Leaves this device and the tablet running. */
 async function onTrip(device: TestDevice, body: string) {

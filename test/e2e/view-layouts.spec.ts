@@ -1,9 +1,12 @@
 import { expect, type Page } from '@playwright/test'
 import { lanesShownMax } from '../../src-renderer/features/views/layouts/lanes.ts'
 import { reveal } from './state-actions.ts'
+import { refetchLateCode } from './support/device-fixture.ts'
 import { expectAccessible, press, test } from './support/open-note.ts'
 import { library, shelf } from './support/sample-views.ts'
 import type { TestDevice } from './support/test-device.ts'
+
+refetchLateCode()
 
 const rowOf = (page: Page, name: string) => page.getByRole('row').filter({ hasText: name })
 const cellOf = (page: Page, name: string, column: number) =>

@@ -1,11 +1,13 @@
 import { expect, type Page } from '@playwright/test'
 import { AxeBuilder } from './support/axe.ts'
-import { test } from './support/device-fixture.ts'
+import { refetchLateCode, test } from './support/device-fixture.ts'
 import { groupStatus, threeMembers } from './support/group-statuses.ts'
 import { altKey, giveTrashKey, trashKey } from './support/keys.ts'
 import { manyNotes, someNotes } from './support/sample-library.ts'
 
 /** The basics of the window: writing, losing the connection, the keyboard and large libraries. */
+
+refetchLateCode()
 
 const text = (page: Page) => page.locator('.cm-content')
 const textHere = (page: Page) =>

@@ -9,6 +9,7 @@ import {
   takeKeptWindow,
 } from './shared-window.ts'
 import { TestDevice } from './test-device.ts'
+import { refetchHeader } from './window-proxy.ts'
 
 interface Fixtures {
   /** A new, empty device named Laptop. */
@@ -40,6 +41,7 @@ export const test = base.extend<Fixtures>({
       reducedMotion,
       forcedColors,
       contrast,
+      extraHTTPHeaders,
     },
     use,
   ) =>
@@ -56,6 +58,7 @@ export const test = base.extend<Fixtures>({
       reducedMotion,
       forcedColors,
       contrast,
+      extraHTTPHeaders,
     }),
   openWindow: async ({ browser, pageOptions, actionTimeout, sharesWindow }, use, info) => {
     const isShared = sharesWindow && !info.tags.includes(ownWindow.tag)
@@ -90,4 +93,9 @@ export function shareWindow(): void {
   test.describe.configure({ mode: 'default' })
   test.use({ sharesWindow: true })
   test.afterAll(closeKeptWindow)
+}
+
+/** The tests of this file fetch the code that loads late at each load of the window, so that they can delay it or cut it off. */
+export function refetchLateCode(): void {
+  test.use({ extraHTTPHeaders: { [refetchHeader]: 'yes' } })
 }

@@ -14,6 +14,7 @@ export interface SlowDevice {
 
 /** Delays from now on. Calls keep their order, and so do responses and events. `name` gives each case delays of its own. */
 export function slowDown(device: TestDevice, name = '', msMax = delayMsMax): SlowDevice {
+  if (!device.proxy.seesLateCode) throw new Error('Call refetchLateCode() in this test’s file.')
   const random = seededRandom(
     [...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, seed),
   )

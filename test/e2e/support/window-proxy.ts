@@ -23,6 +23,9 @@ const atOnce: Delivery = (deliver) => deliver()
 /** Taken again whenever it is free, because the browser keeps compiled code by its address. */
 let usualPort: number | undefined
 
+/** A page that sends this header keeps none of the code that loads late. */
+export const refetchHeader = 'x-refetch-late-code'
+
 /** A response that never arrives. */
 export const never = () => new Promise<never>(() => {})
 
@@ -43,6 +46,7 @@ export class WindowProxy {
   #status: Partial<Status> = {}
   #pairing: Partial<PairingState> = {}
   #isCut = false
+  #seesLateCode = true
 
   constructor(target: () => { readonly device: Device; readonly url: string }) {
     this.#target = target
@@ -53,9 +57,10 @@ export class WindowProxy {
     })
     this.#server.on('request', (request, response) => {
       const { method, headers, url: path } = request
+      const isRefetched = refetchHeader in headers
+      if (path === '/' && !isRefetched) this.#seesLateCode = false
       const onward = forward(target().url, { method, headers, path }, (reply) => {
-        // Each test fetches such code again, so that it can be delayed or cut off.
-        if (loadsLate(path ?? '')) reply.headers['cache-control'] = 'no-store'
+        if (isRefetched && loadsLate(path ?? '')) reply.headers['cache-control'] = 'no-store'
         response.writeHead(reply.statusCode ?? 502, reply.headers)
         this.delivery.files(() => reply.pipe(response))
       })
@@ -80,6 +85,11 @@ export class WindowProxy {
     const overrides = Object.keys({ ...this.responses, ...this.#status, ...this.#pairing })
     const isSlow = Object.values(this.delivery).some((each) => each !== atOnce)
     return !this.#isCut && !isSlow && overrides.length === 0
+  }
+
+  /** False once a page may have taken such code from its cache, where it can be neither delayed nor cut off. */
+  get seesLateCode(): boolean {
+    return this.#seesLateCode
   }
 
   /** The parameters of each such call that the pages have made, in order. */
