@@ -4,7 +4,7 @@ import { filesOfRun } from '../suites/run-folder.ts'
 import { splitLongFromShort } from '../suites/schedule.ts'
 import { workersFor } from '../suites/workers.ts'
 import '../support/optimizer.ts'
-import { findTestBrowser } from './support/chromium.ts'
+import { findTestBrowser, testBrowserArgs } from './support/chromium.ts'
 import { compiledName, compileTests } from './support/compile-tests.ts'
 
 const files = filesOfRun().filter(isBrowserTest)
@@ -34,13 +34,7 @@ export default defineConfig({
     timezoneId: 'Europe/Berlin',
     launchOptions: {
       executablePath: findTestBrowser(),
-      args: [
-        '--no-sandbox',
-        // The headless shell otherwise rounds each letter to whole pixels, unlike the full browser.
-        '--font-render-hinting=none',
-        // Compiled code is kept for the next test. A page lives too briefly to repay early optimizing or collecting.
-        '--js-flags=--no-flush-bytecode --invocation-count-for-maglev=3000 --invocation-count-for-turbofan=30000 --min-semi-space-size=32',
-      ],
+      args: testBrowserArgs,
     },
   },
 })

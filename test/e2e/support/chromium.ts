@@ -18,6 +18,14 @@ const paths = [
   'C:/Program Files (x86)/Microsoft/Edge/Application/msedge.exe',
 ]
 
+export const testBrowserArgs = [
+  '--no-sandbox',
+  // The headless shell otherwise rounds each letter to whole pixels, unlike the full browser.
+  '--font-render-hinting=none',
+  // Compiled code is kept for the next test. A page lives too briefly to repay early optimizing or collecting.
+  '--js-flags=--no-flush-bytecode --invocation-count-for-maglev=3000 --invocation-count-for-turbofan=30000 --min-semi-space-size=32',
+]
+
 /** The Chromium, Chrome or Edge of this machine, or else Playwright's own; `QUIRE_CHROMIUM` names another. */
 export function findChromium(): string {
   const named = process.env.QUIRE_CHROMIUM

@@ -44,7 +44,6 @@ export class SharedPage {
     if (last !== null && JSON.stringify(last.#options) === JSON.stringify(options)) return last
     await last?.page.context().close()
     const context = await browser.newContext(options)
-    await context.addInitScript(stopBlinking)
     const page = await context.newPage()
     return new SharedPage(page, options, await context.newCDPSession(page))
   }
@@ -129,13 +128,6 @@ function observe<T>(target: T, methods: readonly (keyof T)[], report: (args, res
     }
     target[name] = observed as T[keyof T]
   }
-}
-
-/** Runs in the page. A blinking cursor keeps the compositor busy for as long as a test waits. */
-function stopBlinking(): void {
-  const sheet = new CSSStyleSheet()
-  sheet.replaceSync('.cm-cursorLayer { animation: none !important }')
-  document.adoptedStyleSheets.push(sheet)
 }
 
 /** Runs in the page. */

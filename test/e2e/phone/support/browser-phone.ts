@@ -14,7 +14,8 @@ import {
 } from '@playwright/test'
 import { type AnyHost, confirmPhone, invitePhone, rootPemOf } from '../../../support/phones.ts'
 import { actAfterKeys } from '../../support/after-keys.ts'
-import { findTestBrowser } from '../../support/chromium.ts'
+import { findTestBrowser, testBrowserArgs } from '../../support/chromium.ts'
+import { stopBlinking } from '../../support/stop-blinking.ts'
 
 import { namedAddress, type PhoneNetwork, type Route } from './phone-network.ts'
 
@@ -199,11 +200,11 @@ export class BrowserPhone {
         BROWSER: findTestBrowser(),
       },
       args: [
-        '--no-sandbox',
-        '--font-render-hinting=none',
+        ...testBrowserArgs,
         `--host-resolver-rules=MAP ${new URL(this.appUrl).hostname} ${namedAddress}`,
       ],
     })
+    await this.context.addInitScript(stopBlinking)
     this.context.setDefaultTimeout(60_000)
     this.context.on('weberror', (thrown) => this.errors.push(String(thrown.error().stack)))
     this.context.on('console', (message) => {
