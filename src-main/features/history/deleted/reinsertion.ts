@@ -52,11 +52,8 @@ export function reinsertPassage(
   const laterEdits = replacementsOf(after, since)
   const positionToday = (at: number): number =>
     mapPosition(mapPosition(at, deletionEdits), laterEdits)
-  const hits = deletionEdits.filter(({ from, to }) => from < match.to && match.from < to)
-  const deleted = {
-    from: Math.min(match.from, hits[0]?.from ?? match.from),
-    to: Math.max(match.to, hits.at(-1)?.to ?? match.to),
-  }
+  const hits = editsOfPassage(old, match, deletionEdits)
+  const deleted = spanWith(match, hits)
   const [hit] = hits
   const finish = (insertion: Insertion) => insertAndRenumber(old, match, today, insertion)
   const lines = hit?.insert === '' && hits.length === 1 ? wholeLines(old, hit) : null
@@ -75,6 +72,31 @@ export function reinsertPassage(
     }
   }
   return finish(insertWholePassage(old, trimSpan(old, deleted), today, positionToday))
+}
+
+/**
+ * The edits in the sentences of the match, and in those that these edits reach into. A version may be stored as a diff, which keeps the
+ * letters that a passage happens to share with what was typed over it. The edit at the match is then only a piece of the deletion.
+ */
+function editsOfPassage(
+  text: string,
+  match: Span,
+  edits: readonly Replacement[],
+): readonly Replacement[] {
+  let found: readonly Replacement[] = []
+  while (true) {
+    const spans = found.map((edit) => (edit.insert === '' ? wholeLines(text, edit) : null) ?? edit)
+    const inner = trimSpan(text, spanWith(match, spans))
+    const sentences = sentencesAround(text, inner, linesAround(text, inner))
+    const touching = edits.filter(({ from, to }) => from <= sentences.to && sentences.from <= to)
+    if (touching.length <= found.length) return found
+    found = touching
+  }
+}
+
+/** Widens the span to cover the edits, which are in order. */
+function spanWith({ from, to }: Span, edits: readonly Span[]): Span {
+  return { from: Math.min(from, edits[0]?.from ?? from), to: Math.max(to, edits.at(-1)?.to ?? to) }
 }
 
 /**
@@ -115,7 +137,7 @@ function insertWholePassage(
   today: string,
   positionToday: (at: number) => number,
 ): Insertion {
-  const lines = { from: lineStart(old, deleted.from), to: lineEnd(old, deleted.to) }
+  const lines = linesAround(old, deleted)
   const isLong = lines.to - lines.from > wholeLineLengthMax
   const { from, to } = isLong ? sentencesAround(old, deleted, lines) : lines
   const passage = old.slice(from, to)
@@ -131,7 +153,7 @@ function insertWholePassage(
     /^\r?\n\r?\n/.test(old.slice(to, to + 4)) || /\n\r?\n$/.test(old.slice(0, from).slice(-3))
   const isItem = /^\s*(?:[-*+|>]|\d+[.)])\s/.test(passage)
   const gap = lineBreak.repeat(isParagraph && !isItem ? 2 : 1)
-  if (at > lineStart(today, at) && at === lineEnd(today, at)) return { at, insert: gap + passage }
+  if (at > lineStart(today, at)) return { at: lineEnd(today, at), insert: gap + passage }
   return { at: lineStart(today, at), insert: passage + (isInLine ? gap : lineBreak) }
 }
 
@@ -158,6 +180,10 @@ function mapPosition(at: number, replacements: readonly Replacement[]): number {
 function trimSpan(text: string, { from, to }: Span): Span {
   const part = text.slice(from, to)
   return { from: to - part.trimStart().length, to: from + part.trimEnd().length }
+}
+
+function linesAround(text: string, { from, to }: Span): Span {
+  return { from: lineStart(text, from), to: lineEnd(text, to) }
 }
 
 function lineStart(text: string, at: number): number {

@@ -85,9 +85,68 @@ test.each([
     ],
     '| Paid | Who |\n|-|-|\n| 1 | Ann |\n| 2 | plumber | y |\n\nEnd',
   ],
+  [
+    'an item above one that was edited with it',
+    ['- Call the plumber\n- Buy milk\n', '- Buy milk today\n'],
+    '- Call the plumber\n- Buy milk today\n',
+  ],
   ['all of an emptied note', ['a\nplumber\n', ''], 'a\nplumber\n'],
 ])('%s is put back at its position', async (_, texts, text) => {
   expect((await restored(texts, 'plumber'))?.text).toBe(text)
+})
+
+const boiler =
+  'The plumber said the boiler of 900 euros is replaced within four weeks after we hand over the keys.'
+
+test.each([
+  [boiler, 'see the email instead', `${boiler}\nsee the email instead`],
+  [
+    'Essay\nA paragraph about a plumber that I will regret deleting.\nSecond.',
+    'Essay gone',
+    'Essay gone\nA paragraph about a plumber that I will regret deleting.\nSecond.',
+  ],
+  ['The plumber came late', 'The lateral pipe', 'The plumber came late\nThe lateral pipe'],
+])('%j comes back whole after it was typed over with %j', async (old, typed, text) => {
+  expect((await restored([old, typed], 'plumber')).text).toBe(text)
+})
+
+test('a deletion is reversed exactly if the same version edited only other sentences', async () => {
+  const texts = ['Call the plumber now. Buy milk.\nRest', 'Call now. Buy oats.\nRest well']
+  expect((await restored(texts, 'plumber')).text).toBe('Call the plumber now. Buy oats.\nRest well')
+})
+
+test('a sentence that was typed over comes back whole, and splits no word [H9]', async () => {
+  const words = fc.array(
+    fc.constantFrom('the', 'then', 'a', 'said', 'see', 'short', 'is', 'instead', 'plum', 'keys'),
+    { minLength: 1, maxLength: 14 },
+  )
+  const sentences = fc.array(fc.tuple(words, fc.constantFrom('. ', '. ', '.\n', '\n\n')), {
+    maxLength: 4,
+  })
+  const prose = sentences.map((all) => all.map(([each, end]) => each.join(' ') + end).join(''))
+  const parts = fc.record({
+    head: prose,
+    before: prose,
+    start: words,
+    end: words,
+    after: prose,
+    tail: prose,
+    typed: words,
+    moreTyped: prose,
+  })
+  await fc.assert(
+    fc.asyncProperty(parts, async ({ head, before, start, end, after, tail, typed, moreTyped }) => {
+      const sentence = `${start.join(' ')} plumber ${end.join(' ')}.`
+      const old = `${head}${before}${sentence} ${after}${tail}`
+      const today = `${head}${moreTyped}${typed.join(' ')}. ${tail}`
+      const { text, from, to } = await restored([old, today], 'plumber')
+      expect(text).toContain(sentence)
+      expect(text.slice(0, from) + text.slice(to)).toBe(today)
+      const wordsOf = (each: string) => each.match(/\w+/g)
+      expect(wordsOf(`${old} ${today}`)).toEqual(expect.arrayContaining(wordsOf(text)))
+    }),
+    { numRuns: Number(process.env.RUNS ?? 500) },
+  )
 })
 
 test('of a long line, only the sentence comes back', async () => {
