@@ -345,6 +345,7 @@ export class Attachments {
   readonly isUnconfirmedBy: Whereabouts['isUnconfirmedBy'] = (...args) =>
     this.whereabouts.isUnconfirmedBy(...args)
   readonly put: FileWriter['put'] = (...args) => this.#writer.put(...args)
+  readonly putLinked: FileWriter['putLinked'] = (...args) => this.#writer.putLinked(...args)
   readonly replace: FileWriter['replace'] = (...args) => this.#writer.replace(...args)
   readonly store: FileWriter['store'] = (name, bytes) => this.#writer.store(name, bytes)
   readonly nameAll: FileWriter['nameAll'] = (...args) => this.#writer.nameAll(...args)

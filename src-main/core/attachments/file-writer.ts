@@ -55,8 +55,15 @@ export class FileWriter {
     return this.#storeAndName(named.path, bytes, (content) =>
       this.#files.naming.name(
         { ...named, ...content },
-        (name) => isAvoided?.(name, content.hash) === true,
+        { isAvoided: (name) => isAvoided?.(name, content.hash) === true },
       ),
+    )
+  }
+
+  /** Like `put`, for a path that texts may link to already. Without a majority, a free path gets no hash suffix. */
+  putLinked(named: Pick<NamedFile, 'source' | 'path'>, bytes: ByteSource): Result<NamedFile> {
+    return this.#storeAndName(named.path, bytes, (content) =>
+      this.#files.naming.name({ ...named, ...content }, { isLinked: true }),
     )
   }
 

@@ -111,7 +111,7 @@ export async function migrateFiles(
     // The links to another incoming file keep its name, so a number must not give that to this one.
     const isIncoming = (name: string) => keys.has(fileKey({ ...wanted, path: folder + name }))
     const isTaken = status === 'taken' || status === 'trashed'
-    const named = isTaken ? await naming.name(wanted, isIncoming) : wanted
+    const named = isTaken ? await naming.name(wanted, { isAvoided: isIncoming }) : wanted
     if (named !== file) renamed.set(addressOf(file), named)
   }
   await naming.assignAll(free)

@@ -32,6 +32,13 @@ import { Replacements } from './replacements.ts'
 /** Attempts at a free name: another device may take a name between the check and the commit. */
 const nameAttemptsMax = 5
 
+interface NameOptions {
+  /** Names for which this is true are skipped even if they are free. */
+  readonly isAvoided?: (name: string) => boolean
+  /** Texts may use the requested name already. Unless it is taken, the file gets it even without a commit, as in an import. */
+  readonly isLinked?: boolean
+}
+
 interface Pending {
   /** The command's number in the durable queue. */
   readonly number: number
@@ -138,9 +145,9 @@ export class Naming {
 
   /**
    * Assigns the requested name or a similar one, and returns a name that is safe to write into a text. If a plain name cannot be committed
-   * in time, the file gets one with a hash suffix. Names for which `isAvoided` is true are skipped even if they are free.
+   * in time, the file gets one with a hash suffix.
    */
-  async name(requested: NamedFile, isAvoided?: (name: string) => boolean): Promise<NamedFile> {
+  async name(requested: NamedFile, { isAvoided, isLinked }: NameOptions = {}): Promise<NamedFile> {
     const isReplacement = this.replacements.latestAt(fileKey(requested))?.hash === requested.hash
     if (isReplacement && this.statusOf(requested) === 'has') return requested
     let timedOut: NamedFile | null = null
@@ -160,6 +167,11 @@ export class Naming {
         break
       }
       if (this.#visibleRecordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
+    }
+    if (isLinked) {
+      const status = this.statusOf(requested)
+      if (status === 'free') await this.assignAll([requested])
+      if (status === 'free' || status === 'has') return requested
     }
     const unique = this.#findFreeName(requested, (name) => addHashSuffix(name, requested.hash))
     if (this.#changedRecordOf(unique) === undefined) await this.#assign([unique])

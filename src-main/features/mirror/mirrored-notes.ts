@@ -284,7 +284,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     },
     /** Returns the attachment's address. */
     async addFile(path: string, bytes: AsyncIterable<Uint8Array>): Promise<string> {
-      return addressOf(unwrap(await attachments.put({ source: mirrorSource, path }, bytes)))
+      return addressOf(unwrap(await attachments.putLinked({ source: mirrorSource, path }, bytes)))
     },
   }
 }

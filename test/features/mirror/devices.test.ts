@@ -115,6 +115,53 @@ test.each(['on', 'off'])(
   },
 )
 
+test('pictures that are added while the other device is off keep the names that notes link to', async () => {
+  const laptopDir = await house.newDir()
+  const desktopDir = await house.newDir()
+  let laptop = await house.start('Laptop', laptopDir)
+  let desktop = await house.start('Desktop', desktopDir)
+  await house.pair(laptop, desktop)
+  await house.settled([laptop, desktop])
+  const id = await create(laptop, 'Taxes\n')
+  const here = await mirrored(laptop)
+  const there = await mirrored(desktop)
+  const links = ['[[scan.png]]', 'bill.png', 'Papers/form.png']
+  const shown = async (device) => {
+    const files = await device.files.resolveLinks(id, links)
+    return Promise.all(files.map((file) => file && fileText(device, file.path)))
+  }
+  const pictures = ['Scan', 'Bill', 'Form']
+  const text = 'Taxes\n![[scan.png]] ![](bill.png) ![](Papers/form.png)\n'
+
+  await house.stop(desktop)
+  write(here, 'scan.png', 'Scan')
+  write(here, 'bill.png', 'Bill')
+  write(here, 'Papers/form.png', 'Form')
+  write(here, 'photo.png', 'Photo from the laptop')
+  write(here, 'Taxes.md', text)
+  await soon(async () => (await laptop.member()).attachments.naming.pending).toHaveLength(4)
+  await settled(laptop)
+  expect(await shown(laptop)).toEqual(pictures)
+
+  await house.stop(laptop)
+  desktop = await house.start('Desktop', desktopDir)
+  write(there, 'photo.png', 'Photo from the desktop')
+  await soon(async () => (await desktop.member()).attachments.naming.pending).toHaveLength(1)
+  laptop = await house.start('Laptop', laptopDir)
+  for (const [device, dir] of [
+    [laptop, here],
+    [desktop, there],
+  ]) {
+    await soon(() => shown(device)).toEqual(pictures)
+    // Only one photo gets the name, and both are kept.
+    await soon(() =>
+      filesIn(dir)
+        .map((path) => read(dir, path))
+        .sort(),
+    ).toEqual([...pictures, 'Photo from the desktop', 'Photo from the laptop', text].sort())
+  }
+})
+
 test('a restored device resumes its old folder, with what was written after the backup', async () => {
   const first = await alone()
   const text = '# Books\n\nDune, Emma, Ulysses and Walden\n'
