@@ -79,6 +79,29 @@ test('collections with different names are joined only after a confirmation', as
   await expect(page.getByRole('dialog', { name: /catching up/ })).toContainText(collections)
 })
 
+test('a code that takes this device out of its group is used only after a warning', async ({
+  page,
+  device,
+}) => {
+  const leaving = 'This device will stop syncing with Desktop.'
+  const error = { kind: 'to-confirm', message: leaving, leaving }
+  device.proxy.responses['devices/nearby'] = () => [nearbyPi]
+  device.proxy.responses['devices/add'] = ({ checkLeaving }) =>
+    checkLeaving ? { ok: false, error } : ok({ id: '44' })
+  await device.add({ body: 'hello' })
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await page.getByRole('button', { name: 'Add…' }).click()
+  await page.keyboard.type('123456')
+  await page.keyboard.press('Enter')
+  const question = page.getByRole('dialog', { name: 'Leave the group?' })
+  await expect(question).toContainText(leaving)
+  await expect(question.getByRole('button', { name: 'Cancel' })).toBeFocused()
+  await question.getByRole('button', { name: 'Leave and join' }).click()
+  await expect(page.getByRole('dialog', { name: /catching up/ })).toBeVisible()
+  expect(device.proxy.requests('devices/add').at(-1)).toMatchObject({ bring: true })
+})
+
 test('each device’s card shows its version, and none while it is unknown', async ({
   page,
   device,
@@ -263,6 +286,7 @@ test('a removed device behind a firewall types the code of a member, and brings 
     recover: false,
     queue: true,
     checkCollections: true,
+    checkLeaving: true,
   }
   await expect.poll(() => device.proxy.requests('devices/add')).toContainEqual(request)
 })

@@ -40,6 +40,7 @@ export interface JoinByCode {
   /** This device may be made to wait for a majority. */
   readonly queue: boolean
   readonly checkCollections: boolean
+  readonly checkLeaving: boolean
 }
 
 export interface InviteRequest {
@@ -54,6 +55,8 @@ export interface InviteRequest {
   readonly queue: boolean
   /** If the two collections have different names, leave the code unspent and ask the user. */
   readonly checkCollections: boolean
+  /** If the code would take this device out of a group with other members, leave it unspent and ask the user. */
+  readonly checkLeaving: boolean
   /** The joiner's name, if discovery currently sees it. */
   readonly discoveredName: string | null
 }
@@ -66,7 +69,7 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   const { random, clock, member, side } = ports
   // This device may turn out to be the joiner, and a new membership needs a new key.
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
-  const { addresses, code, bring, queue, checkCollections } = request
+  const { addresses, code, bring, queue, checkCollections, checkLeaving } = request
   const [address = ''] = addresses
   const dialOne = pairingDialer(ports.channel(credential), clock)
   const dial = dialFirstAvailable(dialOne, addresses, clock)
@@ -79,7 +82,7 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   const { joiner } = paired.value
   const { present } = joiner
   if (joiner.isHost) {
-    const choices = { bring, queue, checkCollections }
+    const choices = { bring, queue, checkCollections, checkLeaving }
     return ports.joinByCode({ paired: paired.value, credential, addresses, ...choices })
   }
   const blocker = member.self.groupBlocker()

@@ -1,6 +1,6 @@
 /** Messages for the user of a device that joins a group. */
 
-import { listOf } from '../../../src-shared/i18n/fields.ts'
+import { listOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 
 export function noResponseMessage(host: string): Message {
@@ -79,3 +79,11 @@ export const hasLocalNotes = message(
   'joining.has-notes',
   'This device already has notes. To join, include its notes; the code is still valid.',
 )
+
+export function leavingMessage(names: Text, host: string): Message {
+  return message(
+    'joining.stops-syncing',
+    'This device will leave its group and stop syncing with {names}. It will bring its notes to the group of {host}.',
+    { names, host },
+  )
+}

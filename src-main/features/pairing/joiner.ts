@@ -11,6 +11,7 @@ import {
   englishOf,
   sentences,
   type Text,
+  textField,
   userError,
 } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
@@ -64,14 +65,18 @@ export interface JoinerPorts extends CodePorts {
 
 /** What the user must agree to before this device asks to join; null if nothing. */
 function questionBeforeJoining(
-  { paired: { joiner: host }, bring, checkCollections }: JoinByCode,
+  { paired: { joiner: host }, bring, checkCollections, checkLeaving }: JoinByCode,
   joiner: JoinerInfo,
+  leaving: Message | null,
 ): ApiError | null {
   const mismatch = checkCollections ? mismatchWarning(joiner, host) : null
   if (mismatch !== null) return userError('to-confirm', mismatch)
+  const collections = collectionsText({ joiner, host })
+  if (checkLeaving && leaving !== null)
+    return { ...userError('to-confirm', leaving), ...textField('leaving', leaving), ...collections }
   if (bring || !joiner.hasNotes) return null
-  const text = sentences(messages.hasLocalNotes, describeJoin({ joiner, host }))
-  return { ...userError('newcomer-has-notes', text), ...collectionsText({ joiner, host }) }
+  const text = sentences(messages.hasLocalNotes, describeJoin({ joiner, host }), leaving)
+  return { ...userError('newcomer-has-notes', text), ...collections }
 }
 
 /** Shows a pairing code. Any device that knows the code may add this device to its group. */
@@ -152,7 +157,9 @@ export class Joiner {
       paired.abandon()
       return failWith('not-now', error)
     }
-    const question = isRelinking ? null : questionBeforeJoining(entry, info)
+    const leaving =
+      info.present === undefined ? null : messages.leavingMessage(this.#otherNames(), host)
+    const question = isRelinking ? null : questionBeforeJoining(entry, info, leaving)
     if (question !== null) {
       paired.postpone(this.#ports.side())
       return fail(question)
@@ -265,14 +272,17 @@ export class Joiner {
       return message('joining.in-progress', 'This device is already being added.')
     const { awaitedHost } = this.#ports.queue
     if (awaitedHost !== null) return messages.stillQueuedMessage(awaitedHost)
-    const member = this.#ports.member()
-    if (mayJoin(member)) return null
-    const others = member.roster.members().filter(({ isSelf }) => !isSelf)
+    if (mayJoin(this.#ports.member())) return null
     return message(
       'joining.leave-first',
       'This device is in a group with {names}. Leave that group before you join another.',
-      { names: nameList(others) },
+      { names: this.#otherNames() },
     )
+  }
+
+  #otherNames(): Text {
+    const { roster } = this.#ports.member()
+    return nameList(roster.members().filter(({ isSelf }) => !isSelf))
   }
 
   /**

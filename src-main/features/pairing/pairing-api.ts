@@ -36,6 +36,8 @@ export interface AddDevice {
   readonly queue?: boolean | undefined
   /** See `InviteRequest`. */
   readonly checkCollections?: boolean | undefined
+  /** See `InviteRequest`. */
+  readonly checkLeaving?: boolean | undefined
 }
 
 type Member = PairingMember &
@@ -273,6 +275,7 @@ export class PairingApi {
     recover = false,
     queue = false,
     checkCollections = false,
+    checkLeaving = false,
   }: AddDevice): Promise<AddResult> {
     const { discovery } = this.#ports
     if (discovery.isDiscovering) await discovery.search()
@@ -294,6 +297,7 @@ export class PairingApi {
         recover,
         queue,
         checkCollections,
+        checkLeaving,
         discoveredName,
       })
     })

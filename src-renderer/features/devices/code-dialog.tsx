@@ -32,8 +32,16 @@ type Step =
   | { readonly kind: 'has-notes'; readonly error: CallError }
   /** The two collections have different names. The code stays valid. */
   | { readonly kind: 'mismatch'; readonly warning: string }
+  /** The code belongs to another group, which this device would join. The code stays valid. */
+  | { readonly kind: 'leaving'; readonly error: CallError }
   | { readonly kind: 'added'; readonly added: Added }
   | { readonly kind: 'queued'; readonly added: Added }
+
+interface Choices {
+  readonly bring: boolean
+  readonly checkCollections: boolean
+  readonly checkLeaving?: boolean
+}
 
 interface Added extends CollectionsText {
   readonly id: DeviceId
@@ -51,7 +59,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
   // A device that comes back always brings what only it has.
   const isJoining = purpose === 'join'
-  const add = async (choices: { bring: boolean; checkCollections: boolean }): Promise<void> => {
+  const add = async (choices: Choices): Promise<void> => {
     setStep({ kind: 'connecting' })
     const added = await call('devices/add', {
       address,
@@ -64,6 +72,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
       return setStep({ kind: added.value.queued ? 'queued' : 'added', added: added.value })
     if (added.error.kind === 'newcomer-has-notes')
       return setStep({ kind: 'has-notes', error: added.error })
+    if (added.error.leaving !== undefined) return setStep({ kind: 'leaving', error: added.error })
     if (added.error.kind === 'to-confirm')
       return setStep({ kind: 'mismatch', warning: errorText(added.error) })
     setCode('')
@@ -71,7 +80,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   }
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
-    if (isWhole(code)) void add({ bring: isJoining, checkCollections: true })
+    if (isWhole(code)) void add({ bring: isJoining, checkCollections: true, checkLeaving: true })
   }
   if (step.kind === 'added') return <CatchingUp added={step.added} onClose={onClose} />
   if (step.kind === 'queued') return <Queued added={step.added} onClose={onClose} />
@@ -85,10 +94,33 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
         <DialogActions>
           <MismatchButtons
             onCancel={onClose}
-            onConfirm={() => void add({ bring: isJoining, checkCollections: false })}
+            onConfirm={() =>
+              void add({ bring: isJoining, checkCollections: false, checkLeaving: true })
+            }
           />
         </DialogActions>
       </Dialog>
+    )
+  }
+  if (step.kind === 'leaving') {
+    return (
+      <Confirm
+        key="leaving"
+        title={t('Leave the group?')}
+        confirmLabel={t('Leave and join')}
+        destroys
+        staysOpen
+        onConfirm={() => void add({ bring: true, checkCollections: false })}
+        onClose={onClose}
+      >
+        <CollectionsLine of={step.error} />
+        <p>{fieldText(step.error, 'leaving')}</p>
+        <p>
+          {t(
+            'To add the other device to this group instead, cancel, choose “Show a code” on it, and enter that code here. If you have recovered your group on that device, leave and join it.',
+          )}
+        </p>
+      </Confirm>
     )
   }
   if (step.kind === 'has-notes') {

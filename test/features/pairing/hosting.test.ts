@@ -81,6 +81,27 @@ test('a joiner with notes is asked first whether to bring them, and the code sta
   expect((await a.pairing.state()).state).toBe('waiting')
 })
 
+test('a member without a leader is warned before a typed code takes it out of its group', async () => {
+  const [laptop, desktop] = (await house.group('Laptop', 'Desktop')) as [Device, Device]
+  const home = await house.start('Home')
+  await house.stop(desktop)
+  await until('it has no leader', async () => (await laptop.status()).cluster.leaderId === null)
+  const { code, address } = await hosted(home)
+  const request = { ref: null, address, code: code ?? '', bring: false }
+  const leaving = expect.stringMatching(/stop syncing with Desktop.*group of Home/)
+  value(await laptop.notes.create({ body: 'Groceries' }, { ms: 0 }))
+  expect(errorOf(await laptop.pairing.add(request))).toMatchObject({
+    kind: 'newcomer-has-notes',
+    message: leaving,
+  })
+  const checked = await laptop.pairing.add({ ...request, bring: true, checkLeaving: true })
+  expect(errorOf(checked)).toMatchObject({ kind: 'to-confirm', leaving })
+  const adding = laptop.pairing.add({ ...request, bring: true })
+  await until('the same code is accepted', isPrompting(home))
+  await home.pairing.respond(true)
+  expect(value(await adding).deviceId).toBe(laptop.id)
+})
+
 async function letIn(a: Device, n: Device, ...others: Device[]): Promise<void> {
   const before = n.id
   const { adding } = await requestJoin(a, n, true)

@@ -22,6 +22,7 @@ const addition = z.strictObject({
   recover: boolean.optional(),
   queue: boolean.optional(),
   checkCollections: boolean.optional(),
+  checkLeaving: boolean.optional(),
 })
 const hosting = z.strictObject({ queue: boolean }).nullable()
 
