@@ -344,6 +344,8 @@ export class Attachments {
   readonly info: Whereabouts['info'] = (record) => this.whereabouts.info(record)
   readonly isUnconfirmedBy: Whereabouts['isUnconfirmedBy'] = (...args) =>
     this.whereabouts.isUnconfirmedBy(...args)
+  readonly isPendingFrom: Whereabouts['isPendingFrom'] = (...args) =>
+    this.whereabouts.isPendingFrom(...args)
   readonly put: FileWriter['put'] = (...args) => this.#writer.put(...args)
   readonly putLinked: FileWriter['putLinked'] = (...args) => this.#writer.putLinked(...args)
   readonly replace: FileWriter['replace'] = (...args) => this.#writer.replace(...args)

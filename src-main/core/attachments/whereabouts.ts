@@ -92,6 +92,15 @@ export class Whereabouts {
     )
   }
 
+  /** Whether the member has added this pending file, and has not denied having it. A device stores the bytes before it names them. */
+  isPendingFrom(member: DeviceId, record: FileRecord): boolean {
+    return (
+      record.client === member &&
+      !Number.isFinite(record.changedAt) &&
+      !this.#parts.exchange.lacks(member, record)
+    )
+  }
+
   #holds(member: DeviceId, record: FileRecord): boolean {
     if (!isDataFile(record)) {
       const known = record.beforeChanges ?? record

@@ -15,7 +15,7 @@ export interface BadgeParts {
   readonly selfId: DeviceId
   readonly hostId: DeviceId
   readonly documents: Pick<Documents, 'pending' | 'isUnsaved'>
-  readonly attachments: Pick<Attachments, 'names' | 'links' | 'isUnconfirmedBy'>
+  readonly attachments: Pick<Attachments, 'names' | 'links' | 'isUnconfirmedBy' | 'isPendingFrom'>
 }
 
 /** In doubt it claims less [V13]. `shared`: the host is known to have the log only up to this index [V22]; null: all of it. */
@@ -23,7 +23,11 @@ export function badgeOf(parts: BadgeParts, id: NoteId, shared: number | null): G
   const { selfId, hostId, machine, documents, attachments } = parts
   if (documents.isUnsaved(id)) return 'unsaved'
   const files = filesOf(parts, id)
-  if (files.some((file) => attachments.isUnconfirmedBy(hostId, file))) return 'only-here'
+  // Confirmations of pending files do not outlast a restart, and the host's own need none.
+  const isFromHost = (file: FileRecord): boolean =>
+    shared === null && attachments.isPendingFrom(hostId, file)
+  if (files.some((file) => attachments.isUnconfirmedBy(hostId, file) && !isFromHost(file)))
+    return 'only-here'
   const pending = documents.pending(id)?.pending
   if (shared !== null) {
     const isLater = (machine.state.notes.get(id)?.index ?? 0) > shared

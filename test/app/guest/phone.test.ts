@@ -1,11 +1,14 @@
 /** A phone's engine with a real host, over TLS on loopback. */
 
+import { createHash } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, expect, onTestFinished, test } from 'vitest'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { addText } from '../../../src-main/core/attachments/text-files.ts'
 import type { DialPorts } from '../../../src-main/features/guests/host-socket.ts'
 import { readingRequests } from '../../../src-main/features/guests/protocol.ts'
+import { addHashSuffix } from '../../../src-shared/files/choosing.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { adding, namesIn, pluginFile, shape, stroke } from '../../shared/drawings/scenes.ts'
 import { addDataNote, lettered, saveLettered, settledCanvases } from '../../support/data-notes.ts'
@@ -313,6 +316,53 @@ test('a page hears that a note is only on the phone before it hears that the edi
   expect(lowered).toBeGreaterThanOrEqual(0)
   expect(lowered).toBeLessThan(told)
   await phone.shows('it is synced', isSynced)
+})
+
+/** The same, in a group of two whose other computer is off. */
+async function pairedWithoutMajority() {
+  const all = await paired()
+  const { host, id, phone } = all
+  const desktop = await house.start('Desktop')
+  await house.pair(host, desktop)
+  await house.settled([host, desktop])
+  const { rev } = applied(await host.notes.appendText(id, '- rent', wait))
+  await until('the phone has the log', () => {
+    const { members, notes } = phone.engine.device.guest.current.machine.state
+    return members.has(desktop.id) && notes.get(id)?.rev === rev
+  })
+  await house.stop(desktop)
+  await until('it has no leader', async () => (await host.status()).cluster.leaderId === null)
+  return all
+}
+
+/** Resolves when the phone has the link and the bytes. */
+async function pasteOnHost(host: Device, phone: TestPhone, id: string): Promise<void> {
+  const { info } = value(await host.files.put('lake.gif', [Buffer.from('GIF89a lake')], { ms: 0 }))
+  value(await host.notes.appendText(id, `![](${info.path})`, { ms: 0 }))
+  await until('the phone has the picture', async () => {
+    return (await phone.call('files/info', { path: info.path }))?.file?.isHere
+  })
+  await phone.shows('that the host has it', ({ badges }) => badges[id] === 'on-host')
+}
+
+test('after a start without a network, a host’s pending picture is on the host, and the phone’s is not [V37]', async () => {
+  const { host, id, phone, restart } = await pairedWithoutMajority()
+  await pasteOnHost(host, phone, id)
+  const badgeOn = async (each: TestPhone) => (await each.call('guest/status', null)).badges[id]
+  expect(await badgeOn(await restart('offline'))).toBe('on-host')
+
+  // The host gets the link first, so that only the picture is unsent.
+  const online = await restart('online')
+  const hill = Buffer.from('GIF89a hill')
+  const name = addHashSuffix('hill.gif', createHash('sha256').update(hill).digest('hex'))
+  await online.append(id, `![](${name})\n`)
+  const { documents } = await host.member()
+  await until('the host has the link', () => documents.pending(id)?.text.includes(name))
+  await online.shows('that the host has it', ({ badges }) => badges[id] === 'on-host')
+  const offline = await restart('offline')
+  await offline.attach(id, 'hill.gif', hill)
+  await offline.shows('the unsent picture', ({ badges }) => badges[id] === 'only-here')
+  expect(await badgeOn(await restart('offline'))).toBe('only-here')
 })
 
 test('the host’s edits reach an open note, and an attachment comes when it is asked for', async () => {

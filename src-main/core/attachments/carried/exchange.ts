@@ -75,9 +75,17 @@ export class Exchange {
 
   /** Whether the peer has confirmed that it holds the name and the bytes of this pending file. */
   has(id: DeviceId, record: FileRecord): boolean {
-    const replies = this.#peers.get(id)?.replies
-    if (replies === undefined || Number.isFinite(record.changedAt)) return false
-    return replies.get(idOf({ ...record, file: record })) === 'stored'
+    return this.#replyOf(id, record) === 'stored'
+  }
+
+  /** Whether the peer was offered this pending file, and did not confirm it. */
+  lacks(id: DeviceId, record: FileRecord): boolean {
+    return (this.#replyOf(id, record) ?? 'stored') !== 'stored'
+  }
+
+  #replyOf(id: DeviceId, record: FileRecord): Reply | undefined {
+    if (Number.isFinite(record.changedAt)) return undefined
+    return this.#peers.get(id)?.replies.get(idOf({ ...record, file: record }))
   }
 
   /** Call once per tick. */
@@ -146,11 +154,12 @@ export class Exchange {
     const response = await peers.request(id, offerRequest, offer, offerTimeoutMs)
     const received = response.ok ? repliesSchema.safeParse(response.value).data : undefined
     if (received?.length !== additions.length) return false
+    const hasFirstReply = additions.some((addition) => !replies.has(idOf(addition)))
     for (const [at, addition] of additions.entries()) {
       replies.delete(idOf(addition))
       replies.set(idOf(addition), received[at] ?? 'declined')
     }
-    if (received.includes('stored')) changed()
+    if (hasFirstReply || received.includes('stored')) changed()
     return true
   }
 

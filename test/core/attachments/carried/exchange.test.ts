@@ -64,6 +64,16 @@ test.each([0, 1])('a full disk on device %i only delays the exchange', async (fu
   expect(await b.shows(name)).toBe('soup')
 })
 
+test('a pending file counts as its author’s until the author replies that it lacks the bytes', async () => {
+  const world = await World.of(2)
+  const [a, b] = world.devices
+  await b.attachments.naming.carried.add(additions(1))
+  const isFrom = (id: string) => b.attachments.isPendingFrom(id, b.attachments.at('0.png'))
+  expect([isFrom('1'), isFrom('2')]).toEqual([true, false])
+  await world.meet([a, b])
+  expect(isFrom('1')).toBe(false)
+})
+
 test('after a failed fsync a device confirms nothing more', async () => {
   const [, b] = (await World.of(2)).devices
   b.disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
