@@ -196,7 +196,9 @@ test.for(['note', 'attachment'])(
     if (form === 'note') await noteAt(device, 'Vault/Books.base')
     await start()
     if (form === 'attachment') await allowDataNotes(device)
-    await noteAt(device, 'Vault/Books.base')
+    const base = await noteAt(device, 'Vault/Books.base')
+    // Events are batched, so the mirror may count as up to date before it hears of the conversion.
+    await until('the mirror knows the note', () => device.mirror.hasFoundFile(base))
     await settled()
     expect(value(await (await device.transfer.importing()).undo(id, true)).trashed).toBe(0)
     await settled()
