@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import {
   app,
   BrowserWindow,
@@ -54,6 +55,8 @@ export async function showQuestion<Choice extends string>(
   const awake = setInterval(() => undefined, wakeMs)
   try {
     const { response } = await showMessageBox(options, window ?? null)
+    // The answer can also arrive inside a window's event, such as 'move'. Electron crashes if the caller destroys the window there.
+    await nextTurn()
     return choices[response]?.[1] ?? cancel
   } finally {
     clearInterval(awake)

@@ -88,6 +88,29 @@ test('started at login without a tray, the window is minimized, takes keys when 
   expect(await shell.app.ended).toBe(0)
 })
 
+test('Quire quits cleanly when the answer to its prompt arrives while the window moves', async ({
+  machine,
+}) => {
+  const { display } = machine
+  const shell = Shell.start(machine)
+  await holdNotes(await shell.opened(), 1)
+  const window = await display.window('Quire')
+  // Electron delivers an answer with whatever runs next. Here that is always the window's event.
+  await shell.run(({ electron: { dialog }, windows }) => {
+    const show = dialog.showMessageBox
+    dialog.showMessageBox = async (...args) => {
+      const answer = await show(...args)
+      await new Promise((resolve) => windows()[0].once('move', resolve))
+      return answer
+    }
+  })
+  await shell.choose('tray', 'Quit Quire')
+  await shell.answer('Discard changes')
+  await shell.until('the answer', ({ seen }) => seen.questions[0].answer)
+  await display.xdotool('windowmove', window.id, 70, 80)
+  expect(await shell.app.ended).toBe(0)
+})
+
 test('a system shutdown waits for the last edits to be saved, without a prompt', async ({
   machine,
 }) => {
