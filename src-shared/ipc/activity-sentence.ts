@@ -108,6 +108,12 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
         message('activity.file-not-restored', '{file} wasn’t restored', { file: fileOf(event) }),
         reason,
       )
+    case 'file-name-taken':
+      return message(
+        'activity.file-name-taken',
+        'Two devices gave one name to different files, so one is now {file}. Links that were written for it show the other file until you correct them',
+        { file: fileOf(event) },
+      )
     case 'online':
       return message('activity.online', '{device} came online', { device })
     case 'offline':

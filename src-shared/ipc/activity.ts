@@ -25,7 +25,12 @@ const noteKinds = [
 ] as const
 
 /** A change of an attachment that was made without a majority, and no longer fitted when there was one. */
-const droppedKinds = ['file-not-renamed', 'file-not-trashed', 'file-not-restored'] as const
+const droppedKinds = [
+  'file-not-renamed',
+  'file-not-trashed',
+  'file-not-restored',
+  'file-name-taken',
+] as const
 
 const problemKinds = [
   'backup-failed',

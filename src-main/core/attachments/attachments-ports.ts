@@ -9,7 +9,7 @@ import type { Documents } from '../notes/documents/documents.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { ExchangePorts } from './carried/exchange.ts'
-import type { DroppedChange } from './changes/change.ts'
+import type { ServingPorts } from './content-requests.ts'
 import type { FetcherPorts } from './fetcher.ts'
 import type { HoldersPorts } from './holders.ts'
 import type { NamingPorts } from './naming-ports.ts'
@@ -47,12 +47,11 @@ export interface AttachmentsPorts
   /** The peers plus the guests (phones), which pass names and bytes on but never count as holders. Defaults to `peers`. */
   readonly carriers?: Peers
   /** Dedicated connections for large files. */
-  readonly pipes: FetcherPorts['pipes']
+  readonly pipes: FetcherPorts['pipes'] & ServingPorts['pipes']
   readonly room: Pick<Room, 'spare' | 'guard'>
   memberIds(): readonly DeviceId[]
   /** Loads the texts of notes that were evicted from memory, one note at a time. */
   readEvicted(notes: readonly EvictedNote[]): AsyncIterable<Note>
-  dropped?(change: DroppedChange): void
   /** Called when file names or their holders change. */
   changed(): void
 }

@@ -18,6 +18,7 @@ import type { AttachmentsPorts } from './attachments-ports.ts'
 import { Canvases } from './canvases.ts'
 import { Exchange } from './carried/exchange.ts'
 import { FileChanges } from './changes/file-changes.ts'
+import { serveContents } from './content-requests.ts'
 import { Conversion } from './data-notes/conversion.ts'
 import { DataFiles } from './data-notes/data-files.ts'
 import { DataWriter } from './data-notes/data-writer.ts'
@@ -114,6 +115,7 @@ export class Attachments {
     this.#writer = new FileWriter(ports, this)
     const toFetch = () => [...records(), ...this.naming.carried.records]
     const carrying = { ...ports, peers: ports.carriers ?? ports.peers }
+    serveContents(carrying)
     this.#fetcher = new Fetcher({
       ...carrying,
       records: toFetch,
@@ -346,6 +348,7 @@ export class Attachments {
     this.whereabouts.isUnconfirmedBy(...args)
   readonly isPendingFrom: Whereabouts['isPendingFrom'] = (...args) =>
     this.whereabouts.isPendingFrom(...args)
+  readonly declinedBy: Exchange['declinedBy'] = (id) => this.#exchange.declinedBy(id)
   readonly put: FileWriter['put'] = (...args) => this.#writer.put(...args)
   readonly putLinked: FileWriter['putLinked'] = (...args) => this.#writer.putLinked(...args)
   readonly replace: FileWriter['replace'] = (...args) => this.#writer.replace(...args)

@@ -1,26 +1,18 @@
 /**
- * Transfers the bytes of attachments, which are not in the log. It fetches the contents that this device lacks, one at a time, from any
- * connected peer that has them, and serves the same requests from peers. It slows down while notes are being edited.
- * It takes small contents first, and none that would take from the disk's reserve [P19].
+ * Fetches the contents of attachments that this device lacks, one at a time, from any connected peer that has them. It takes small
+ * contents first, and none that would take from the disk's reserve [P19].
  */
-import { z } from 'zod'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
-import type { DeviceId } from '../../../src-shared/basics/ids.ts'
-import { fail, ok } from '../../../src-shared/basics/outcome.ts'
-import { sleep } from '../../../src-shared/basics/time-slices.ts'
-import { type FileRecord, fileBytesMax, isHash } from '../../../src-shared/files/file.ts'
+import { type FileRecord, fileBytesMax } from '../../../src-shared/files/file.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
-import { paceMs } from '../../network/transport/limits.ts'
-import type { PeerError } from '../../network/transport/member-messages.ts'
 import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
-import { widening } from '../../network/transport/send-window.ts'
-import { chunkBytes } from '../../storage/contents/content-file.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import type { IncomingContent } from '../../storage/contents/incoming-content.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import { type Room, remeasureBytes } from '../../storage/disk/room.ts'
 import { AnsweringPeers } from '../cluster/answering-peers.ts'
+import { Downloads, pipedBytesMin } from './downloads.ts'
 import { FetchBacklog, type FileShortage } from './fetch-backlog.ts'
 
 export interface FetcherPorts {
@@ -28,7 +20,7 @@ export interface FetcherPorts {
   readonly clock: Clock
   readonly log: Log
   readonly peers: Peers
-  readonly pipes: Pick<PeerNetwork, 'pipeFrom' | 'pipeTo'>
+  readonly pipes: Pick<PeerNetwork, 'pipeFrom'>
   readonly room: Pick<Room, 'spare'>
   records(): Iterable<FileRecord>
   /** Selects and orders the files to fetch before any window requests them. By default, all are fetched, the smallest first. */
@@ -38,39 +30,17 @@ export interface FetcherPorts {
   onRoomChanged(): void
 }
 
-export const chunkRequest = 'files/read'
-/** Chunk requests in flight: enough to hide the round trip, and a bound on memory. */
-export const chunksAhead = 8
-const chunkTimeoutMs = 30_000
-
-export const rangeRequest = 'files/range'
-/** From this size on, a dedicated connection (a pipe) is worth its setup cost. */
-const pipedBytesMin = 4 * 1024 * 1024
-/** Size of one range request on a pipe. It adapts to the bandwidth, so that a range does not delay heartbeats too long. */
-const rangeBytesStart = 64 * 1024
-const rangeBytesMin = 16 * 1024
-export const rangeBytesMax = 4 * 1024 * 1024
-
-/** For this long after an edit, the fetcher requests one chunk at a time, pauses `throttlePauseMs` before each and syncs each. */
-export const throttleMs = 1_000
-export const throttlePauseMs = 160
 /** Debounce delay, so that a snapshot or a burst of new files causes only one scan for missing contents. */
 export const scanDebounceMs = 200
 /** Retry interval while a content is still missing. */
 const retryMs = 15_000
-
-const requestSchema = z.strictObject({
-  hash: z.string().refine(isHash),
-  from: z.int().min(0).max(fileBytesMax),
-})
-
-const rangeSchema = requestSchema.extend({ to: z.int().min(0).max(fileBytesMax) })
 
 export class Fetcher {
   readonly #ports: FetcherPorts
   /** Offers each online peer once it has shown that it responds, so that a frozen one holds up no fetch. */
   readonly #answering: AnsweringPeers
   readonly #backlog: FetchBacklog
+  readonly #downloads: Downloads
   #cancelTimer: () => void = () => undefined
   #isScanning = false
   /** Whether the running scan must make another pass. */
@@ -82,24 +52,17 @@ export class Fetcher {
   #large: { readonly hash: string; isPreempted: boolean } | null = null
   /** The callers of `fetchNow`. */
   readonly #waiting = new Set<{ readonly hash: string; resume(): void }>()
-  #editedAt = Number.NEGATIVE_INFINITY
 
   constructor(ports: FetcherPorts) {
     this.#ports = ports
     this.#answering = new AnsweringPeers(ports.peers, ports.clock)
     this.#backlog = new FetchBacklog(ports.clock)
-    const { contents, peers, pipes } = ports
-    peers.on(chunkRequest, requestSchema, async ({ hash, from }) =>
-      ok(await contents.read(hash, from, from + chunkBytes)),
-    )
-    peers.on(rangeRequest, rangeSchema, async ({ hash, from, to }, member) => {
-      const pipe = pipes.pipeTo(member)
-      const into = new Uint8Array(chunkBytes)
-      for (let at = from; at < to; at += chunkBytes) {
-        const chunk = await contents.read(hash, at, Math.min(to, at + chunkBytes), into)
-        if (chunk === null || !(await pipe?.(chunk))) return fail(cannotSend)
-      }
-      return ok(null)
+    this.#downloads = new Downloads({
+      clock: ports.clock,
+      peers: this.#answering,
+      pipes: ports.pipes,
+      append: (incoming, bytes, isSynced) => this.#append(incoming, bytes, isSynced),
+      isInterrupted: () => this.#isInterrupted,
     })
   }
 
@@ -157,7 +120,7 @@ export class Fetcher {
 
   /** Throttles fetching for a moment, so that file transfers do not delay edits. */
   throttle(): void {
-    this.#editedAt = this.#ports.clock.now()
+    this.#downloads.throttle()
   }
 
   close(): void {
@@ -269,8 +232,7 @@ export class Fetcher {
       incoming = await contents.receive(hash, size)
       if (incoming === null) return false
       for await (const from of this.#answering.each()) {
-        if (size - incoming.at >= pipedBytesMin) await this.#readPiped(from, hash, incoming, size)
-        await this.#read(from, hash, incoming, size)
+        await this.#downloads.download(from, incoming)
         if (!incoming.isComplete) continue
         if (await incoming.finish()) {
           this.#backlog.onFetched(hash, size)
@@ -309,98 +271,7 @@ export class Fetcher {
     await this.#measure()
     if (!this.#backlog.fits(hash)) throw new DiskFailed('full', hash, 'the rest no longer fits')
   }
-
-  /** Reads as much as the peer provides, with pipelined requests over the regular link. */
-  async #read(
-    from: DeviceId,
-    hash: string,
-    incoming: IncomingContent,
-    size: number,
-  ): Promise<void> {
-    const peers = this.#answering
-    const requestChunk = async (at: number): Promise<Uint8Array | null> => {
-      const response = await peers.request(from, chunkRequest, { hash, from: at }, chunkTimeoutMs)
-      return response.ok && response.value instanceof Uint8Array ? response.value : null
-    }
-    const inFlight: Promise<Uint8Array | null>[] = []
-    let offset = incoming.at
-    while (!incoming.isComplete && !this.#isInterrupted) {
-      const isThrottled = await this.#pauseIfThrottled()
-      while (inFlight.length < (isThrottled ? 1 : chunksAhead) && offset < size) {
-        inFlight.push(requestChunk(offset))
-        offset += chunkBytes
-      }
-      const chunk = await inFlight.shift()
-      const isNext = chunk?.length === Math.min(chunkBytes, size - incoming.at)
-      if (!isNext || chunk === undefined) return
-      await this.#append(incoming, chunk, isThrottled)
-    }
-  }
-
-  /**
-   * Reads over a dedicated connection, receiving the next range while the previous one is written. If the pipe fails, `#read`
-   * fetches the rest.
-   */
-  async #readPiped(
-    from: DeviceId,
-    hash: string,
-    incoming: IncomingContent,
-    size: number,
-  ): Promise<void> {
-    const { clock, pipes } = this.#ports
-    const pipe = await pipes.pipeFrom(from)
-    if (pipe === null) return
-    let buffer = new Uint8Array(rangeBytesMax)
-    let spare = new Uint8Array(rangeBytesMax)
-    let offset = incoming.at
-    let rangeBytes = rangeBytesStart
-    const next = async (): Promise<Uint8Array | null> => {
-      if (offset === size || this.#isInterrupted) return null
-      const bytesMax = (await this.#pauseIfThrottled())
-        ? Math.min(rangeBytes, chunkBytes)
-        : rangeBytes
-      const bytes = buffer.subarray(0, Math.min(bytesMax, size - offset))
-      const range = { hash, from: offset, to: offset + bytes.length }
-      const requestedAt = clock.now()
-      const filling = pipe.fill(bytes)
-      void this.#answering
-        .request(from, rangeRequest, range, chunkTimeoutMs)
-        .then((response) => response.ok || pipe.close())
-      if (!(await filling)) return null
-      // The next range doubles if this one arrived well within `paceMs`, and halves if it took longer than `paceMs`.
-      const adapted = rangeBytes * widening(clock.now() - requestedAt, paceMs)
-      rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, adapted))
-      offset = range.to
-      ;[buffer, spare] = [spare, buffer]
-      return bytes
-    }
-    try {
-      for (let bytes = await next(); bytes !== null; ) {
-        const [following] = await Promise.all([
-          next(),
-          this.#append(incoming, bytes, this.#isThrottled),
-        ])
-        bytes = following
-      }
-    } finally {
-      pipe.close()
-    }
-  }
-
-  get #isThrottled(): boolean {
-    return this.#ports.clock.now() - this.#editedAt < throttleMs
-  }
-
-  /** If a note was edited recently, pauses and returns true. */
-  async #pauseIfThrottled(): Promise<boolean> {
-    const { clock } = this.#ports
-    const isThrottled = this.#isThrottled
-    if (isThrottled) await sleep(clock, throttlePauseMs)
-    return isThrottled
-  }
 }
-
-const cannotSend: PeerError = { kind: 'not-given', message: 'This file can’t be sent this way.' }
 
 /** The most hashes that have priority at one time. */
 const requestedMax = 1_000

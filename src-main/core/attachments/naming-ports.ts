@@ -8,6 +8,7 @@ import type { NotesState } from '../../logic/replicated/state.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import type { DroppedChange } from './changes/change.ts'
 
 /** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
 export const proposeAgainMs = 2_000
@@ -46,6 +47,7 @@ export interface NamingPorts {
   /** Once this is true nothing may be written, because another membership may have taken over the directory. */
   isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>
+  dropped?(change: DroppedChange): void
   /** Called when the pending names or contents have changed. */
   changed(): void
 }

@@ -340,6 +340,7 @@ export class Naming {
           `files: ${addressOf(file)} was already taken on another device; renamed to ${next.path}`,
         )
         await this.#assign([next])
+        this.#ports.dropped?.({ action: 'name', reason: 'name-taken', key: fileKey(next) })
       }
       this.#resolving.delete(pending)
       await this.#dequeue(pending)

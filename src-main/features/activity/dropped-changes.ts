@@ -5,6 +5,7 @@ import type { DroppedChange } from '../../core/attachments/changes/change.ts'
 import type { Occurrence } from './event-list.ts'
 
 const kinds = {
+  name: 'file-name-taken',
   rename: 'file-not-renamed',
   trash: 'file-not-trashed',
   restore: 'file-not-restored',

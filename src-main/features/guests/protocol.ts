@@ -1,7 +1,7 @@
 /** The requests between a guest and its host. All but the greeting are those that members answer to each other. */
 import { z } from 'zod'
 import { offerRequest as filesOfferRequest } from '../../core/attachments/carried/exchange.ts'
-import { chunkRequest } from '../../core/attachments/fetcher.ts'
+import { chunkRequest } from '../../core/attachments/content-requests.ts'
 import { lackingRequest } from '../../core/attachments/holders.ts'
 import { logRequest, snapshotRequest } from '../../core/cluster/catch-up/log-server.ts'
 import { offerRequest, putRequest } from '../../core/notes/carrying/parcel-sender.ts'

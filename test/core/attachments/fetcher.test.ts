@@ -1,14 +1,16 @@
 import { expect, test } from 'vitest'
 import {
   chunkRequest,
-  chunksAhead,
-  Fetcher,
-  rangeBytesMax,
   rangeRequest,
-  scanDebounceMs,
+  serveContents,
+} from '../../../src-main/core/attachments/content-requests.ts'
+import {
+  chunksAhead,
+  rangeBytesMax,
   throttleMs,
   throttlePauseMs,
-} from '../../../src-main/core/attachments/fetcher.ts'
+} from '../../../src-main/core/attachments/downloads.ts'
+import { Fetcher, scanDebounceMs } from '../../../src-main/core/attachments/fetcher.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import type { PipeIn, PipeOut } from '../../../src-main/network/transport/pipes.ts'
 import { chunkBytes } from '../../../src-main/storage/contents/content-file.ts'
@@ -136,16 +138,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
   }
   const seen = { ranges: [] as number[], chunks: 0, arrived: 0 }
   const nobody = new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) })
-  new Fetcher({
-    ...withRoom,
-    contents: there,
-    clock,
-    log,
-    peers: nobody,
-    records: () => [record],
-    onFetched: () => undefined,
-    pipes: { pipeFrom: async () => null, pipeTo },
-  })
+  serveContents({ contents: there, peers: nobody, pipes: { pipeTo } })
   const peers = new Peers({
     online: () => ['1'],
     request: async (_to, name, body) => {

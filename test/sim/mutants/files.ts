@@ -81,8 +81,8 @@ export const filesMutants: readonly Mutant[] = [
   {
     name: 'whose name was taken meanwhile gets no other one',
     file: naming,
-    from: '        await this.#assign([next])\n      }\n',
-    to: '      }\n',
+    from: '        await this.#assign([next])\n',
+    to: '',
     tests: ['test/core/attachments/naming.test.ts'],
   },
   {

@@ -167,6 +167,8 @@ export class CarriedNames {
       } else {
         Object.assign(held, { key: fileKey(file), record: { ...record, path: file.path } })
         log.warn(`files: another device also added ${addressOf(addition.file)}; named ${file.path}`)
+        if (file.path !== addition.file.path)
+          this.#ports.dropped?.({ action: 'name', reason: 'name-taken', key: held.key })
       }
     }
     if (isChanged) this.#notifyChanged()

@@ -83,6 +83,15 @@ export class Exchange {
     return (this.#replyOf(id, record) ?? 'stored') !== 'stored'
   }
 
+  /** The additions that the peer has declined, and whose bytes are on this device. */
+  declinedBy(id: DeviceId): readonly Addition[] {
+    const { naming, isHere } = this.#files
+    const replies = this.#peers.get(id)?.replies
+    return naming.carried.additions.filter(
+      (each) => replies?.get(idOf(each)) === 'declined' && isHere(each.file.hash),
+    )
+  }
+
   #replyOf(id: DeviceId, record: FileRecord): Reply | undefined {
     if (Number.isFinite(record.changedAt)) return undefined
     return this.#peers.get(id)?.replies.get(idOf({ ...record, file: record }))

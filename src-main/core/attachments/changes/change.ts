@@ -21,9 +21,10 @@ export interface FileChange {
 
 /** A change that the group could not take any more. */
 export interface DroppedChange {
-  readonly action: FileAction['kind']
+  /** `name`: the name of a new file, which was added under another. */
+  readonly action: FileAction['kind'] | 'name'
   readonly reason: 'name-taken' | 'file-changed' | 'file-deleted'
-  /** The `fileKey` of the file that stays as it was. */
+  /** The `fileKey` of the file as it is now. */
   readonly key: string
 }
 
