@@ -96,6 +96,21 @@ export class GuestLifecycle {
     logFetcher.onReport(hostId, Number.POSITIVE_INFINITY)
   }
 
+  /**
+   * Call when the guest has all of the host's log. An addition that is still pending then, and that the host declines, is one that it has
+   * lost. It takes new names only under the guest's id [V14], so the guest adds the file again. One commit retires both additions.
+   */
+  returnLostFiles(): void {
+    const { hostId, selfId, self, attachments, options } = this.#parts
+    const lost = attachments.declinedBy(hostId).filter(({ client }) => client !== selfId)
+    if (lost.length === 0 || self.writeBlocker() !== null) return
+    attachments.naming.carried
+      .add(lost.map((each) => ({ ...each, client: selfId })))
+      .catch((error: unknown) =>
+        options.log.warn(`files: cannot return lost attachments: ${error}`),
+      )
+  }
+
   onDisconnected(): void {
     const { hostId, carrier, confirmed, self, options } = this.#parts
     if (self.isClosed) return

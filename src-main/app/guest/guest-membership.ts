@@ -94,7 +94,10 @@ function assemble(
     peers: { online: () => (network.isOnline(hostId) ? [hostId] : []), request: peers.request },
     isNeeded: () => !self.isClosed && !machine.isWaiting,
     taken: nothing,
-    caughtUp,
+    caughtUp: () => {
+      lifecycle.returnLostFiles()
+      caughtUp()
+    },
     broken: halt,
   })
   const logScrubber = new LogScrubber(features, halt)

@@ -21,6 +21,7 @@ import { filterParcels } from '../../logic/edits/parcels/parcel-list.ts'
 import { writesText } from '../../logic/edits/queue.ts'
 import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { loadedNote } from '../../logic/replicated/state.ts'
+import type { Contents } from '../../storage/contents/contents.ts'
 import type { Brought } from './guest-table.ts'
 
 interface Holder {
@@ -31,6 +32,8 @@ interface Holder {
 /** One of a guest's two memberships during a move. */
 export interface MovingGuest extends Holder, Pick<IntakeGroup, 'clock'> {
   readonly selfId: DeviceId
+  readonly hostId: DeviceId
+  readonly options: { readonly contents: Pick<Contents, 'hashes'> }
   readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'migrate' | 'isIdTaken'>
   readonly texts: Pick<TextEviction, 'load'>
   readonly attachments: IntakeGroup['attachments'] & Pick<Attachments, 'rescueAll'>
@@ -58,7 +61,7 @@ export async function moveUnsent(
   brought: Brought,
 ): Promise<void> {
   const documents = [...from.documents.withPending()]
-  await moveFiles(from, to)
+  await moveFiles(from, to, { hasForked: false })
   for (const document of documents) {
     const file = from.attachments.dataFiles.of(document.noteId)
     await moveNote(document, file, to, brought[document.noteId] ?? 0)
@@ -66,10 +69,29 @@ export async function moveUnsent(
   to.attachments.rescueAll()
 }
 
-export async function moveFiles(from: MovingGuest, { attachments }: MovingGuest): Promise<void> {
+/** Moves the pending attachments: the guest's own, and those of others whose bytes are here, because the host may have lost them. */
+export async function moveFiles(
+  from: MovingGuest,
+  { attachments, machine }: MovingGuest,
+  { hasForked }: { readonly hasForked: boolean },
+): Promise<void> {
   const { unshared, carried } = from.attachments.naming
-  const shared = carried.additions.filter(({ client }) => client === from.selfId)
-  for (const file of [...unshared, ...shared.map((addition) => addition.file)]) {
+  const here = await from.options.contents.hashes()
+  const own = carried.additions.filter(({ client }) => client === from.selfId)
+  const others = carried.additions.filter(
+    ({ client, file }) => client !== from.selfId && here.has(file.hash),
+  )
+  const files = [...unshared]
+  if (machine.state.members.has(from.hostId)) {
+    // The group has the same history, so its table tells which of them were committed, and perhaps deleted since [P6].
+    await attachments.naming.carried.adopt([...own, ...others])
+  } else {
+    // A join leaves the tombstones behind. Unless the host has lost something, what it lacks of the others' was deleted.
+    if (hasForked)
+      await attachments.naming.carried.add(others.map((each) => ({ ...each, base: 0 })))
+    files.push(...own.map(({ file }) => file))
+  }
+  for (const file of files) {
     const status = attachments.naming.statusOf(file)
     // The leader merges an addition into the note that has its path.
     const isMerged = status === 'taken' && attachments.dataFiles.at(fileKey(file)) !== null

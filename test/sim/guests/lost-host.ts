@@ -68,7 +68,7 @@ function forgiveLost(world: GuestsWorld, backup: Backup): void {
 }
 
 /** As `--restore` does, it founds a new group with the notes. The folder still has its table of phones. */
-async function restore(world: GuestsWorld): Promise<void> {
+export async function restore(world: GuestsWorld): Promise<void> {
   const member = await world.memberOf(world.host)
   const { clock, random, vault } = member.options
   const { name } = world.host

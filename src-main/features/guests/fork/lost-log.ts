@@ -10,7 +10,6 @@ import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
-import type { Contents } from '../../../storage/contents/contents.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import type { Brought } from '../guest-table.ts'
 import { type MovingGuest, moveFiles, moveParcels } from '../moving.ts'
@@ -18,9 +17,7 @@ import { lostParcels } from './lost-parcels.ts'
 
 /** A guest's membership on either log. */
 interface ForkedGuest extends MovingGuest {
-  readonly hostId: DeviceId
   readonly identity: { readonly clusterId: ClusterId }
-  readonly options: { readonly contents: Pick<Contents, 'hashes'> }
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: MovingGuest['documents'] & Pick<Documents, 'pending' | 'find' | 'edit'>
   readonly texts: Pick<TextEviction, 'load' | 'note'>
@@ -64,7 +61,7 @@ export class LostLog {
   async bringBack(shared: number, brought: Brought): Promise<boolean> {
     const files = await this.#lostFiles(shared)
     const relink = await this.#nameAgain(files)
-    await moveFiles(this.#from, this.#to)
+    await moveFiles(this.#from, this.#to, { hasForked: true })
     let hasFound = files.length > 0
     for (const id of this.#doubtful(shared)) {
       if (await this.#bringNote(id, shared, brought, relink)) hasFound = true
