@@ -3,6 +3,7 @@ import {
   acceptCompletion,
   autocompletion,
   type Completion,
+  type CompletionContext,
   completionKeymap,
   completionStatus,
   currentCompletions,
@@ -20,6 +21,14 @@ export interface IconCompletion extends Completion {
   readonly icon?: LucideIcon
   /** What was typed may be ordinary text, so the menu opens with nothing selected, and Enter stays a line break. */
   readonly isGuess?: boolean
+}
+
+/**
+ * For every source that answers later: each key then cancels its query and starts another. Otherwise, after an outdated query that
+ * found nothing, CodeMirror would not ask again until the next key.
+ */
+export function askAgainOnChange(context: CompletionContext): void {
+  context.addEventListener('abort', () => undefined, { onDocChange: true })
 }
 
 const drawn = new Map<LucideIcon, Node>()

@@ -37,6 +37,16 @@ export interface LinkingNotes {
   readonly total: number
 }
 
+/** A note has its name and notebook in common with another. */
+export interface SharedName {
+  /** The note that links with that name open. */
+  readonly opened: NoteId
+  /** `opened`, or if that is the note itself, the next one with its name. */
+  readonly other: NoteId
+  /** What to write between `[[` and `]]` for the note itself. */
+  readonly link: string
+}
+
 export interface LinkGraph {
   readonly nodes: readonly (LinkedNote & { readonly notebook: string | null })[]
   /** Indexes into `nodes`, two for each edge: from, to, from, to, … */

@@ -138,8 +138,20 @@ export class NameTable {
       notes.length < 2 ? undefined : notes[Number(number) - 1]
     const note = nth(this.#sharing(fullPath(first.note, first.note.ending)))
     if (note !== undefined) return { note, by: 'number' }
-    const shortened = nth(this.#sharing(first.path, ['name', 'short']))
-    return shortened === undefined ? null : { note: shortened, by: 'former' }
+    const former =
+      nth(this.#sharing(first.path, ['name', 'short'])) ?? nth(this.#lastSharing(first.path))
+    return former === undefined ? null : { note: former, by: 'former' }
+  }
+
+  /** The notes that had this path when the last of them got it, in the order of their numbers then. */
+  #lastSharing(path: string): readonly NoteNames[] {
+    const entries = this.#lookUp(fileNameOf(path))
+      .filter((entry) => (entry.kind === 'name' || entry.kind === 'former') && entry.path === path)
+      .sort(byTime)
+    const lastSince = entries.at(-1)?.since ?? ''
+    const hadLeft = ({ note, since }: Entry) =>
+      [note, ...note.formerNames].some((next) => next.since > since && next.since <= lastSince)
+    return entries.filter((entry) => !hadLeft(entry)).map(({ note }) => note)
   }
 
   /** An import into a notebook has its root there, so `/Trip/Rome.md` may start at a notebook above the linking note. */
@@ -271,6 +283,10 @@ function byPath(a: Entry, b: Entry): number {
 
 /** A name goes to the note that had it first, a former name to the note that had it last. */
 function bySeniority(a: Entry, b: Entry): number {
+  return a.kind === 'former' && a.since !== b.since ? byTime(b, a) : byTime(a, b)
+}
+
+function byTime(a: Entry, b: Entry): number {
   if (a.since === b.since) return a.note.id < b.note.id ? -1 : 1
-  return a.since < b.since === (a.kind !== 'former') ? -1 : 1
+  return a.since < b.since ? -1 : 1
 }

@@ -94,6 +94,34 @@ test('an alias opens its note, whose backlinks show their sentences, and a menti
   await expect.poll(() => bodyOf(openId(page))).toContain('Boil the ripe [[Quince]]')
 })
 
+test('two notes with one name say which one the links open, until one is renamed', async ({
+  page,
+}) => {
+  const first = await create({ title: 'Trip', body: 'Rome in May.' })
+  const second = await create({ title: 'Trip', body: 'Oslo in June.' })
+  await create({ title: 'Packing', body: 'Wool socks for the [[Trip]].' })
+  await page.getByRole('option', { name: /Oslo in June/ }).click()
+  await button(page, 'Check links').click()
+  const panel = page.locator('.backlinks')
+  await expect(panel).toContainText('Another note has the same name')
+  await expect(panel).toContainText('To link to this one, write [[Trip (2)]].')
+  await expect(page.locator('.backlink-sentence')).toHaveText(['Wool socks for the Trip.'])
+  await expectAccessibleInBothThemes(page)
+
+  await button(page, 'Open the other note').click()
+  await expect.poll(() => openId(page)).toBe(first)
+  await expect(panel).toContainText('Links with that name open this note')
+  await text(page).press('ControlOrMeta+End')
+  await page.keyboard.type(' [[Trip')
+  await expect(
+    page.locator('.cm-completionLabel').filter({ hasText: /^Trip \(2\)$/ }),
+  ).toBeVisible()
+  await page.keyboard.press('Escape')
+  await api('PATCH', `/notes/${second}`, { title: 'Trip north' })
+  await expect(button(page, '1 backlink')).toBeVisible()
+  await expect(panel).not.toContainText('Another note')
+})
+
 test('the graph opens a clicked note, follows new links, and is also a list', async ({ page }) => {
   const alone = await create({ title: 'Island', body: 'No links.' })
   await page.getByRole('option', { name: 'Island' }).click()

@@ -153,6 +153,9 @@ export async function matchNames(
     Number(a.at >= firstAlias) - Number(b.at >= firstAlias) ||
     length(a) - length(b) ||
     (a.note.updatedAt > b.note.updatedAt ? -1 : 1)
+  const location = linkLocationOf(index, request.from ?? null)
+  const found = index.names.resolve(location, { form: 'wiki', name: query })
+  const numbered = found?.by === 'number' ? found.note.id : null
   const best: Ranked[] = []
   for (const note of index.all()) {
     if (note.trashed || !isIncluded(note.names.dataKind, request)) continue
@@ -171,10 +174,13 @@ export async function matchNames(
       rank = pathRank
       at = 0
     }
+    if (note.names.id === numbered) {
+      rank = exactRank
+      at = 0
+    }
     const isInReach = rank <= (best[request.limit - 1]?.rank ?? Number.MAX_VALUE)
     if (isInReach) keepBest(best, { note, rank, at }, request.limit, compare)
   }
-  const location = linkLocationOf(index, request.from ?? null)
   return best.map(({ note: { names }, rank, at }) => ({
     ...linkedNote(names),
     notebook: names.folder || null,

@@ -127,9 +127,14 @@ export function createLinks(member: LinksPorts): Links {
     pendingEditTime: (id) => documents.pending(id)?.pending.commands.at(-1)?.at ?? null,
     hasLeader: () => member.self.mayPropose,
     indexOf: (id) => member.byIndex.indexOf(id),
-    isOwn: (id) =>
-      documents.pending(id)?.pending.carried === undefined &&
-      Object.keys(machine.state.notes.get(id)?.seqs ?? {}).every((by) => by === member.selfId),
+    isOwn: (id) => {
+      const parcels = documents.pending(id)?.pending.carried?.parcels ?? []
+      const authors = [
+        ...parcels.map(({ command }) => command.client),
+        ...Object.keys(machine.state.notes.get(id)?.seqs ?? {}),
+      ]
+      return authors.every((author) => author === member.selfId)
+    },
     isFile: (link, origin) =>
       splitNoteEnding(link.path).ending === '' &&
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,

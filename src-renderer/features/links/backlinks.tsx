@@ -1,8 +1,8 @@
-import { ChevronRight, Link2, Waypoints } from 'lucide-react'
+import { ChevronRight, Link2, TriangleAlert, Waypoints } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
-import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
+import type { LinkContext, LinkingNotes, SharedName } from '../../../src-shared/ipc/links.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
@@ -26,11 +26,18 @@ function useBacklinks(id: NoteId, limit: number) {
   return useCall('links/backlinks', { id, limit, dataNotes: true }, { follows }).data
 }
 
+function useSharedName(id: NoteId): SharedName | null {
+  // A link that is typed in this very note counts only at the next refresh, so that a key costs no request.
+  const follows = { event: 'links', ignoring: id, gapMs: linksGapMs } as const
+  return useCall('links/shared-name', { id }, { follows }).data
+}
+
 /** The footer's buttons: the number of backlinks, which opens their panel, and the note's graph. */
 export function BacklinksButtons({ id }: { readonly id: NoteId }) {
   const workspace = useWorkspace()
   const isOpen = useStore(backlinksPanel) === 'open'
   const data = useBacklinks(id, 0)
+  const isShared = useSharedName(id) !== null
   return (
     <>
       <button
@@ -39,10 +46,19 @@ export function BacklinksButtons({ id }: { readonly id: NoteId }) {
         aria-expanded={isOpen}
         onClick={() => backlinksPanel.set(isOpen ? 'closed' : 'open')}
       >
-        <Link2 size={14} aria-hidden />
-        {data === null || data.total === 0
-          ? t('Backlinks')
-          : t('{count, plural, one {# backlink} other {# backlinks}}', { count: data.total })}
+        {isShared ? (
+          <span className="shared-name-mark">
+            <TriangleAlert size={14} aria-hidden />
+            {t('Check links')}
+          </span>
+        ) : (
+          <>
+            <Link2 size={14} aria-hidden />
+            {data === null || data.total === 0
+              ? t('Backlinks')
+              : t('{count, plural, one {# backlink} other {# backlinks}}', { count: data.total })}
+          </>
+        )}
       </button>
       <IconButton
         label={t('Graph of this note')}
@@ -59,12 +75,14 @@ export function BacklinksPanel({ id }: { readonly id: NoteId }) {
   const router = useRouter()
   const [limit, setLimit] = useState(pageSize)
   const data = useBacklinks(id, limit)
+  const shared = useSharedName(id)
   const leave = (event: KeyboardEvent): void => {
     if (event.key === 'Escape') router.focusText()
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape returns to the text from any button inside.
     <div className="backlinks" tabIndex={-1} aria-busy={data === null} onKeyDown={leave}>
+      {shared === null ? null : <SharedNameSection id={id} shared={shared} />}
       <h2>{t('Linked mentions')}</h2>
       <LinkingList
         found={data}
@@ -73,6 +91,41 @@ export function BacklinksPanel({ id }: { readonly id: NoteId }) {
       />
       <Mentions id={id} />
     </div>
+  )
+}
+
+function SharedNameSection({ id, shared }: { readonly id: NoteId; readonly shared: SharedName }) {
+  const isOpened = shared.opened === id
+  return (
+    <>
+      <h2>{t('Another note has the same name')}</h2>
+      <p className="shared-name">
+        {isOpened
+          ? t('Links with that name open this note, even if they were written for the other.')
+          : t('Links with that name open the other note. To link to this one, write {link}.', {
+              link: `[[${escapeBidi(shared.link)}]]`,
+            })}
+      </p>
+      <p className="shared-name">{t('When the links are right, rename one of the two notes.')}</p>
+      <OpenButton id={shared.other} className="shared-name-other">
+        {t('Open the other note')}
+      </OpenButton>
+      {isOpened ? null : <LinksToOther id={shared.other} />}
+    </>
+  )
+}
+
+function LinksToOther({ id }: { readonly id: NoteId }) {
+  const [limit, setLimit] = useState(pageSize)
+  return (
+    <>
+      <h2>{t('Links to the other note')}</h2>
+      <LinkingList
+        found={useBacklinks(id, limit)}
+        nothing={t('No backlinks found.')}
+        onMore={() => setLimit(limit + pageSize)}
+      />
+    </>
   )
 }
 

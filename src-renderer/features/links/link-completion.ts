@@ -25,6 +25,7 @@ import { isInside } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
 import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { askAgainOnChange } from '../../editor/completion.tsx'
 import { acceptingEarly } from '../../editor/early-accept.ts'
 import { isInCard, noteOf } from '../../session/note-of.ts'
 import { randomHex } from '../../session/sessions.ts'
@@ -50,8 +51,7 @@ export function linkCompletion(ports: Ports): Extension {
     return (await completeLink(ports, context)) ?? completeTag(ports, context)
   }
   const autocomplete = async (context: CompletionContext): Promise<CompletionResult | null> => {
-    // Each key cancels the query. If an outdated one found nothing, CodeMirror would not start another.
-    context.addEventListener('abort', () => undefined, { onDocChange: true })
+    askAgainOnChange(context)
     return (await complete(context).catch(unlessLost)) ?? null
   }
   const data = [{ autocomplete }]
@@ -109,8 +109,10 @@ async function nameOptions({ bridge }: Ports, query: string, from: NoteId | null
       // A link shows its target, which need not be the title.
       const isTitle = link === title || link.endsWith(`/${title}`)
       const detail = [alias === null ? null : title, notebook].filter((each) => each !== null)
+      // Notes with one name and notebook differ only in their links' numbers.
+      const numbered = title + (/ \(\d+\)$/.exec(link)?.[0] ?? '')
       return {
-        label: escapeBidi(alias ?? title),
+        label: escapeBidi(alias ?? (link.endsWith(numbered) ? numbered : title)),
         detail: escapeBidi(detail.join(' · ')),
         apply: inserting(link, alias ?? (isTitle ? null : title)),
       }

@@ -11,6 +11,8 @@ import '../../../src-main/logic/evaluator/renamed-names.ts'
 
 const firstSeed = Number(process.env.SEED ?? 1)
 const seeds = Array.from({ length: Number(process.env.RUNS ?? 6) }, (_, at) => firstSeed + at)
+/** A rename gave way to a namesake from the same device, whose edits had become parcels. */
+const foundSeeds = [9131]
 const actionsPerStory = 24
 
 const titles = ['Untitled', 'Plan', 'Budget']
@@ -136,17 +138,20 @@ class Story {
   }
 }
 
-test.each(seeds)('no note shows another’s text or picture (seed %i)', async (seed) => {
-  const isSingle = seed % 3 === 0
-  const world = await Pair.on(isSingle ? single : group, seed)
-  const story = new Story(world, seed)
-  await story.begin()
-  if (!isSingle) await world.switchOff()
-  for (let action = 0; action < actionsPerStory; action++) {
-    await story.act()
-    await story.check()
-  }
-  story.log.push('reunion')
-  await world.reunite()
-  for (const machine of world.machines) await story.check(machine)
-})
+test.each([...seeds, ...foundSeeds])(
+  'no note shows another’s text or picture (seed %i)',
+  async (seed) => {
+    const isSingle = seed % 3 === 0
+    const world = await Pair.on(isSingle ? single : group, seed)
+    const story = new Story(world, seed)
+    await story.begin()
+    if (!isSingle) await world.switchOff()
+    for (let action = 0; action < actionsPerStory; action++) {
+      await story.act()
+      await story.check()
+    }
+    story.log.push('reunion')
+    await world.reunite()
+    for (const machine of world.machines) await story.check(machine)
+  },
+)

@@ -33,6 +33,7 @@ import { linkMention, nameBlock } from '../../../features/links/link-edits.ts'
 import { linksWithin, listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
 import { cardPaths } from '../../../features/links/renaming/canvas-renames.ts'
 import type { NamingOptions } from '../../../features/links/renaming/note-renames.ts'
+import { findSharedName } from '../../../features/links/shared-names.ts'
 import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
 import { guest, nothing, route } from '../operation.ts'
 import { flag, note } from '../parameters.ts'
@@ -116,6 +117,9 @@ export const linkOperations = [
   ),
   guest.call('links/backlinks', someNotes, async (request, device) =>
     findBacklinks(await linksOf(device), request, withSentences),
+  ),
+  guest.call('links/shared-name', oneNote, async ({ id }, device) =>
+    findSharedName(await indexOf(device), id),
   ),
   route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
     params: { id: note, dataNotes: flag, within },
