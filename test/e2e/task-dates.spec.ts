@@ -81,6 +81,40 @@ test('dates are typed in words and picked by keys, and other typing goes on as e
   await expect.poll(note.text).toMatch(/Mow ⏰ 09:00 📅 2027-05-22\n+- \[ \] Rest 📅 2027-05-16$/)
 })
 
+test('words that were finished while their reader was loading are offered as a date', async ({
+  page,
+  note,
+}) => {
+  let release = () => {}
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  await page.route(/date-words/, (route) => released.then(() => route.continue()))
+  await note.open('Home\n\n- [ ] Call due: monday a')
+  await press(page, 'ControlOrMeta+End')
+  // The first query is for words that are no date yet.
+  const requested = page.waitForRequest(/date-words/)
+  await page.keyboard.type('t')
+  await requested
+  await page.keyboard.type(' 14:30')
+  release()
+  await expect(page.locator('.cm-completionLabel')).toHaveText([/^Mon,? 17 May 14:30$/])
+  await press(page, 'Enter')
+  await note.becomes('Home\n\n- [ ] Call due: 2027-05-17 14:30')
+})
+
+test('a full-width colon offers dates too, and stays unless one is taken', async ({
+  page,
+  note,
+}) => {
+  await note.open('家\n\n- [ ] 交房租')
+  await press(page, 'ControlOrMeta+End')
+  await page.keyboard.type(' due：')
+  await expect(page.getByRole('option', { name: /^Tomorrow/ })).toBeVisible()
+  await page.keyboard.type('\n买菜 due：tomorrow\n')
+  await note.becomes('家\n\n- [ ] 交房租 due：\n- [ ] 买菜 due:2027-05-15')
+})
+
 test('the agenda draws formulas, postpones and repeats, the calendar moves a task, and each is undone', async ({
   page,
   note,

@@ -4,11 +4,12 @@ import { isolateHistory } from '@codemirror/commands'
 import { EditorState, type Extension } from '@codemirror/state'
 import { Calendar, Repeat } from 'lucide-react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 import { rescheduleLine } from '../../../../src-shared/tasks/schedule.ts'
-import { editBetween, replaceSpan } from '../../../../src-shared/tasks/writing.ts'
+import { editBetween } from '../../../../src-shared/tasks/writing.ts'
 import { addDays, localTimeOf } from '../../../../src-shared/time/local-time.ts'
-import type { IconCompletion } from '../../../editor/completion.tsx'
+import { askAgainOnChange, type IconCompletion } from '../../../editor/completion.tsx'
 import { acceptingEarly } from '../../../editor/early-accept.ts'
 import { isWithin, literalNodes } from '../../../editor/formatting/context.ts'
 import { formatDue, formatRule } from '../../../markdown/due-labels.ts'
@@ -19,18 +20,26 @@ import type { DateReader, WordedDate } from './words/date-words.ts'
 export const dueDistanceMax = 60
 
 const afterSign = /(?:\bdue::?|[📅📆🗓]\uFE0F?) {0,4}(.*)$/iu
+/** Chinese and Japanese input methods type a full-width colon, which is no sign in stored text. */
+const afterWideSign = /\bdue：{1,2} {0,4}(.*)$/iu
+
+/** Puts the day in place of the typed words, and makes the sign before them an ordinary one. */
+function withDay(line: string, words: Span, day: string): string {
+  const before = line.slice(0, words.from).replace(/：(?=：? *$)/g, ':')
+  return before + day + line.slice(words.to)
+}
 
 /** Null unless the position is behind the sign of a task that has no date there yet. */
 function typedWords(state: EditorState, at: number): string | null {
   const line = state.doc.lineAt(at)
-  const words = afterSign.exec(state.sliceDoc(Math.max(line.from, at - dueDistanceMax), at))?.[1]
+  const typed = state.sliceDoc(Math.max(line.from, at - dueDistanceMax), at)
+  const words = (afterSign.exec(typed) ?? afterWideSign.exec(typed))?.[1]
   if (words === undefined || /[\p{L}\d]/u.test(state.sliceDoc(at, at + 1))) return null
   const task = taskOn(state, line)
   if (task === null || isWithin(state, at, literalNodes)) return null
   // The grammar says whether a date would count here.
   const span = { from: at - words.length - line.from, to: at - line.from }
-  const wouldCount =
-    fieldsIn(replaceSpan(line.text, span, '2000-01-01')).due?.value.from === span.from
+  const wouldCount = fieldsIn(withDay(line.text, span, '2000-01-01')).due?.value.from === span.from
   return wouldCount && task.fields.due?.value.from !== span.from ? words : null
 }
 
@@ -44,7 +53,7 @@ function optionFor(
     icon: rule === null ? Calendar : Repeat,
     apply: (view, _option, from, to) => {
       const line = view.state.doc.lineAt(from)
-      const dated = replaceSpan(line.text, { from: from - line.from, to: to - line.from }, day)
+      const dated = withDay(line.text, { from: from - line.from, to: to - line.from }, day)
       const text = rescheduleLine(dated, { time: time ?? undefined, rule: rule ?? undefined })
       view.dispatch({
         changes: editBetween(line.text, text, line.from),
@@ -82,14 +91,17 @@ async function loadReader(): Promise<void> {
   reader = (await import('./words/date-words.ts')).createDateReader()
 }
 
-export const completeDate: CompletionSource = ({ state, pos }) => {
+export const completeDate: CompletionSource = (context) => {
+  const { state, pos } = context
   const words = typedWords(state, pos)
   if (words === null) return null
   const result = (): CompletionResult | null => {
     const options = optionsFor(words, reader)
     return options.length === 0 ? null : { from: pos - words.length, options, filter: false }
   }
-  return reader === null ? loadReader().then(result, result) : result()
+  if (reader !== null) return result()
+  askAgainOnChange(context)
+  return loadReader().then(result, result)
 }
 
 const data = [{ autocomplete: completeDate }]
