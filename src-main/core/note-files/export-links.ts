@@ -12,6 +12,7 @@ import {
   targetOf,
 } from '../../../src-shared/files/links.ts'
 import { noteInLink, noteScheme } from '../../../src-shared/ipc/note-link.ts'
+import { destinationSource } from '../../../src-shared/links/link-spelling.ts'
 import { encodeDestination, fragmentStart } from '../../../src-shared/markdown/destination.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
@@ -25,7 +26,7 @@ import {
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type ExportedFile, hasOriginalPaths, isWikiPathTo } from './export-files.ts'
-import { ExportNames } from './export-names.ts'
+import { ExportNames, type SavedFile } from './export-names.ts'
 import type { ExportedNote, ExportPath } from './export-paths.ts'
 
 /** One link, as the export writes it and as the note has it: its target, or the whole link if the note has `<quire-note:ID>`. */
@@ -116,6 +117,36 @@ export class ExportLinks {
     }
   }
 
+  /**
+   * The inverse of `textOf`, for a text that another program has saved. The links of `seen`, which it started from, get back what they were.
+   * A new one means the note whose file it leads to.
+   */
+  noteTextOf(
+    text: string,
+    saved: SavedFile,
+    seen: { readonly text: string; readonly links: readonly ChangedLink[] },
+  ): { text: string; links: ChangedLink[] } {
+    const links = [...seen.links]
+    if (text.includes('[') && this.#names.isAnyDiffering) {
+      const known = new Set(linksByTarget(seen.text).map((link) => targetOf(link).text))
+      for (const [, original] of links) known.delete(original)
+      for (const [written] of links) known.add(written)
+      for (const link of linksByTarget(text)) {
+        const written = targetOf(link).text
+        const original = known.has(written) ? null : this.#fromName(link, saved)
+        if (original !== null) links.push([written, original])
+      }
+    }
+    return { text: withOriginalLinks(text, links), links }
+  }
+
+  #fromName(link: MarkdownLink, saved: SavedFile): string | null {
+    if (link.isExternal || this.#inExport.resolve(link, homeOf('', saved.path))) return null
+    const path = this.#names.missedName(link, saved)
+    if (path === null || link.kind === 'wiki') return path
+    return destinationSource(path, link.isAngled) + fragmentOf(link)
+  }
+
   #toNote({ destination, isAngled, kind }: MarkdownLink, from: string): string | null {
     const [address = '', ...fragment] = destination.split('#')
     const path = this.#pathOfNote(address, from)
@@ -132,9 +163,8 @@ export class ExportLinks {
       const name = isDotted(link.path) ? exactPath(relative) : path
       return /[[\]#]/.test(name) ? null : name.replace(/\.md$/, '')
     }
-    const fragment = link.destination.slice(fragmentStart(`${link.destination}#`))
     const target = link.path.startsWith('./') ? exactPath(relative) : relative
-    return encodeDestination(target, link.isAngled) + fragment
+    return encodeDestination(target, link.isAngled) + fragmentOf(link)
   }
 
   /** Relative to the note at `from`. Null if the address names no note of this export. */
@@ -183,6 +213,10 @@ export class ExportLinks {
     // A wiki link tries the root first, where another file may have that path.
     return this.#inExport.find(`[[${name}]]`, home)?.hash === file.hash ? name : `./${name}`
   }
+}
+
+function fragmentOf({ destination }: MarkdownLink): string {
+  return destination.slice(fragmentStart(`${destination}#`))
 }
 
 function relativePath(from: string, to: string): string {

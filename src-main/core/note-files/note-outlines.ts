@@ -5,6 +5,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, linksIn } from '../../../src-shared/files/links.ts'
+import { renamedField } from '../../../src-shared/links/note-names.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import {
   asLoaded,
@@ -18,7 +19,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
-import { chosenNote, type ExportedNote, exportedNote } from './export-paths.ts'
+import { chosenNote, type ExportedNote, exportedNote, originPath } from './export-paths.ts'
 
 export interface NoteSource {
   ids(): readonly NoteId[]
@@ -87,7 +88,9 @@ export async function outlinesOf(
 export function outlineOf(note: ExportedNote, mayLink: boolean): ExportedNote {
   const { title, body, parsedLinks, ...rest } = note
   const fileLinks = mayLink ? linksIn(body, parsedLinks).filter(mayNameFile).map(copyString) : []
-  return { ...rest, title: title ?? copyString(derivedTitle(body)), body: '', fileLinks }
+  // Links find an imported note by its file's name, and not by its first line, which may be a link to another note.
+  const path = note.names?.[renamedField] === true ? null : originPath(note)
+  return { ...rest, title: title ?? copyString(derivedTitle(body, path)), body: '', fileLinks }
 }
 
 /** Most wiki links name a note, and have no ending. */

@@ -6,14 +6,15 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isOfferedAsTemplate } from '../../../src-shared/daily/templates.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { noteScheme } from '../../../src-shared/ipc/note-link.ts'
-import { formerNamesIn } from '../../../src-shared/links/note-names.ts'
-import { decodePercents } from '../../../src-shared/markdown/destination.ts'
-import { nameKey } from '../../../src-shared/markdown/paths.ts'
+import { keysOf, linkKey } from '../../../src-shared/links/name-table.ts'
+import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { type DataFile, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { type ExportedFile, exportFiles } from '../../core/note-files/export-files.ts'
 import { type ChangedLink, ExportLinks } from '../../core/note-files/export-links.ts'
+import { namesOfExported, type SavedFile } from '../../core/note-files/export-names.ts'
 import {
   type ExportedNote,
   type ExportPath,
@@ -22,6 +23,7 @@ import {
 import { outlineOf } from '../../core/note-files/note-outlines.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import { copiesAmong, mirrorPaths, type OwnedPath } from './note-paths.ts'
+import type { Base } from './record-codec.ts'
 
 /** Which paths are in use. */
 export interface Owners {
@@ -35,15 +37,12 @@ export interface Owners {
   ): Promise<void>
 }
 
-/** Whatever may be the target of a link. It may match too much, and spares a second parse. */
-const linkTargets = /\[\[[^\]\n]+|\][(:][^\n]{1,300}?(?=\)|$)/gm
-
 export class Layout {
   readonly #notes: MirroredNotes
   readonly #outlines = new Map<NoteId, ExportedNote>()
   /** Notes with a `quire-note:` address, which is written as the other note's path. */
   readonly #linking = new Set<NoteId>()
-  /** Each note's `linkTargets`, folded. */
+  /** The `linkKey` of each of a note's links, one to a line. */
   readonly #targets = new Map<NoteId, string>()
   /** Notes that their first line names. */
   readonly #untitled = new Set<NoteId>()
@@ -51,6 +50,8 @@ export class Layout {
   readonly #stale: Set<NoteId>
   #isPlanned = false
   #links = new ExportLinks([], [])
+  /** The Markdown notes as `#links` has them. */
+  #placed: ReadonlyMap<NoteId, ExportPath<ExportedNote>> = new Map()
   notePaths: ReadonlyMap<NoteId, string> = new Map()
   #copies: ReadonlyMap<NoteId, readonly string[]> = new Map()
   /** The attachments. */
@@ -117,6 +118,11 @@ export class Layout {
     return this.#untitled.has(id) && this.#outlines.get(id)?.title === title
   }
 
+  /** Whether the note's first line names it, and has changed since its path was planned. */
+  isRetitled({ id, body }: ExportedNote): boolean {
+    return this.#untitled.has(id) && !this.isNamedBy(id, derivedTitle(body))
+  }
+
   isTemplate(id: NoteId): boolean {
     const outline = this.#outlines.get(id)
     return outline !== undefined && isOfferedAsTemplate({ ...outline, trashed: false })
@@ -138,6 +144,10 @@ export class Layout {
     return this.#links.textOf({ path, note })
   }
 
+  noteTextOf(text: string, saved: SavedFile, seen: Base): Base {
+    return this.#links.noteTextOf(text, saved, seen)
+  }
+
   #update(id: NoteId, note: ExportedNote | null): void {
     const before = this.#outlines.get(id)
     this.#linking.delete(id)
@@ -149,10 +159,18 @@ export class Layout {
     }
     const markdown = isMarkdown({ note }) ? note.body : ''
     if (note.title === null && note.origin === null) this.#untitled.add(id)
-    const outline = { ...outlineOf(note, markdown !== ''), rev: 0, updatedAt: '', tags: [] }
+    const parsedLinks = linksOf(markdown)
+    const outline = {
+      ...outlineOf({ ...note, parsedLinks }, true),
+      rev: 0,
+      updatedAt: '',
+      tags: [],
+    }
     if (markdown.toLowerCase().includes(noteScheme)) this.#linking.add(id)
-    const targets = markdown.match(linkTargets)?.map(decodePercents).join('\n')
-    if (targets !== undefined) this.#targets.set(id, copyString(nameKey(targets)))
+    const targets = new Set(
+      parsedLinks.flatMap((link) => (link.isExternal ? [] : linkKey(link.path))),
+    )
+    if (targets.size > 0) this.#targets.set(id, copyString([...targets].join('\n')))
     this.#outlines.set(id, outline)
     this.dirty.delete(id) // so that it becomes the latest
     this.dirty.add(id)
@@ -211,19 +229,39 @@ export class Layout {
     )
     this.#linked = new Map(placed.map(({ path, file }) => [path, file.note ?? file.hash]))
     const areFilesSame = isDeepStrictEqual(linkedBefore, this.#linked)
-    // A link by a former name is written as its note's path, so it changes with that path.
-    const formerNames = notes
-      .filter(({ path, note }) => (pathsBefore.get(note.id) ?? path) !== path)
-      .flatMap(({ note }) => formerNamesIn(note.names ?? {}).map(({ name }) => nameKey(name)))
-    for (const [id, targets] of this.#targets) {
-      if (formerNames.some((name) => targets.includes(name))) this.dirty.add(id)
-    }
+    this.#markLinkingNotes(markdown)
     for (const { path, note } of notes) {
       const { id, fileLinks = [] } = note
       const linksMayDiffer = this.#linking.has(id) || (!areFilesSame && fileLinks.length > 0)
       if (linksMayDiffer || pathsBefore.get(id) !== path) this.dirty.add(id)
     }
   }
+
+  /** [I18] How a link is written depends on all notes that have its name, in Quire or in the folder. */
+  #markLinkingNotes(notes: readonly ExportPath<ExportedNote>[]): void {
+    const before = this.#placed
+    this.#placed = new Map(notes.map((each) => [each.note.id, each]))
+    // All notes are still to be written.
+    if (before.size === 0) return
+    const changed = [
+      ...notes.filter((each) => !isNamedAlike(each, before.get(each.note.id))),
+      ...[...before.values()].filter((each) => !isNamedAlike(each, this.#placed.get(each.note.id))),
+    ]
+    const keys = new Set(
+      changed.flatMap(({ path, note }) => [linkKey(path), ...keysOf(namesOfExported(note))]),
+    )
+    for (const [id, targets] of keys.size === 0 ? [] : this.#targets) {
+      if (targets.split('\n').some((key) => keys.has(key))) this.dirty.add(id)
+    }
+  }
+}
+
+function isNamedAlike(one: ExportPath<ExportedNote>, other?: ExportPath<ExportedNote>): boolean {
+  if (one.path !== other?.path) return false
+  return (
+    one.note === other.note ||
+    isDeepStrictEqual(namesOfExported(one.note), namesOfExported(other.note))
+  )
 }
 
 function isMarkdown({ note }: { readonly note: ExportedNote }): boolean {

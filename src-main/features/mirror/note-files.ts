@@ -11,6 +11,7 @@ import { isDefaultData } from '../../core/attachments/data-notes/file-identity.t
 import { withOriginalLinks } from '../../core/note-files/export-links.ts'
 import type { MarkdownText } from '../../core/note-files/markdown-file.ts'
 import type { FileToMatch } from '../../logic/matching/match-files.ts'
+import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 import { writingOf } from '../../logic/matching/writing.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import { ensureWhole, readData, unreadableData } from './data-files.ts'
@@ -159,8 +160,7 @@ export async function mergeSaved(
   const { notes, records } = session
   const seen =
     id === null || !notes.exists(id) ? null : await findSaveBase(session, path, saved, id, isLatest)
-  const links = seen?.links ?? []
-  const text = withOriginalLinks(saved.text, links)
+  const { text, links } = noteTextOf(session, path, saved.text, id, seen)
   const isMerged = id !== null && seen !== null && (await notes.merge(id, seen, text))
   const hadFile = (each: NoteId) => records.pathsOf(each).length > 0
   const noteId = isMerged
@@ -176,6 +176,20 @@ export async function mergeSaved(
     isRead: true,
     historyFrom: notes.historyFrom(noteId),
   }
+}
+
+/** [I18] */
+function noteTextOf(
+  { layout, records }: Session,
+  path: string,
+  text: string,
+  noteId: NoteId | null,
+  seen: Base | null,
+): Base {
+  if (dataKindOfPath(path) !== null) return { text, links: [] }
+  const isAt = (id: NoteId, at: string) => records.contents.get(at)?.noteId === id
+  const file = { path, noteId, source: mirrorSource, isAt }
+  return layout.noteTextOf(text, file, seen ?? { text: '', links: [] })
 }
 
 /** [I7] */

@@ -74,6 +74,8 @@ async function writeNote(
   if (!records.contents.has(path) && records.pathsOf(noteId).some(isLeft)) return 'behind'
   const note = await notes.read(noteId)
   if (note === null) return 'behind'
+  // [I6] A file keeps its name while its first line is the note's, so a new line must not get into a file of the old name.
+  if (layout.isRetitled(note)) return 'behind'
   const { text, links } = layout.textOf(path, note)
   const bytes = encodeMarkdown(text, note.origin?.bom ?? false)
   const entry = {
@@ -83,7 +85,10 @@ async function writeNote(
     historyFrom: notes.historyFrom(noteId),
   }
   const there = records.contents.get(path)
-  if (there?.hash === entry.hash && there.noteId === noteId) return 'current'
+  if (there?.hash === entry.hash && there.noteId === noteId) {
+    await records.updateBase(path, entry.base, entry.historyFrom)
+    return 'current'
+  }
   return (await replace(session, path, entry, bytes, note.updatedAt)) ? 'written' : 'behind'
 }
 

@@ -1,4 +1,5 @@
 /** `mirror/` in the data directory: for each path of the mirror, what Quire last wrote there or took from there, and what was there before. */
+import { isDeepStrictEqual } from 'node:util'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
@@ -14,6 +15,7 @@ import {
   syncDirOrFail,
 } from '../../storage/disk/durable.ts'
 import {
+  type Base,
   type Content,
   decodeRecord,
   type Entry,
@@ -45,6 +47,8 @@ export class Records {
   >()
   /** The title that the text of each note's file gives. */
   readonly titles = new Map<string, string>()
+  /** The files in which a link is written otherwise than in their note. */
+  readonly #relinked = new Set<string>()
 
   constructor(disk: Disk, clock: Clock) {
     this.#disk = disk
@@ -132,6 +136,14 @@ export class Records {
     return record
   }
 
+  /** [I18] The file's bytes stay, but its links may stand for other ones in the note now. */
+  async updateBase(path: string, base: Base, historyFrom: number | undefined): Promise<void> {
+    if (base.links.length === 0 && !this.#relinked.has(path)) return
+    const { now, past } = await this.read(path)
+    if (now !== null && !isDeepStrictEqual(now.base, base))
+      await this.write({ path, now: { ...now, base, historyFrom }, past })
+  }
+
   /** Adds a text that was never at the path under Quire's eyes. */
   async addPast(path: string, entry: NewEntry): Promise<void> {
     const { now, past } = await this.read(path)
@@ -183,6 +195,8 @@ export class Records {
     }
     if (now?.base) this.titles.set(path, titleOf(now.base.text))
     else if (now === null) this.titles.delete(path)
+    if (now?.base?.links.length) this.#relinked.add(path)
+    else this.#relinked.delete(path)
     if (now === null) this.contents.delete(path)
     else {
       const { hash, stamp, inode, noteId, address, historyFrom } = now

@@ -42,6 +42,7 @@ test.each([
   [`[a](<${address}#Next steps> "t")`, '[a](<../Work/Café plan (1).md#Next steps> "t")'],
   [`[a] [b][a]\n\n[a]: ${address}`, '[a] [b][a]\n\n[a]: ../Work/Café%20plan%20%281%29.md'],
   [`<a href="${address}">a</a>`, '<a href="../Work/Café%20plan%20%281%29.md">a</a>'],
+  [`[[${address}#Costs|a]]`, '[[Work/Café plan (1)#Costs|a]]'],
   [`<${address}>`, '[Café plan (1)](../Work/Café%20plan%20%281%29.md)'],
 ])('an export writes %j with a relative path, and an import changes it back', (body, text) => {
   expect(exported(body)).toBe(text)

@@ -171,6 +171,30 @@ test.for([
   expect(names()).toEqual(result)
 })
 
+test.for([
+  ['a new note', null, '', 'Trip\n'],
+  ['a note with a file', 'Tr\n', 'Tr\n\nRome\n', 'Trip\n\nRome\n'],
+  ['a change taken back', 'Trip\n', 'Tri\n', 'Trip\n'],
+])(
+  '[I6] a first line that is typed while another file is written names the file: %s',
+  async ([, written, planned, typed]) => {
+    const other = await device.create(written ?? planned)
+    if (written !== null) {
+      await device.settle()
+      await device.put(other, planned)
+    }
+    // The latest edit is written first.
+    await device.put(id, list + tea)
+    device.files.before = (call) => {
+      if (call !== 'write') return
+      device.files.before = () => undefined
+      void device.desk.writes.mergeText(other, { base: planned, body: typed }, { ms: 0 })
+    }
+    await device.settle()
+    expect([names(), device.files.text(at('Trip.md'))]).toEqual([['List.md', 'Trip.md'], typed])
+  },
+)
+
 test('two files that swap their names take their notes along', async () => {
   const other = await device.create('Plan\n\nDig the beds\n')
   await device.settle()
