@@ -11,7 +11,6 @@ import { releaseOrSkip } from '../support/releases.ts'
 
 type Vault = Record<string, string>
 
-const soon = (look) => expect.poll(look, { timeout: 60_000, interval: 50 })
 const vaultIn = (folder: string): Vault => ({
   [`${folder}/Books.base`]: `filters: file.inFolder("${folder}")\n${base()}`,
   [`${folder}/Day 1/Untitled.canvas`]: canvas(),
@@ -50,7 +49,7 @@ async function mirroredBy(context: TestContext, release: string, vault: Vault) {
   })
   write(dir, vault)
   await old.start()
-  await soon(async () => (await get(old, '/v1/status')).mirror?.isUpToDate).toBe(true)
+  await until('its mirror', async () => (await get(old, '/v1/status')).mirror?.isUpToDate)
   const resume = async () => {
     const device = await house.start('Laptop', dataDir)
     const places = async () =>

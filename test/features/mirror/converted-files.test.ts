@@ -4,7 +4,8 @@ import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { unzipSync } from 'fflate'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { nodeFileSystem } from '../../../src-main/features/mirror/file-system.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { canvasText, card, fileCard, nodeValues } from '../../support/canvases.ts'
@@ -207,6 +208,41 @@ test('[I14] a folder that is renamed while its canvases are still attachments ha
   await settled(device)
   expect(paths().map((path) => [path, read(path)])).toEqual(renamed)
   expect(await fileText(device, 'Mirror/Trip/Plan.canvas')).toContain('Italy/Rome.md')
+})
+
+test('[I14] canvases that become notes in the middle of a scan follow their renamed folder', async () => {
+  const device = await alone()
+  await holdDataNotes(device)
+  for (const [path, text] of Object.entries(vaultIn('Trip'))) write(path, text)
+  await mirrorNewFiles(device)
+  value(await device.mirror.choose(null))
+  fs.renameSync(join(dir, 'Trip'), join(dir, 'Italy'))
+  const renamed = Object.entries(vaultIn('Italy'))
+  for (const [path, text] of renamed) write(path, text)
+  const { attachments } = await device.member()
+  const converted = [...attachments.records()].filter(({ path }) => !path.endsWith('.png'))
+  const { list } = nodeFileSystem
+  let scans = 0
+  const listing = vi.spyOn(nodeFileSystem, 'list').mockImplementation(async (folder) => {
+    // The second scan is the first that takes anything in.
+    if (folder.endsWith('Italy') && ++scans === 2) {
+      await allowDataNotes(device)
+      for (const file of converted)
+        await until(
+          'the bytes are gone',
+          async () => !(await attachments.dataWriter.readText(file)),
+        )
+    }
+    return list(folder)
+  })
+  onTestFinished(() => listing.mockRestore())
+  await mirror(device)
+  expect(converted).toHaveLength(2)
+  expect((await dataFiles(device)).map(({ path }) => path).sort()).toEqual([
+    'Italy/Books.base',
+    'Italy/Plan.canvas',
+  ])
+  expect(paths().map((path) => [path, read(path)])).toEqual(renamed)
 })
 
 test('[I10] a canvas that two mirrors take in while apart gives one note with the cards of both', async () => {

@@ -69,14 +69,21 @@ export class Conversion {
     this.#nextRoundAt = 0
   }
 
-  /** Whether the leader will convert this file. That includes a group that has yet to learn that this last device is updated. */
+  /**
+   * Whether the leader will convert this file, or has done so since the caller got the record. That includes a group that has yet to learn
+   * that this last device is updated.
+   */
   async willConvert(record: FileRecord): Promise<boolean> {
     const { state, selfId, reads } = this.#ports
     const isLast =
       reads() >= dataNotesFormat &&
       membersBehind(state(), dataNotesFormat).every(({ id }) => id === selfId)
     if (!(isLast || usesDataNotes(state())) || originalPathOf(record.path) !== null) return false
-    return (await this.#readValidText(record)) !== null
+    if ((await this.#readValidText(record)) !== null) return true
+    // The bytes go when the conversion ends.
+    return (
+      state().files.get(fileKey(record))?.state === 'purged' && this.#liveNoteAt(record) !== null
+    )
   }
 
   /**
