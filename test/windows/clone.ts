@@ -9,6 +9,8 @@ import { spawnNode } from './wine.ts'
 import { cache } from './wine-install.ts'
 
 const clone = join(cache, 'clone')
+/** Twice a test's time limit. If Wine's server crashes, its processes neither go on nor end. */
+const silenceMsMax = 600_000
 
 function run(program: string, ...args: readonly string[]): void {
   execFileSync(program, args, { cwd: clone, stdio: 'inherit' })
@@ -30,6 +32,12 @@ export async function testClone(names: readonly string[]): Promise<void> {
   run(process.execPath, join(root, biome), 'format', '.')
   const suite = spawnNode(['--import', 'tsx', 'test/suites/main.ts', 'wine', ...names], clone)
   suite.stdout?.pipe(process.stdout)
+  const silence = setTimeout(() => {
+    console.error(`The tests printed nothing for ${silenceMsMax / 1000} s, so they are stopped.`)
+    suite.kill('SIGKILL')
+  }, silenceMsMax)
+  suite.stdout?.on('data', () => silence.refresh())
   const [code] = await once(suite, 'exit')
+  clearTimeout(silence)
   if (code !== 0) throw new Error(`The tests failed under Wine, in ${clone}.`)
 }
