@@ -9,13 +9,12 @@ import { skipReporter } from './test/support/skip-reporter.ts'
 
 /** Files that change what belongs to the whole process, such as its modules, timers or environment: each has one of its own. */
 const own = [
-  'test/{entry/launch,entry/shell,lan,torture}/**/*.test.ts',
+  'test/{entry/launch,entry/shell,lan}/**/*.test.ts',
   'test/processes/{intervals,lone-device}.test.ts',
-  'test/sim/{guests,joining,short-runs}.test.ts',
-  'test/sim/guests/**/*.test.ts',
+  'test/sim/guests/covered-log.test.ts',
 ]
-/** Groups of processes, and simulated ones. Projects run in the order of their names, so these long files come first. */
-const groups = ['test/{processes,sim}/**/*.test.ts']
+/** These replace the timers during each simulated step. They share a process only with each other, where no real timer is left running. */
+const worlds = ['test/sim/{guests,joining,short-runs}.test.ts', 'test/sim/guests/**/*.test.ts']
 /** `npm run test:unit`: logic that needs no build, no device and no browser. */
 const unit = [
   'test/{documents,tidy}.test.ts',
@@ -26,7 +25,7 @@ const unit = [
 const selected = new Set(filesOfRun())
 const others = testFiles().filter((file) => !selected.has(file))
 
-/** A project's files stay together, because a worker is reused only within a project. */
+/** A project's files stay together, because a worker is reused only within a project. Each further project warms up anew. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const seconds = ({ moduleId }: TestSpecification) => expectedSeconds(projectPath(moduleId))
@@ -81,8 +80,8 @@ export default defineConfig({
     experimental,
     projects: [
       defineFiles('unit', unit),
-      defineFiles('shared', ['test/**/*.test.ts'], [...own, ...groups, ...unit]),
-      defineFiles('groups', groups, own),
+      defineFiles('shared', ['test/**/*.test.ts'], [...own, ...worlds, ...unit]),
+      defineFiles('worlds', worlds, own),
       defineFiles('own', own),
     ],
   },
