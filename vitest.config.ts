@@ -45,7 +45,11 @@ const experimental = {
   fsModuleCachePath: join(import.meta.dirname, '.data/vitest-modules'),
 }
 
-const setupFiles = ['test/support/seed.ts', 'test/support/optimizer.ts']
+const setupFiles = [
+  'test/support/seed.ts',
+  'test/support/optimizer.ts',
+  'test/support/equal-bytes.ts',
+]
 if (process.env.QUIRE_WINE) setupFiles.push('test/support/wine-faults.ts')
 if (process.env.QUIRE_BACKGROUND) setupFiles.push('test/support/low-priority.ts')
 
