@@ -17,6 +17,9 @@ const givenRuns = readSetting('RUNS', (value) => Number.isSafeInteger(value) && 
 /** Whether the run tries less than the full volume, as the gate does. */
 export const isScaledDown = scale < 1
 
+/** Whether `RUNS` is set. Some tests then print their statistics. */
+export const isRunCountGiven = givenRuns !== null
+
 /** A size, such as a number of notes or steps. `least` keeps it above a limit that the test has to cross. */
 export function scaled(full: number, least = 1): number {
   return Math.max(least, Math.ceil(full * scale))
