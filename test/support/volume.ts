@@ -58,3 +58,6 @@ export function scaledList<Item>(all: readonly Item[], least = 1): Item[] {
   const count = Math.min(all.length, scaled(all.length, least))
   return Array.from({ length: count }, (_, at) => all[Math.floor((at * all.length) / count)])
 }
+
+/** The step of a loop over every place, such as each byte or disk call: 1 at the full volume. */
+export const stride = Math.max(1, Math.round(1 / scale))
