@@ -1,15 +1,10 @@
-/** Directories of earlier releases, opened by today's program; and today's program beside those releases. */
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+/** Directories of earlier releases, opened by today's program. */
+import { readFileSync } from 'node:fs'
 import { join as joinPath } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
-import { afterEach, beforeEach, expect, test } from 'vitest'
-import {
-  fixtureReleases,
-  readFixture,
-  type StoredDevice,
-  unpack,
-} from '../features/upgrade/fixture.ts'
+import { expect, test } from 'vitest'
+import { quire } from '../entry/cli/support.ts'
+import { unpackCollections } from '../features/upgrade/collections.ts'
+import { fixtureReleases, readFixture, type StoredDevice } from '../features/upgrade/fixture.ts'
 import {
   create,
   edit,
@@ -21,31 +16,11 @@ import {
   settled,
   versionsOf,
 } from '../features/upgrade/observe.ts'
-import { HeadlessDevice, until } from '../support/headless-device.ts'
-import { releaseOrSkip, releases } from '../support/releases.ts'
+import { type HeadlessDevice, until } from '../support/headless-device.ts'
+import { releases } from '../support/releases.ts'
+import { byTitle, devicesPerTest, statusOf } from './upgrade-devices.ts'
 
-let folder = ''
-let devices: HeadlessDevice[] = []
-beforeEach(() => {
-  folder = mkdtempSync(joinPath(tmpdir(), 'quire-upgrade-'))
-})
-afterEach(async () => {
-  await Promise.all(devices.map((device) => device.end('SIGKILL')))
-  devices = []
-  rmSync(folder, { recursive: true, force: true })
-})
-
-function start(name: string, from: { program?: string; stored?: StoredDevice } = {}) {
-  const dir = joinPath(folder, name)
-  if (from.stored) unpack(from.stored, dir)
-  const device = new HeadlessDevice(name, dir).use(from.program)
-  devices.push(device)
-  return device.start()
-}
-
-const statusOf = (device: HeadlessDevice) => get(device, '/v1/status')
-const byTitle = (notes, title: string) =>
-  notes.find((note) => note.title.toLowerCase().startsWith(title.toLowerCase()))
+const { devices, pathOf, start } = devicesPerTest()
 
 /** The device shows all that the release showed. Pending edits may have become further versions. */
 async function expectWhole(device: HeadlessDevice, { notes }: StoredDevice) {
@@ -194,131 +169,27 @@ test('converted devices that were used separately keep the versions and deletion
   ])
 })
 
-test('a directory that 7101224 is running on is not converted, and that release opens the archived files', async (context) => {
-  const program = await releaseOrSkip(context, '7101224')
-  const old = await start('Old', { program })
-  await expect(new HeadlessDevice('Old', old.dataDir).start()).rejects.toThrow('in use')
-  await create(old, { body: 'still here' })
-  const notes = await observe(old)
-  await old.end('SIGKILL')
-  await settled(await old.use().start())
-  expect(await observe(old)).toEqual(notes)
-  cpSync(joinPath(old.dataDir, 'old/before-upgrade'), joinPath(folder, 'Back'), { recursive: true })
-  const back = await start('Back', { program })
-  await settled(back)
-  expect((await observe(back)).map(({ text }) => text)).toEqual(['still here'])
-})
-
-test('pairing with 7101224 is rejected in every role, names the device to update, and changes no group', async (context) => {
-  const program = await releaseOrSkip(context, '7101224')
-  const [old, current] = await Promise.all([start('Old', { program }), start('Current')])
-  await Promise.all(devices.map((device) => create(device, { body: device.name })))
-  const groupOf = async (device: HeadlessDevice) => {
-    const { cluster, members, trouble } = await statusOf(device)
-    return { id: cluster.id, members: members.map(({ id }) => id), trouble }
-  }
-  const before = await Promise.all(devices.map(groupOf))
-  for (const [typing, showing, route] of [
-    [current, old, '/v1/pairing'],
-    [old, current, '/v1/pairing'],
-    [old, current, '/v1/pairing/host'],
-  ] as const) {
-    const { code, address } = await send(showing, 'POST', route)
-    const { status, body } = await typing.call('POST', '/v1/devices', {
-      code,
-      address,
-      notes: 'bring',
-    })
-    expect([status, body.detail]).toEqual([
-      409,
-      expect.stringContaining('Update Quire on Old first'),
+test.for(fixtureReleases().filter((release) => readFixture(release).collections))(
+  'both collections of %s are listed by name, and each opens whole with its settings',
+  async (release) => {
+    const { collections } = readFixture(release)
+    const { env, privateDir, workDir } = unpackCollections(collections, pathOf('home'))
+    const { lines } = await quire(['collections'], { env })
+    expect(lines.map((line) => line.split('\t').slice(0, 2))).toEqual([
+      ['Private', privateDir],
+      ['Work', workDir],
     ])
-    if (showing === current) {
-      expect(await get(current, '/v1/pairing')).toMatchObject({
-        state: 'waiting',
-        detail: body.detail,
-      })
-    }
-    await send(showing, 'DELETE', '/v1/pairing')
-  }
-  expect(await Promise.all(devices.map(groupOf))).toEqual(before)
-  for (const device of devices) {
-    expect((await device.call('POST', '/v1/notes?wait=60000', { body: 'after' })).status).toBe(201)
-  }
-})
-
-test('a device that joins brings every version with its time and device name, also through 64d3656', async (context) => {
-  const { Solo } = readFixture('64d3656')
-  const program = await releaseOrSkip(context, '64d3656')
-  const [solo, host] = await Promise.all([
-    start('Solo', { stored: Solo }),
-    start('Host', { program }),
-  ])
-  const emptied = await create(solo, { body: 'All of this was deleted later.' })
-  await edit(solo, emptied, () => '')
-  const notes = await observe(solo)
-  await join(host, solo)
-  await settled(host, solo)
-  expect(await observe(solo)).toEqual(notes)
-  // That release stores the names of the authors, and does not show them.
-  const unnamed = (all) =>
-    all.map((note) => ({ ...note, versions: note.versions.map(({ at, body }) => ({ at, body })) }))
-  expect(unnamed(await observe(host))).toEqual(unnamed(notes))
-  await host.end('SIGTERM')
-  await host.use().start()
-  await settled(host, solo)
-  expect(await observe(host)).toEqual(notes)
-  const { id } = byTitle(notes, 'Diary one')
-  await edit(solo, id, (text) => `${text}more`)
-  expect((await versionsOf(solo, id)).slice(-3).map(({ device }) => device)).toEqual([
-    'Tablet',
-    'Solo',
-    'Solo',
-  ])
-})
-
-test.for(releases.slice(1))(
-  'one device of %s and two current ones all write, and have equal notes before and after the update',
-  async (release, context) => {
-    const program = await releaseOrSkip(context, release)
-    const [old, one, two] = await Promise.all([
-      start('Old', { program }),
-      start('One'),
-      start('Two'),
+    const [home, office] = await Promise.all([
+      start('Home', { dir: privateDir }),
+      start('Office', { dir: workDir }),
     ])
-    await create(old, { body: 'Before the group' })
-    const { code, address } = await send(old, 'POST', '/v1/pairing')
-    const result = await one.call('POST', '/v1/devices', { code, address })
-    const warning = 'version history of its notes won’t be included'
-    expect(result.body.detail.includes(warning)).toBe(release === '64d3656')
-    await join(one, old)
-    await join(old, two)
-    await settled(old, one, two)
-    const log = await create(one, { body: 'Log\n' })
-    const lines = ['Log']
-    const writeOnAll = async (round: string) => {
-      for (const device of devices) {
-        await settled(old, one, two)
-        lines.push(`${device.name} ${round}`)
-        await edit(device, log, (text) => `${text}${lines.at(-1)}\n`)
-        const id = await create(device, { body: `${device.name} ${round}`, tags: [round] })
-        await send(device, 'PATCH', `/v1/notes/${id}`, { pinned: true, notebook: device.name })
-        const doomed = await create(device, { body: 'doomed' })
-        await send(device, 'DELETE', `/v1/notes/${doomed}?purge=true`)
-      }
-      await settled(old, one, two)
-      const notes = await observe(old)
-      for (const device of [one, two]) expect(await observe(device)).toEqual(notes)
-      expect(byTitle(notes, 'Log').text).toBe(`${lines.join('\n')}\n`)
-      expect(notes.map(({ title }) => title).sort()).toEqual([...lines, 'Before the group'].sort())
-      for (const device of devices) expect((await statusOf(device)).trouble).toBeNull()
-      return notes
-    }
-    const mixed = await writeOnAll('mixed')
-    await old.end('SIGTERM')
-    await old.use().start()
-    await until('the same notes', async () => isDeepStrictEqual(await observe(old), mixed))
-    await writeOnAll('updated')
+    await Promise.all([settled(home), settled(office)])
+    await expectWhole(home, collections.Private)
+    await expectWhole(office, collections.Work)
+    expect((await get(home, '/v1/picture-text')).languages).toEqual([])
+    expect((await get(office, '/v1/picture-text')).languages).toEqual(['eng'])
+    const found = await quire(['search', 'Plan', '--collection', 'Work'], { env })
+    expect(found.lines).toEqual([expect.stringContaining(collections.Work.notes[0].id)])
   },
 )
 

@@ -15,7 +15,18 @@ const cache = join(tmpdir(), `quire-releases-${process.getuid?.() ?? 'user'}`)
 type BuildKind = 'headless' | 'windowed' | 'whole'
 
 /** Oldest first. */
-export const releases = ['7101224', '64d3656', '1b9a311', '7250330', '85a4073', '8b723e2'] as const
+export const releases = [
+  '7101224',
+  '64d3656',
+  '1b9a311',
+  '7250330',
+  '85a4073',
+  '8b723e2',
+  '39c0134',
+] as const
+
+/** The only one that the gate builds. */
+export const previousRelease = releases[releases.length - 1]
 
 /** Why a release cannot be built here (a shallow clone, a source archive), or null if it can. */
 export function unavailableReason(commit: string): string | null {

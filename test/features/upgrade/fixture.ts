@@ -2,6 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
+import type { StoredCollections } from './collections.ts'
 import type { StoredFolders } from './folders.ts'
 import type { Observed } from './observe.ts'
 
@@ -15,6 +16,8 @@ export interface StoredDevice {
 export type Fixture = Readonly<Record<'Solo' | 'Laptop' | 'Desktop', StoredDevice>> & {
   /** Absent for a release without a mirror and backups. */
   readonly folders?: StoredFolders
+  /** Absent for a release without collections. */
+  readonly collections?: StoredCollections
 }
 
 export const fixturesDir = join(import.meta.dirname, 'fixtures')

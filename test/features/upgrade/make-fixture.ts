@@ -1,14 +1,16 @@
 /** `npm run fixture -- COMMIT` runs that release, and stores its data directories in fixtures/COMMIT.json.gz. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join as joinPath } from 'node:path'
+import { dirname, join as joinPath } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
 import { ZipFile } from 'yazl'
 import { HeadlessDevice, until } from '../../support/headless-device.ts'
-import { releaseProgram } from '../../support/releases.ts'
+import { releaseProgram, releases } from '../../support/releases.ts'
+import { placesIn } from './collections.ts'
 import { type Fixture, fixturesDir } from './fixture.ts'
-import { readFolder } from './folders.ts'
+import { readFolder, rootMark } from './folders.ts'
 import { writeFolders } from './make-folders.ts'
 import { create, edit, get, join, send, settled } from './observe.ts'
 import { store } from './store-device.ts'
@@ -19,11 +21,12 @@ const program = await releaseProgram(commit)
 const folder = mkdtempSync(joinPath(tmpdir(), 'quire-fixture-'))
 const devices: HeadlessDevice[] = []
 const offline = '?wait=0'
+const firstWithCollections = '39c0134'
 
 /** The ports are stored in the directories. They are below those that a system gives to other programs. */
-async function start(name: string) {
+async function start(name: string, dataDir = joinPath(folder, name)) {
   const port = ['--peer-port', String(29_410 + devices.length)]
-  const device = new HeadlessDevice(name, joinPath(folder, name), port).use(program)
+  const device = new HeadlessDevice(name, dataDir, port).use(program)
   devices.push(device)
   return device.start()
 }
@@ -73,6 +76,12 @@ async function stop(device: HeadlessDevice, remaining: HeadlessDevice) {
   )
 }
 
+async function loseAndRecover(lost: HeadlessDevice, device: HeadlessDevice) {
+  await stop(lost, device)
+  await send(device, 'POST', '/v1/recover', { confirm: device.name })
+  await until('the new id', async () => (await get(device, '/v1/status')).cluster.leaderId !== null)
+}
+
 /** Leaves a note with a text receipt and a title receipt. */
 async function writeConflict(one: HeadlessDevice, other: HeadlessDevice) {
   const id = await create(one, { title: 'Trip', body: 'We meet at noon.\n' })
@@ -98,9 +107,7 @@ async function solo() {
   await settled(device, lost)
   await edit(lost, diary, (text) => `${text}\nWritten on the tablet.\n`)
   await writeConflict(device, lost)
-  await stop(lost, device)
-  await send(device, 'POST', '/v1/recover', { confirm: 'Solo' })
-  await until('the new id', async () => (await get(device, '/v1/status')).cluster.leaderId !== null)
+  await loseAndRecover(lost, device)
   await writeVaried(device, 'two')
   await edit(device, diary, (text) => `${text}\nWritten after the snapshot.\n`)
   // Release 7101224 has no attachments.
@@ -162,8 +169,45 @@ async function mirrorAndBackup(): Promise<Pick<Fixture, 'folders'>> {
   return { folders: { ...written, device, mirror, disk } }
 }
 
+/** The second collection has recovered twice and reads pictures, which gives two of its files their version 2. */
+async function twoCollections(): Promise<Pick<Fixture, 'collections'>> {
+  if (releases.indexOf(commit) < releases.indexOf(firstWithCollections)) return {}
+  const home = joinPath(folder, 'home')
+  const { defaultDir, listPath, env } = placesIn(home)
+  const command = [joinPath(program, '../quire.cjs'), 'collections']
+  const quire = (...args: string[]) =>
+    execFileSync(process.execPath, [...command, ...args], { env, encoding: 'utf8' }).trim()
+  const workDir = quire('new', 'Work')
+  quire('rename', 'My notes', 'Private')
+  const usual = await start('Home', defaultDir)
+  await create(usual, { body: '# Plan\n\nA week by the sea.\n' })
+  const work = await start('Office', workDir)
+  const plan = await create(work, { body: '# Plan\n\nThe budget for May.\n' })
+  for (const name of ['Lost', 'Stolen']) {
+    const other = await start(name)
+    await join(work, other)
+    await settled(work, other)
+    await edit(other, plan, (text) => `${text}Written on ${name}.\n`)
+    await settled(work, other)
+    await loseAndRecover(other, work)
+  }
+  await send(work, 'PUT', '/v1/picture-text', { languages: ['eng'] })
+  return {
+    collections: {
+      list: readFileSync(listPath, 'utf8').replaceAll(dirname(defaultDir), rootMark),
+      Private: await store(usual, 'SIGTERM'),
+      Work: await store(work, 'SIGTERM'),
+    },
+  }
+}
+
 try {
-  const fixture: Fixture = { Solo: await solo(), ...(await pair()), ...(await mirrorAndBackup()) }
+  const fixture: Fixture = {
+    Solo: await solo(),
+    ...(await pair()),
+    ...(await mirrorAndBackup()),
+    ...(await twoCollections()),
+  }
   writeFileSync(
     joinPath(fixturesDir, `${commit}.json.gz`),
     gzipSync(JSON.stringify(fixture), { level: 9 }),

@@ -1,0 +1,40 @@
+/** The devices of a test with earlier releases, or with their data. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach } from 'vitest'
+import { type StoredDevice, unpack } from '../features/upgrade/fixture.ts'
+import { get } from '../features/upgrade/observe.ts'
+import { HeadlessDevice } from '../support/headless-device.ts'
+
+/** Gives each test of the calling file a folder, and ends its devices. */
+export function devicesPerTest() {
+  let folder = ''
+  const devices: HeadlessDevice[] = []
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'quire-upgrade-'))
+  })
+  afterEach(async () => {
+    await Promise.all(devices.splice(0).map((device) => device.end('SIGKILL')))
+    rmSync(folder, { recursive: true, force: true })
+  })
+
+  const pathOf = (name: string) => join(folder, name)
+
+  function start(
+    name: string,
+    from: { program?: string; stored?: StoredDevice; dir?: string } = {},
+  ) {
+    const dir = from.dir ?? pathOf(name)
+    if (from.stored) unpack(from.stored, dir)
+    const device = new HeadlessDevice(name, dir).use(from.program)
+    devices.push(device)
+    return device.start()
+  }
+
+  return { devices, pathOf, start }
+}
+
+export const statusOf = (device: HeadlessDevice) => get(device, '/v1/status')
+export const byTitle = (notes, title: string) =>
+  notes.find((note) => note.title.toLowerCase().startsWith(title.toLowerCase()))
