@@ -4,6 +4,7 @@ import { afterEach, expect, test } from 'vitest'
 import { chooseLanguage, pseudoText } from '../../src-shared/i18n/languages.ts'
 import { message, translate } from '../../src-shared/i18n/message.ts'
 import { formatText, setLanguage, t, tIn } from '../../src-shared/i18n/translate.ts'
+import { cases } from '../support/volume.ts'
 
 afterEach(() => setLanguage('en', {}))
 
@@ -77,6 +78,6 @@ test('a text with plain arguments is formatted as the library would', () => {
         resultOf(() => library().format({ a, count })),
       )
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })

@@ -1,4 +1,6 @@
 import fc from 'fast-check'
+import { cases } from './volume.ts'
 
-// The same cases in every run, so that a failure belongs to the change that is tested.
-fc.configureGlobal({ seed: Number(process.env.SEED ?? 1) })
+// For properties without options of their own. Without `SEED` the cases are the same in every run, so that a failure belongs to the
+// change that is tested.
+fc.configureGlobal(cases())

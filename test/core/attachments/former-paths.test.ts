@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { FormerPaths, shownFiles } from '../../../src-main/core/attachments/former-paths.ts'
 import { applyToFiles } from '../../../src-main/logic/replicated/files/apply.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
+import { cases } from '../../support/volume.ts'
 
 const fileOf = (path: string, digit: number) => ({
   source: '',
@@ -74,5 +75,5 @@ test('[F30] after renames on two devices at once, each file is shown once', () =
       ).toEqual(['0', '1'])
     }
   })
-  fc.assert(property, { numRuns: Number(process.env.RUNS ?? 300) })
+  fc.assert(property, cases(300))
 })

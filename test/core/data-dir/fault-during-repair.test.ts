@@ -9,6 +9,7 @@ import { withRoom } from '../../../src-main/storage/wal/reserve.ts'
 import { entries, open, opened } from '../../storage/wal/support/opening.ts'
 import { LyingDisk, luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 
 type Call = Parameters<LyingDisk['fault']>[0]
 
@@ -90,7 +91,11 @@ test('a copy of the mark that a killed process had not synced is not torn togeth
   await again.journal.save(null, entries(4, 4))
   cutAt(disk, isMarkSync)
   await again.journal.close().catch(ignore)
-  for (let seed = 1; seed <= 50; seed++) await opened(disk.crash(luck(seededRandom(seed))))
+  for (const seed of seedRange(50))
+    await expect(
+      opened(disk.crash(luck(seededRandom(seed)))),
+      `seed ${seed}`,
+    ).resolves.toBeDefined()
 })
 
 test('on a full disk a half-made reserve file is freed for the next start', async () => {

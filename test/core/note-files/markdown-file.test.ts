@@ -7,6 +7,7 @@ import {
 } from '../../../src-main/core/note-files/markdown-file.ts'
 import { nameBytesMax } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax, pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { cases } from '../../support/volume.ts'
 
 test('valid UTF-8 round-trips byte for byte', () => {
   const text = fc.string({
@@ -45,7 +46,7 @@ test('arbitrary bytes either round-trip or are rejected', () => {
         Buffer.compare(encodeMarkdown(decoded.value.text, decoded.value.bom), bytes) === 0
       )
     }),
-    { numRuns: 2_000 },
+    cases(2_000),
   )
 })
 

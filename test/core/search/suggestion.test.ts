@@ -7,6 +7,7 @@ import {
   suggestedWordsMax,
   twoErrorsLengthMin,
 } from '../../../src-main/core/search/suggestion.ts'
+import { cases } from '../../support/volume.ts'
 import { Shelf } from '../derived/shelf.ts'
 
 const clock = { now: () => 0, after: (_ms, call) => queueMicrotask(call) }
@@ -73,6 +74,6 @@ test('any single typing error leads back to the word', async () => {
       fc.pre(!word.includes(typed))
       expect(await near(typed, `on ${word}.`)).toBe(word)
     }),
-    { seed: 48, numRuns: 200 },
+    cases(200, 48),
   )
 })

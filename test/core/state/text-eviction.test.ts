@@ -14,6 +14,7 @@ import { at, EvictionBench } from '../../app/support/eviction.ts'
 import { setting } from '../../logic/replicated/commands.ts'
 import { noteId } from '../../storage/store/examples.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
+import { cases } from '../../support/volume.ts'
 
 const client = '7'
 const headerOf = (number: number) => ({ noteId: noteId(number), client, at })
@@ -188,7 +189,7 @@ test('[W2] under any evictions, restarts and faults, texts and digests match tho
       expect(texts[0]).toBe(texts[1])
       expect(bench.failures).toEqual([])
     }),
-    { numRuns: 60 },
+    cases(60),
   )
 })
 

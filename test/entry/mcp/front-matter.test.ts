@@ -9,6 +9,7 @@ import { type SentValue, typedValue } from '../../../src-main/entry/mcp/property
 import type { ValueType } from '../../../src-shared/ipc/views.ts'
 import { readProperties, typeOf } from '../../../src-shared/properties/property-model.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
+import { cases } from '../../support/volume.ts'
 
 /** `line`: the property in the note. `others`: its type in other notes. */
 async function set(line: string, others: ValueType | null, sent: SentValue) {
@@ -83,7 +84,7 @@ test('a string keeps its words, gets the type that the answer names, and changes
       expect(wordsIn(written.slice('a:'.length))).toEqual(wordsIn(sent))
       expect((await set(written, others, sent)).text).toBe(text)
     }),
-    { seed: Number(process.env.SEED ?? 1), numRuns: Number(process.env.RUNS ?? 200) },
+    cases(200),
   )
 })
 

@@ -21,6 +21,7 @@ import { pickOnDesktop } from '../../../src-renderer/bridge/picked-files.ts'
 import { fromPicker } from '../../../src-renderer/features/import/chosen-files.ts'
 import { batchesOf } from '../../../src-renderer/features/import/sending.ts'
 import { pickedBytesMax } from '../../../src-shared/ipc/desktop.ts'
+import { cases } from '../../support/volume.ts'
 
 const { dialog, clipboard, app } = vi.hoisted(() => ({
   dialog: { showSaveDialog: vi.fn(), showOpenDialog: vi.fn(), showMessageBox: vi.fn() },
@@ -88,7 +89,7 @@ test('a save replaces only the file that the user agreed to replace', async () =
     expect(saved).toMatch(/\.zip$/i)
     expect(readFileSync(join(home, saved), 'utf8')).toBe('new')
   })
-  await fc.assert(property, { seed: 4, numRuns: 60 })
+  await fc.assert(property, cases(60, 4))
 })
 
 test.each(['darwin', 'win32'])(

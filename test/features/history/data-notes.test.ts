@@ -14,6 +14,7 @@ import { readDeletedQuery } from '../../../src-shared/notes/deleted-query.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { id, now, Stage } from '../../core/notes/carrying/stage.ts'
 import { canvasText, card, edge, fileCard, nodeValues } from '../../support/canvases.ts'
+import { cases } from '../../support/volume.ts'
 import { historyOfTexts } from './versions.ts'
 
 const board = (text: string) =>
@@ -99,7 +100,7 @@ test('[H17] a choice in a card keeps undisputed and later edits', async () => {
       expect(JSON.parse(choose('theirs'))).toEqual(JSON.parse(later(plan(50, '\n- food'))))
     },
   )
-  await fc.assert(property, { numRuns: 12 })
+  await fc.assert(property, cases(12))
 })
 
 test('two labels and two files are chosen one by one', async () => {

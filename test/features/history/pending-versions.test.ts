@@ -10,6 +10,7 @@ import {
   versionsOf,
 } from '../../../src-main/storage/history-files/note-history.ts'
 import { id, Stage } from '../../core/notes/carrying/stage.ts'
+import { cases } from '../../support/volume.ts'
 
 const ports = { offload: noOffload, slice: () => null }
 
@@ -74,5 +75,5 @@ test('[H18] the newest version is the text on screen, and no text before a delet
       }
     },
   )
-  await fc.assert(property, { seed: 7, numRuns: 20 })
+  await fc.assert(property, cases(20, 7))
 })

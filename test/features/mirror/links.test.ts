@@ -9,6 +9,7 @@ import { namesOf } from '../../../src-shared/links/note-names.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { value } from '../../app/support/devices.ts'
+import { cases } from '../../support/volume.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 
 let device: MirroredDesk
@@ -241,8 +242,7 @@ test(
         }
       }),
       {
-        seed: Number(process.env.SEED ?? 1),
-        numRuns: Number(process.env.RUNS ?? 30),
+        ...cases(30),
         includeErrorInReport: true,
       },
     ),

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeRecord, encodeRecord } from '../../../src-main/features/mirror/record-codec.ts'
+import { cases } from '../../support/volume.ts'
 
 const noteId = 'a'.repeat(32)
 const entryOf = (text, at) => ({
@@ -18,7 +19,7 @@ test('a record gives back each of its past texts', () => {
     const record = { path: 'a.md', now: now === null ? null : entryOf(now, 99), past }
     expect(decodeRecord(encodeRecord(record), 0)).toEqual(record)
   }
-  fc.assert(fc.property(text, fc.array(text), check), { seed: 1, numRuns: 300 })
+  fc.assert(fc.property(text, fc.array(text), check), cases(300))
 })
 
 test('a stored record of version 2 opens', () => {

@@ -23,6 +23,7 @@ import {
   type Section,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../support/volume.ts'
 import { at, create, Log, noteId, one } from '../replicated/commands.ts'
 import { Desk } from './desk.ts'
 
@@ -163,7 +164,7 @@ test('mapped changes fit their text, split no letter, and lead to one text', () 
     expect(misfit(mapped.foreign, splice(text, local))).toBeNull()
     expect(new Set(inBothOrders(text, local, foreign)).size).toBe(1)
   })
-  fc.assert(property, { numRuns: 2_000 })
+  fc.assert(property, cases(2_000))
 })
 
 test.each([
@@ -200,7 +201,7 @@ test('a line that is added where someone types stays a line of its own', () => {
     expect(inBothOrders(text, typing, adding)).toEqual([expected, expected])
     expect(inBothOrders(text, adding, typing)).toEqual([expected, expected])
   })
-  fc.assert(property, { seed: 7 })
+  fc.assert(property, cases(100, 7))
 })
 
 test('a conflict record that names a dropped pending change stays valid', () => {

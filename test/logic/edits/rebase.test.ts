@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { rebaseEdit } from '../../../src-main/logic/edits/rebase.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../support/volume.ts'
 
 /** A script has sent `body` for `base`, just after the note became `screen`. */
 function rebase(base: string, screen: string, body: string) {
@@ -49,7 +50,7 @@ test('[D11] two texts from one revision keep each new word, and make none up', (
       const added = written.filter((each) => !wordsOf(base).includes(each))
       expect(added.filter((each) => !result.includes(each))).toEqual([])
     }),
-    { numRuns: Number(process.env.RUNS ?? 300) },
+    cases(300),
   )
 })
 

@@ -6,6 +6,7 @@ import { dateLengthMax, readDayRange } from '../../../src-main/logic/evaluator/t
 import { runTasks } from '../../../src-main/logic/evaluator/tasks/run-tasks.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
 import * as limits from '../../../src-shared/views/limits.ts'
+import { cases } from '../../support/volume.ts'
 import { environmentOf, finish } from './vault.ts'
 
 const files = {
@@ -226,6 +227,6 @@ test('any damaged query ends with rows or a fault', () => {
       const page = shown(source.slice(0, at) + sign + source.slice(at + length))
       expect(JSON.parse(JSON.stringify(page))).toStrictEqual(page)
     }),
-    { numRuns: Number(process.env.RUNS ?? 300) },
+    cases(300),
   )
 })

@@ -14,6 +14,7 @@ import {
   titleLengthMax,
 } from '../../../src-shared/notes/replicated/limits.ts'
 import { invert, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../support/volume.ts'
 import { changesOf, text } from './arbitraries.ts'
 import {
   at,
@@ -237,7 +238,7 @@ test('the ring of recent changes can rebuild every text that it covers', () => {
         expect(back).toBe(texts[applied.rev - 2])
       }
     }),
-    { numRuns: 50 },
+    cases(50),
   )
 })
 

@@ -18,6 +18,7 @@ import {
 } from '../../../src-shared/notes/replicated/limits.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
 import { encodeState } from '../../support/encode-state.ts'
+import { cases } from '../../support/volume.ts'
 import { at, change, create, noteId, one, two } from './commands.ts'
 
 const body = 'one 👍 two\r\nthree\u0000'
@@ -147,6 +148,6 @@ test('commands with arbitrary field values get the same result on all devices an
       const fields = isCut ? sound.slice(0, position) : sound.with(position, value)
       sameOnAll(tuple(...fields))
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })

@@ -19,6 +19,7 @@ import {
   sectionsMax,
 } from '../../../src-shared/notes/replicated/limits.ts'
 import type { Changes, Section } from '../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../support/volume.ts'
 import { changesOf, text } from './arbitraries.ts'
 import { at, change, create, noteId, one, originAt } from './commands.ts'
 
@@ -102,7 +103,7 @@ test('[C2] every command round-trips through the codec', () => {
     fc.property(anyCommand, (command) => {
       expect(through(command)).toEqual(command)
     }),
-    { numRuns: 1000 },
+    cases(1000),
   )
 })
 
@@ -164,7 +165,7 @@ test('damaged bytes are rejected, and a newer version is reported as newer', () 
       const version = bytes[0] ?? 0
       expect(decoded.error.kind).toBe(version > commandVersion ? 'newer' : 'malformed')
     }),
-    { numRuns: 2000 },
+    cases(2000),
   )
 })
 

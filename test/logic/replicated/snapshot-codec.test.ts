@@ -26,6 +26,7 @@ import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { entryBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
 import { encodeState } from '../../support/encode-state.ts'
+import { cases } from '../../support/volume.ts'
 import { text } from './arbitraries.ts'
 import { change, command, create, Log, noteId, one, originAt, setting, two } from './commands.ts'
 
@@ -83,7 +84,7 @@ test('[S2] a state round-trips with its digest, and encodes to the same bytes ag
       expect(again?.equals(before as Buffer)).toBe(true)
       expect(deepDigest(freeze(back.value))).toBe(deepDigest(freeze(state)))
     }),
-    { numRuns: 50 },
+    cases(50),
   )
 })
 
@@ -171,7 +172,7 @@ test('any wrong byte in a header is detected or harmless, and never throws', () 
       record[position % record.length] = byte
       expect(() => read(whole.with(at, record))).not.toThrow()
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 

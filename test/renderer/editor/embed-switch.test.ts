@@ -5,6 +5,7 @@ import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.t
 import { asEmbed, asLink } from '../../../src-renderer/editor/media/embed-switch.ts'
 import { labelOf } from '../../../src-renderer/markdown/link-label.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { cases } from '../../support/volume.ts'
 
 // The parser stops by the clock, which on a busy machine is before it has begun.
 beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }))
@@ -40,7 +41,7 @@ test('a switch changes whether the file is embedded, and keeps the destination a
       expect(linksOf(next)).toMatchObject([{ destination, isEmbed: !isEmbed }])
       expect(next.startsWith(before) && next.endsWith(` ${after}`)).toBe(true)
     }),
-    { seed: 51, numRuns: 300 },
+    cases(300, 51),
   )
 })
 

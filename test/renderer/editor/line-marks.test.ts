@@ -11,6 +11,7 @@ import {
 import { lineEnds } from '../../../src-renderer/editor/line-ends.ts'
 import { deleteMarker, homeFrom } from '../../../src-renderer/editor/marker-keys.ts'
 import { fileInsertion } from '../../../src-renderer/editor/media/file-insertion.ts'
+import { cases } from '../../support/volume.ts'
 
 // The parser stops by the clock, which on a busy machine is before it has begun.
 beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }))
@@ -123,6 +124,6 @@ test('none of these edits loses or reorders words', () => {
       const marked = `${left}‸${middle}${isEnclosing ? '‸' : ''}${right}`
       expect(words(after(marked, run))).toBe(words(marked))
     }),
-    { seed: 1, numRuns: 300 },
+    cases(300),
   )
 })

@@ -16,6 +16,7 @@ import { markdownKeys, toggleMark, toggleTask } from '../../../src-renderer/edit
 import { moveDown, moveUp } from '../../../src-renderer/editor/move-lines.ts'
 import { loadRecurrence } from '../../../src-renderer/editor/task-checking.ts'
 import { templateInsertion } from '../../../src-renderer/features/daily/template-insertion.ts'
+import { cases } from '../../support/volume.ts'
 
 /** `|` is the cursor, or both ends of the selection. */
 function after(command: StateCommand, marked: string, times = 1): string {
@@ -221,7 +222,7 @@ test('moving only changes the order of the lines, and the cursor stays in its ow
         expect([...moved].sort()).toEqual([...marked.join('\n')].sort())
       },
     ),
-    { numRuns: 200 },
+    cases(200),
   )
 })
 
@@ -269,7 +270,7 @@ test('Shift-Enter and Enter keep all words in their order', () => {
       const broken = after(shift ? shiftEnter : enter, `${text.slice(0, at)}|${text.slice(at)}`)
       expect(broken.split('|').map(words)).toEqual([text.slice(0, at), text.slice(at)].map(words))
     }),
-    { numRuns: 300, seed: 6 },
+    cases(300, 6),
   )
 })
 
@@ -309,7 +310,7 @@ test('a list pasted on an empty item keeps its lines and their words, with one m
       expect(words(pasted)).toEqual(words(list))
       expect(pasted).not.toMatch(/[-*.)\]] +(?:[-*]|\d+\.) /)
     }),
-    { numRuns: 200, seed: 7 },
+    cases(200, 7),
   )
 })
 
@@ -342,7 +343,7 @@ test('Toggle checkbox on lines without a task adds only boxes and their bullets'
       const marked = `|${lines.join('\n')}|`
       expect(bare(after(toggleTask, marked))).toBe(bare(marked))
     }),
-    { seed: 20 },
+    cases(100, 20),
   )
 })
 

@@ -10,6 +10,7 @@ import {
   createPatternRunner,
   patternMsMax,
 } from '../../../src-renderer/editor/find/pattern-runner.ts'
+import { cases } from '../../support/volume.ts'
 
 const usual: PatternRequest = {
   text: '',
@@ -57,7 +58,7 @@ test('replacing gives what JavaScript gives, and splits no character', () => {
     fc.property(text, pattern, fc.constantFrom('', '<$1>', '$&$&', '$$'), (doc, source, insert) => {
       expect(replaced(doc, source, insert)).toBe(doc.replace(new RegExp(source, 'gimu'), insert))
     }),
-    { numRuns: 300 },
+    cases(300),
   )
 })
 

@@ -11,6 +11,7 @@ import {
 } from '../../../src-renderer/session/undo-groups.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { blockIdsOf, headingsOf } from '../../../src-shared/markdown/structure.ts'
+import { cases, expectedAtLeast, runCount } from '../../support/volume.ts'
 
 // The parser stops by the clock, which on a busy machine is before it has begun.
 beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }))
@@ -138,6 +139,6 @@ test('moves change only the picture’s place and white space, and each is one s
       expect(state.doc.toString()).toBe(text)
     }
   })
-  fc.assert(property, { numRuns: Number(process.env.RUNS ?? 150) })
-  expect(moveCount).toBeGreaterThan(50)
+  fc.assert(property, cases(150))
+  expect(moveCount).toBeGreaterThan(expectedAtLeast(1 / 3, runCount(150)))
 })

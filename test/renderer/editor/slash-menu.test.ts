@@ -4,6 +4,7 @@ import {
   clearLengthMin,
   isClearCommand,
 } from '../../../src-renderer/editor/formatting/slash-menu.ts'
+import { cases } from '../../support/volume.ts'
 
 test('a slash is a command at the start of a line or a cell, or before a clear name', () => {
   expect(isClearCommand('', '')).toBe(true)
@@ -18,6 +19,6 @@ test('after words, Enter never accepts a menu entry for a slash with only a few 
     fc.property(fc.stringMatching(/^[\w ]*\w $/), typed, (before, letters) => {
       expect(isClearCommand(before, letters)).toBe(false)
     }),
-    { seed: 5 },
+    cases(100, 5),
   )
 })

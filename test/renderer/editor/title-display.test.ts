@@ -15,6 +15,7 @@ import {
   titleLineLengthMax,
   withoutTitleLine,
 } from '../../../src-renderer/editor/title/title-display.ts'
+import { cases } from '../../support/volume.ts'
 
 function stateOf(doc: string, own: string | null): EditorState {
   const extensions = [
@@ -112,7 +113,7 @@ test('a rename changes only the words of a line that repeats the title, and can 
       const undone = after.update({ changes: { ...repeatedWords(after, title)!, insert } })
       expect(undone.newDoc.toString()).toBe(before.doc.toString())
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -142,7 +143,7 @@ test('a hidden line has only the words of the title', () => {
         expect(doc[display.line.to] ?? '\n').toBe('\n')
       },
     ),
-    { numRuns: 300 },
+    cases(300),
   )
 })
 

@@ -9,6 +9,7 @@ import {
 } from '../../../src-renderer/features/drawings/scene-sync.ts'
 import { type DrawingElement, isLive } from '../../../src-shared/drawings/element.ts'
 import { drawingText, shape, words } from '../../support/drawing-samples.ts'
+import { cases } from '../../support/volume.ts'
 
 /** Like Excalidraw, it alters what it loads. */
 const restore = (elements: readonly DrawingElement[]) =>
@@ -137,7 +138,7 @@ test('two editors that draw, move, delete and undo in any order end with the sam
       for (const elements of [stored(note), ...editors.map(({ screen }) => screen.elements)])
         expect(places(elements)).toEqual(Object.fromEntries(expected))
     }),
-    { numRuns: Number(process.env.RUNS ?? 60), seed: Number(process.env.SEED ?? 1) },
+    cases(60),
   )
 })
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { type Filter, rowsOf, sidebarCountsOf } from '../../../src-renderer/notes/browse.ts'
 import { NoteMap, recentNotesMax } from '../../../src-renderer/notes/note-map.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { cases } from '../../support/volume.ts'
 import { note } from './note-summary.ts'
 
 const date = fc.constantFrom('2025-01-01T00:00:00.000Z', '2026-01-01T00:00:00.000Z')
@@ -48,7 +49,7 @@ test('incrementally updated rows and counts equal those computed from all notes'
     const visited = [...versions, ...versions.toReversed()]
     expect(visited.map(({ map }) => viewOf(map))).toEqual(visited.map(({ plain }) => viewOf(plain)))
   })
-  fc.assert(property, { seed: 49, numRuns: 150 })
+  fc.assert(property, cases(150, 49))
 })
 
 test('an edit keeps the other rows and the counts', () => {

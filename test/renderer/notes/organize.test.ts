@@ -8,6 +8,7 @@ import { createNotices } from '../../../src-renderer/ui/announce.ts'
 import type { NoteEdit, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
+import { firstSeed, runCount } from '../../support/volume.ts'
 
 beforeEach(() => vi.stubGlobal('localStorage', { getItem: () => null, setItem: () => undefined }))
 afterEach(() => vi.unstubAllGlobals())
@@ -227,12 +228,13 @@ test('renaming there and back gives the same query', () => {
     'OR',
     'é',
   ]
-  let seed = 7
+  const modulus = 2_147_483_647
+  let state = firstSeed(7) % modulus
   const word = () => {
-    seed = (seed * 48_271) % 2_147_483_647
-    return words[seed % words.length]
+    state = (state * 48_271) % modulus
+    return words[state % words.length]
   }
-  for (let run = 0; run < 200; run++) {
+  for (let run = 0; run < runCount(200); run++) {
     const search = {
       query: Array.from({ length: 5 }, word).join(' '),
       filter: { kind: 'all' } as const,
@@ -242,6 +244,7 @@ test('renaming there and back gives the same query', () => {
     )
     expect(
       renameInSearch(there, 'tag', (name) => nameAfterRename(name, { from: 'a/b', to: 'food' })),
+      `seed ${firstSeed(7)}`,
     ).toEqual(search)
   }
 })

@@ -6,6 +6,7 @@ import {
   type Build,
   type CachePorts,
 } from '../../../src-renderer/phone/service-worker/app-cache.ts'
+import { cases } from '../../support/volume.ts'
 
 const characterMap = '/pdfjs/cmaps/UniJIS.bcmap'
 
@@ -161,6 +162,6 @@ test('whatever the host serves and however an update is cut off, the active buil
           if (path !== characterMap) expect(await textOf(active, path)).toBe(text)
       }
     }),
-    { numRuns: 25 },
+    cases(25),
   )
 })

@@ -2,6 +2,7 @@ import { ChangeSet, Text } from '@codemirror/state'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { mapOnce } from '../../../src-renderer/session/concurrent-steps.ts'
+import { cases } from '../../support/volume.ts'
 import { Authority, openView } from './session-scene.ts'
 
 const tick = { from: 3, to: 4, insert: 'x' }
@@ -84,7 +85,7 @@ test('three windows that tick and type keep every letter, and tick each box once
       })
       for (const { text } of [authority, ...views]) expect(text.toString()).toBe(lines.join('\n'))
     }),
-    { numRuns: 100 },
+    cases(100),
   )
 })
 
@@ -113,6 +114,6 @@ test('any two changes lead to one text, with all that only one of them inserted'
         Math.max(times(here, 'x'), times(there, 'x')),
       )
     }),
-    { numRuns: 3_000 },
+    cases(3_000),
   )
 })

@@ -5,6 +5,7 @@ import { createSessions } from '../../../src-renderer/session/sessions.ts'
 import { editStorageIn } from '../../../src-renderer/session/stored-edits.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed } from '../../support/volume.ts'
 import { Authority, id, View } from './session-scene.ts'
 
 type Stored = Record<string, string>
@@ -53,7 +54,7 @@ async function storedAfter(pieces: readonly string[]): Promise<[string, string][
 }
 
 test('the keys of several ended pages are recovered in the order of typing, however the browser lists them [V36]', async () => {
-  const random = seededRandom(Number(process.env.SEED ?? 1))
+  const random = seededRandom(firstSeed())
   const pick = <T>(from: T[]): T => from.splice(random.below(from.length), 1)[0]
   for (let run = 0; run < 20; run++) {
     const phrases = pick([

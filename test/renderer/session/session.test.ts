@@ -11,6 +11,7 @@ import {
   undoWithGroups,
 } from '../../../src-renderer/session/undo-groups.ts'
 import type { StepBatch } from '../../../src-shared/ipc/contract.ts'
+import { cases } from '../../support/volume.ts'
 import { Authority, id, openView, View } from './session-scene.ts'
 
 test('typing shows at once and reaches the main process as steps', async () => {
@@ -529,7 +530,7 @@ test('any order of typing, disconnects, lost responses and remote changes conver
         expect(text.split(letter).length).toBe(expected)
       }
     }),
-    { numRuns: 150 },
+    cases(150),
   )
 })
 

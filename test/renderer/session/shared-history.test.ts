@@ -11,6 +11,7 @@ import {
   undoGroupHistory,
   undoWithGroups,
 } from '../../../src-renderer/session/undo-groups.ts'
+import { cases } from '../../support/volume.ts'
 import { Authority, id } from './session-scene.ts'
 
 /** An editor on a session, or on a state of its own. */
@@ -177,5 +178,5 @@ test('edits, undo and redo in two panes give the texts that they give in one edi
       }
     },
   )
-  await fc.assert(agrees, { seed: 62, numRuns: 30 })
+  await fc.assert(agrees, cases(30, 62))
 })

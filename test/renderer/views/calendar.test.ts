@@ -6,6 +6,7 @@ import { daysAround } from '../../../src-renderer/ui/use-month.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
 import { addDays, addMonths } from '../../../src-shared/time/local-time.ts'
 import { environmentOf, plain, shown } from '../../logic/evaluator/vault.ts'
+import { cases } from '../../support/volume.ts'
 
 afterEach(() => void vi.unstubAllEnvs())
 
@@ -92,7 +93,7 @@ test('a move changes only the days of the start and the end, by the same number'
       }
       expect(moved(textAt(0), dayAt(step))).toBe(textAt(step))
     }),
-    { seed: Number(process.env.SEED ?? 1), numRuns: Number(process.env.RUNS ?? 100) },
+    cases(100),
   )
 })
 

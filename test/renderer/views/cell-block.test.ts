@@ -12,6 +12,7 @@ import {
   pasteTargets,
 } from '../../../src-renderer/features/views/layouts/table-paste.ts'
 import type { ViewColumn, ViewRow } from '../../../src-shared/ipc/views.ts'
+import { cases } from '../../support/volume.ts'
 
 test.each<[string, boolean, Block]>([
   [
@@ -36,7 +37,7 @@ test('a copied cell is pasted as one cell with the same text', () => {
   const property = fc.property(texts, (text) => {
     expect(blockOf(clipboardText(text), false)).toEqual([[text]])
   })
-  fc.assert(property, { seed: 53, numRuns: 1000 })
+  fc.assert(property, cases(1000, 53))
 })
 
 /** On the first row of a table whose third line is a group's heading, and whose last column is derived. */

@@ -10,6 +10,7 @@ import {
 import { cellText } from '../../../src-renderer/features/views/cells/cell-text.ts'
 import { setLanguage } from '../../../src-shared/i18n/translate.ts'
 import type { Cell, ValueType } from '../../../src-shared/ipc/views.ts'
+import { cases } from '../../support/volume.ts'
 
 const link = (name: string): Cell => ({
   kind: 'link',
@@ -105,7 +106,7 @@ test.each(['en', 'de', 'zh-Hans'] as const)(
         if (typeof read !== 'string') expect(read).toEqual({ kind: 'set', value: whole })
       },
     )
-    fc.assert(property, { seed: 52, numRuns: 500 })
+    fc.assert(property, cases(500, 52))
   },
 )
 
@@ -165,7 +166,7 @@ test('a cell that is left unchanged, or pasted onto itself, writes nothing', () 
     expect(changeOf(cell, { type }, draft)).toEqual({ ok: true, value: null })
     expect(pasted(cell, type, copiedText(cell))).toBeNull()
   })
-  fc.assert(property, { seed: 51, numRuns: 1000 })
+  fc.assert(property, cases(1000, 51))
 })
 
 test.each<[Cell, string]>([

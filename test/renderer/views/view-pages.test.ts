@@ -3,6 +3,7 @@ import { createViewPages, pageRows } from '../../../src-renderer/features/views/
 import { notInUse } from '../../../src-renderer/ui/held-entries.ts'
 import type { ViewResult, ViewRow } from '../../../src-shared/ipc/views.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed } from '../../support/volume.ts'
 
 async function setUp() {
   const device = {
@@ -83,7 +84,7 @@ test('the rows outlast a lost connection', async () => {
 })
 
 test('a row in use keeps its place through any changes, with its latest values, until it is left', async () => {
-  const random = seededRandom(Number(process.env.SEED ?? 1))
+  const random = seededRandom(firstSeed())
   const { device, pages } = await setUp()
   const shown = () => pages.get().pages.get(0) ?? []
   for (let round = 0; round < 30; round++) {

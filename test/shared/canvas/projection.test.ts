@@ -8,6 +8,7 @@ import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { tasksOf } from '../../../src-shared/markdown/structure.ts'
 import { tagsOf } from '../../../src-shared/markdown/tags.ts'
 import { canvasText, card } from '../../support/canvases.ts'
+import { cases } from '../../support/volume.ts'
 
 const board = canvasText(
   [
@@ -96,7 +97,7 @@ test('[F20] each card has the links, tags and tasks that it has alone', () => {
       for (const read of readers)
         expect(read(markdown)).toEqual(texts.flatMap((text) => read(`\n${text}`)))
     }),
-    { numRuns: 400 },
+    cases(400),
   )
 })
 
@@ -132,6 +133,6 @@ test('[F21] edits reach their cards, every other byte stays, and they can be tak
         expect(replacedAll(edited, insert, words, first)).toBe(fileOf(texts))
       },
     ),
-    { numRuns: 200 },
+    cases(200),
   )
 })

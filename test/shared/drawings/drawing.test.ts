@@ -5,6 +5,7 @@ import { drawingStartLengthMax, isDrawing, layoutOf } from '../../../src-shared/
 import { readDrawing, readSceneFile } from '../../../src-shared/drawings/read.ts'
 import { sceneDepthMax } from '../../../src-shared/drawings/stored.ts'
 import { newDrawingText, writeDrawing } from '../../../src-shared/drawings/write.ts'
+import { cases } from '../../support/volume.ts'
 import {
   adding,
   changing,
@@ -253,7 +254,7 @@ test('any text that is typed is read back, and leaves the others alone', () => {
       expect(text.slice(data.from, data.to)).not.toMatch(/[`%]/)
       expect(retyping(text, 'own', 'Two')).toContain('\nTwo ^own_____\n')
     }),
-    { numRuns: Number(process.env.RUNS ?? 300) },
+    cases(300),
   )
 })
 

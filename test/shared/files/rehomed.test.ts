@@ -4,6 +4,7 @@ import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, rehomingEdits } from '../../../src-shared/files/links.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { cases } from '../../support/volume.ts'
 
 const paths = ['Rome/assets/my view.png', 'Oslo/assets/my view.png', 'Rome/map.pdf', 'A/map.pdf']
 const names = new FileNames(
@@ -44,5 +45,5 @@ test('every link keeps its file, and the words stay', () => {
     expect(copy.split('Plain words.')).toHaveLength(text.split('Plain words.').length)
     expect(rehomed(copy, names, none, none)).toBe(copy)
   })
-  fc.assert(property, { seed: 1, numRuns: 100 })
+  fc.assert(property, cases(100))
 })

@@ -6,6 +6,7 @@ import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { simplePlainText } from '../../../src-shared/markdown/simple-text.ts'
 import { blockIdsOf, headingsOf, tasksOf } from '../../../src-shared/markdown/structure.ts'
 import { tagsOf } from '../../../src-shared/markdown/tags.ts'
+import { cases } from '../../support/volume.ts'
 
 test.each([
   ['the **big** _red_ ~~old~~ ==🟢barn==', 'the big red old barn'],
@@ -157,7 +158,7 @@ test('the fast path gives the parser’s result, or nothing', () => {
     const simple = simplePlainText(text, 0, () => false)
     if (simple !== null) expect(oneLine(simple)).toBe(oneLine(plainTextOf(text)))
   })
-  fc.assert(property, { numRuns: 3_000, seed: 1 })
+  fc.assert(property, cases(3_000))
 })
 
 test('long runs of spaces are passed over quickly, and still make a hard break at the end of a line', () => {

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { viewSpecFencesIn, withoutViewFences } from '../../../src-shared/markdown/view-fences.ts'
 import { outlineOf } from '../../../src-shared/merging/outline.ts'
+import { cases } from '../../support/volume.ts'
 
 test('the fences and their YAML are those that a parse finds', () => {
   const containers = [
@@ -31,10 +32,10 @@ test('the fences and their YAML are those that a parse finds', () => {
       outlineOf(text).viewSpecs.map(({ lines }) => lines.slice(1, -1)),
     )
   }
-  fc.assert(fc.property(fc.array(block, { maxLength: 4 }), fc.constantFrom('\n', '\r\n'), holds), {
-    seed: 51,
-    numRuns: 300,
-  })
+  fc.assert(
+    fc.property(fc.array(block, { maxLength: 4 }), fc.constantFrom('\n', '\r\n'), holds),
+    cases(300, 51),
+  )
 })
 
 test('the text around closed fences stays, and so does an open one', () => {

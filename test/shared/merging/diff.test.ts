@@ -12,6 +12,7 @@ import {
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { edit, text } from '../../logic/replicated/arbitraries.ts'
+import { cases } from '../../support/volume.ts'
 
 test('a diff leads exactly from one text to the other and never splits a pair', () => {
   fc.assert(
@@ -21,7 +22,7 @@ test('a diff leads exactly from one text to the other and never splits a pair', 
       expect(misfit(changes, before)).toBe(null)
       expect(parseChanges(changes)).toEqual(changes)
     }),
-    { numRuns: 2000 },
+    cases(2000),
   )
 })
 
@@ -31,7 +32,7 @@ test('a diff of an edit finds the edit and no more than its lines', () => {
       const after = splice(before, changes)
       expect(splice(before, diff(before, after))).toBe(after)
     }),
-    { numRuns: 1000 },
+    cases(1000),
   )
 })
 
@@ -85,7 +86,7 @@ test('a diff of texts with long lines leads exactly from one to the other and ne
       expect(splice(before, changes)).toBe(after)
       expect(misfit(changes, before)).toBe(null)
     }),
-    { numRuns: 50 },
+    cases(50),
   )
 })
 
@@ -124,7 +125,7 @@ test('two texts without a common ancestor are both kept, line by line', () => {
       for (const line of [...theirs.split('\n'), ...mine.split('\n')])
         expect(result).toContain(line)
     }),
-    { numRuns: 2000 },
+    cases(2000),
   )
 })
 
@@ -178,7 +179,7 @@ test('a deletion mapped over a diff does not bring the deleted text back', () =>
       const result = splice(after, map(replacing(before.length, from, to, ''), theirs))
       for (const deleted of before.slice(from, to)) expect(result).not.toContain(deleted)
     }),
-    { numRuns: 2000 },
+    cases(2000),
   )
 })
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { DrawingElement } from '../../../src-shared/drawings/element.ts'
 import { layoutOf } from '../../../src-shared/drawings/layout.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
+import { cases } from '../../support/volume.ts'
 import {
   adding,
   changing,
@@ -237,6 +238,6 @@ test('random edits on two sides lose no element and no text, and leave a valid f
       expect(text.match(/^#+ (?:Text Elements|Excalidraw Data)$/gm)).toHaveLength(2)
       expect(merge(from, text, texts[1]).conflicts).toEqual([])
     }),
-    { numRuns: Number(process.env.RUNS ?? 120) },
+    cases(120),
   )
 })

@@ -11,6 +11,7 @@ import {
 import { adding, removing, selectionOf, setting } from '../../../src-shared/canvas/edits.ts'
 import { mergeCanvas } from '../../../src-shared/merging/merge.ts'
 import { canvasText, card, edge, nodeValues } from '../../support/canvases.ts'
+import { cases } from '../../support/volume.ts'
 
 function mergedCard(base: object, theirs: object, ours: object) {
   const [before, other, own] = [base, theirs, ours].map((more) => canvasText([card('a', more)]))
@@ -149,8 +150,5 @@ test('[F6] random edits on two sides lose no item and no word, and leave a valid
       }
     }
   })
-  fc.assert(property, {
-    seed: Number(process.env.SEED ?? 66),
-    numRuns: Number(process.env.RUNS ?? 300),
-  })
+  fc.assert(property, cases(300, 66))
 })

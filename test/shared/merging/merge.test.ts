@@ -4,6 +4,7 @@ import { isWellFormed } from '../../../src-shared/basics/utf8.ts'
 import { movedPairsMax } from '../../../src-shared/merging/blocks.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { tokensOf } from '../../../src-shared/merging/tokens.ts'
+import { cases } from '../../support/volume.ts'
 import { entries } from './entries.ts'
 import { everyday } from './everyday.ts'
 import { lists } from './lists.ts'
@@ -45,7 +46,7 @@ test('merging any three texts gives well-formed text and invents no word', () =>
       const known = new Set([...wordsOf(committed), ...wordsOf(ours)])
       expect(wordsOf(merged).filter((word) => !known.has(word))).toEqual([])
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -65,7 +66,7 @@ test('different edits are all kept, and identical edits appear once', () => {
         if (count === 0 || (count === 1 && isInBoth)) expect(all.has(word), word).toBe(true)
       }
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -76,7 +77,7 @@ test('the merged words do not depend on which side came first', () => {
       const here = merge(base, other, one)
       expect(new Set(wordsOf(there.text))).toEqual(new Set(wordsOf(here.text)))
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -121,7 +122,7 @@ test('conflicts list both sides’ text, in order', () => {
         at = merged.to
       }
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { numbering, withoutNumbers } from '../../../src-shared/merging/numbering.ts'
 import { segmentsOf } from '../../../src-shared/merging/segments.ts'
+import { cases } from '../../support/volume.ts'
 
 test('an unchanged text keeps its numbers, whatever its lists are like', () => {
   const line = fc.constantFrom(
@@ -35,7 +36,7 @@ test('an unchanged text keeps its numbers, whatever its lists are like', () => {
       })
       expect(text).toBe(given.slice(0, segments.at(-1)?.to ?? 0))
     }),
-    { numRuns: 3000 },
+    cases(3000),
   )
 })
 

@@ -6,11 +6,11 @@ import { merge } from '../../../src-shared/merging/merge.ts'
 import { outlineOf } from '../../../src-shared/merging/outline.ts'
 import { mapThree, type Three } from '../../../src-shared/merging/three.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 import { neighbors } from './neighbors.ts'
 import { editsApart, editsSideBySide, movedAndReworded } from './planned-edits.ts'
 
-const first = Number(process.env.SEED ?? 1)
-const seeds = Array.from({ length: Number(process.env.RUNS ?? 150) }, (_, at) => first + at)
+const seeds = seedRange(150)
 
 const inBothOrders = (base: string, one: string, other: string) => [
   merge(base, one, other),

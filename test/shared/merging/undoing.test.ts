@@ -4,14 +4,17 @@ import { textOf } from '../../../src-renderer/session/difference.ts'
 import { mergeUndo } from '../../../src-renderer/session/undo-groups.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { Dice } from '../../sim/editing/dice.ts'
+import { seedRange } from '../../support/volume.ts'
 import { lostChores } from './chores.ts'
 
 const undo = (before: string, after: string, now: string) =>
   mergeUndo(textOf(after), textOf(now), textOf(before)).toString()
 
-function expectOnlyTheEdit(before: string, after: string, edited: string): void {
+function expectOnlyTheEdit(before: string, after: string, edited: string, label = ''): void {
   for (const { text } of [merge(before, after, edited), merge(before, edited, after)])
-    expect.soft(undo(before, after, text), JSON.stringify([before, after, text])).toBe(edited)
+    expect
+      .soft(undo(before, after, text), label + JSON.stringify([before, after, text]))
+      .toBe(edited)
 }
 
 test.for([
@@ -43,9 +46,9 @@ test('a similar sentence elsewhere is another sentence', () => {
 })
 
 test('undoing a removal gives the text of the device that edited the passage meanwhile', () => {
-  const from = Number(process.env.SEED ?? 1)
-  for (let seed = from; seed < from + Number(process.env.RUNS ?? 30); seed++) {
+  for (const seed of seedRange(30)) {
     const { whole, damaged, edits } = lostChores(new Dice(seed))
-    expectOnlyTheEdit(whole, damaged, edits[0](seed % 2 === 0 ? whole : edits[1](whole)))
+    const edited = edits[0](seed % 2 === 0 ? whole : edits[1](whole))
+    expectOnlyTheEdit(whole, damaged, edited, `seed ${seed}: `)
   }
 })

@@ -11,6 +11,7 @@ import {
   mergedDepthMax,
   mergeViewSpec,
 } from '../../../src-shared/merging/view-specs/merge-view-spec.ts'
+import { cases } from '../../support/volume.ts'
 
 const fence = (yaml: string) => `\`\`\`base\n${yaml}\n\`\`\``
 const layouts: Record<string, (yaml: string) => string> = {
@@ -374,7 +375,7 @@ describe('generated edits', () => {
         expect(text).toContain("plugin:   { keep: 'this' }  # too")
       },
     )
-    fc.assert(property, { seed: 51, numRuns: Number(process.env.RUNS ?? 120) })
+    fc.assert(property, cases(120, 51))
   })
 
   test('any three mappings give valid YAML, also after either choice in a review', () => {
@@ -407,6 +408,6 @@ describe('generated edits', () => {
             ),
           )
     })
-    fc.assert(property, { seed: 51, numRuns: Number(process.env.RUNS ?? 200) })
+    fc.assert(property, cases(200, 51))
   })
 })

@@ -4,6 +4,7 @@ import { parse } from 'yaml'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { propertyTagsOf } from '../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../src-shared/notes/tags-property-edits.ts'
+import { cases } from '../../support/volume.ts'
 
 const edited = (text: string, renamed, add: string[]) =>
   applyEdits(text, tagsPropertyEdits(text, renamed, add))
@@ -81,5 +82,5 @@ test('an edit leaves exactly the wanted tags, valid YAML, and all other bytes', 
         expect(after.slice(head.length, -tail.length)).toContain(written(each))
     }
   }
-  fc.assert(fc.property(scenario, check), { seed: 45, numRuns: Number(process.env.RUNS ?? 500) })
+  fc.assert(fc.property(scenario, check), cases(500, 45))
 })

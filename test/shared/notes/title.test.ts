@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { taskScanLengthMax } from '../../../src-shared/notes/preview-text.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle, headOf, preview, previewLengthMax } from '../../../src-shared/notes/title.ts'
+import { cases } from '../../support/volume.ts'
 
 test('a title is the one in front matter, else the name of the file, else the first line with words', () => {
   const both = '---\nup: [[A]], [[B]]\ntitle: "Written\\tthere"\n---\n# First'
@@ -74,7 +75,7 @@ test('a title that is read alone is the one that is read with the preview', () =
       const body = lines.join('\n')
       expect(derivedTitle(body)).toBe(headOf({ title: null, body, origin: null }).title)
     }),
-    { seed: 49, numRuns: 1_000, examples: [[['[[Jo|J]]', '|-|-|']]] },
+    { ...cases(1_000, 49), examples: [[['[[Jo|J]]', '|-|-|']]] },
   )
 })
 

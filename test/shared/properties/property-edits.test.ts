@@ -10,6 +10,7 @@ import {
   setText,
 } from '../../../src-shared/properties/property-edits.ts'
 import { readProperties, typeOf } from '../../../src-shared/properties/property-model.ts'
+import { cases } from '../../support/volume.ts'
 
 function open(yaml: string, lineEnd = '\n') {
   const all = readProperties(
@@ -90,10 +91,10 @@ test('any text that is typed is read back, and the other lines keep their bytes'
     const list = open('a: [x]', lineEnd)
     expect(parse(list.after(addItem(list.all, list.property, text))!).a).toEqual(['x', text])
   }
-  fc.assert(fc.property(fc.constantFrom(...forms), fc.constantFrom('\n', '\r\n'), texts, holds), {
-    seed: 1,
-    numRuns: 400,
-  })
+  fc.assert(
+    fc.property(fc.constantFrom(...forms), fc.constantFrom('\n', '\r\n'), texts, holds),
+    cases(400),
+  )
 })
 
 test('typing one key in a value changes one character', () => {

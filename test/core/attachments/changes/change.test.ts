@@ -7,6 +7,7 @@ import {
 } from '../../../../src-main/core/attachments/changes/change.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { FileNames } from '../../../../src-shared/files/links.ts'
+import { cases } from '../../../support/volume.ts'
 
 const paths = ['image.png', 'Image.png', 'a.png', 'b.png', 'Pics/image.png', 'Pics/a.png']
 const links = paths.flatMap((path) => [path, `[[${path}]]`])
@@ -58,6 +59,6 @@ test('each file is shown once as it was last changed, and every link keeps its f
         }
       }
     }),
-    { numRuns: 200 },
+    cases(200),
   )
 })

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { NotesByIndex } from '../../../../src-main/core/cluster/replication/notes-by-index.ts'
+import { cases } from '../../../support/volume.ts'
 
 test('lists the notes beyond an index and counts those at or below it', () => {
   const notes = new NotesByIndex()
@@ -44,7 +45,7 @@ test('matches a plain table under any sequence of changes', () => {
         expect(notes.newest()).toBe(Math.max(0, ...plain.values()))
       },
     ),
-    { numRuns: 20 },
+    cases(20),
   )
 })
 

@@ -5,6 +5,7 @@ import {
   countedOccurrencesMax,
   withPassageReplaced,
 } from '../../../../src-main/core/notes/writes/passage.ts'
+import { cases } from '../../../support/volume.ts'
 
 const line = fc.constantFrom(
   '- [ ] milk',
@@ -34,7 +35,7 @@ test('only a passage that occurs once is replaced, and nothing around it changes
         )
       },
     ),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -71,7 +72,7 @@ test('a passage is found however its accents and line breaks are stored, and the
         ).toMatchObject({ value: `${before}Tea${after}` })
       }
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 

@@ -8,6 +8,7 @@ import {
 } from '../../../../src-main/features/history/deleted/put-back.ts'
 import { wholeLineLengthMax } from '../../../../src-main/features/history/deleted/reinsertion.ts'
 import { createDocument } from '../../../../src-main/logic/edits/opening.ts'
+import { cases, expectedAtLeast, runCount } from '../../../support/volume.ts'
 import { historyOfTexts, portsOf } from '../versions.ts'
 
 /** The text afterwards, and what was inserted; null if nothing is put back. */
@@ -145,7 +146,7 @@ test('a sentence that was typed over comes back whole, and splits no word [H9]',
       const wordsOf = (each: string) => each.match(/\w+/g)
       expect(wordsOf(`${old} ${today}`)).toEqual(expect.arrayContaining(wordsOf(text)))
     }),
-    { numRuns: Number(process.env.RUNS ?? 500) },
+    cases(500),
   )
 })
 
@@ -204,9 +205,9 @@ test('putting back is one insertion of old text, which has the words', async () 
         true,
       )
     }),
-    { numRuns: Number(process.env.RUNS ?? 500) },
+    cases(500),
   )
-  expect(count).toBeGreaterThan(50)
+  expect(count).toBeGreaterThan(expectedAtLeast(0.1, runCount(500)))
 })
 
 test('the preview has all of the passage that comes back, or the ends of a long one', async () => {

@@ -9,6 +9,7 @@ import {
   failedFetchesMax,
 } from '../../../../src-main/features/history/deleted/search.ts'
 import { walkSliceMs } from '../../../../src-main/features/history/past-texts.ts'
+import { cases } from '../../../support/volume.ts'
 import { historyOfTexts } from '../versions.ts'
 
 /** Every step uses up a time slice. `onPause` runs in each turn that other work gets. */
@@ -78,7 +79,7 @@ test('a search gives the same results as a scan of all versions', async () => {
       expect(Object.fromEntries(matches.map(({ noteId, rev }) => [noteId, rev]))).toEqual(expected)
       for (const { excerpt } of matches) expect(has(excerpt)).toBe(true)
     }),
-    { numRuns: Number(process.env.RUNS ?? 200) },
+    cases(200),
   )
 })
 

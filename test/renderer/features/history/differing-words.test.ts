@@ -5,6 +5,7 @@ import {
   newWordsOfMerge,
   type TextPart,
 } from '../../../../src-renderer/features/history/differing-words.ts'
+import { cases } from '../../../support/volume.ts'
 
 const shown = (parts: readonly TextPart[]) =>
   parts.map(({ text, isDifferent }) => (isDifferent ? `[${text}]` : text)).join('')
@@ -33,5 +34,5 @@ test('the parts are always the whole text', () => {
       expect(parts.map((part) => part.text).join('')).toBe(one)
     }
   })
-  fc.assert(property, { seed: 1 })
+  fc.assert(property, cases(100))
 })

@@ -9,6 +9,7 @@ import {
   wholeChange,
 } from '../../../../src-renderer/features/history/old-changes.ts'
 import { type Changes, replacing } from '../../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../../support/volume.ts'
 
 type Edit = readonly [at: number, removed: number, added: number, afterMs?: number, by?: string]
 
@@ -75,6 +76,6 @@ test('the changes cover each revision after the oldest that is kept exactly once
       expect(revs).toEqual(group.versions.map(({ rev }) => rev).filter((rev) => rev > oldest))
       expect(wholeChange(group, oldest)?.to).toBe(revs[0])
     }),
-    { seed: 1 },
+    cases(100),
   )
 })

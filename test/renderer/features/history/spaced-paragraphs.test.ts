@@ -6,6 +6,7 @@ import {
   withSpacedParagraphs,
 } from '../../../../src-renderer/features/history/version-text.tsx'
 import { textOf } from '../../../../src-renderer/session/difference.ts'
+import { cases } from '../../../support/volume.ts'
 
 test('changes in neighboring paragraphs are separate parts', () => {
   const [before, after] = [
@@ -19,6 +20,6 @@ test('taking the spaces out gives the text again', () => {
   const text = fc.string({ unit: fc.constantFrom('a', ' ', '\n', '\r') })
   fc.assert(
     fc.property(text, (each) => withoutSpacedParagraphs(withSpacedParagraphs(each)) === each),
-    { seed: 1 },
+    cases(100),
   )
 })

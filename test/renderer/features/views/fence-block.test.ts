@@ -15,6 +15,7 @@ import {
   isSelected,
   showsYaml,
 } from '../../../../src-renderer/features/views/hosts/fence-span.ts'
+import { cases } from '../../../support/volume.ts'
 
 // The parser stops by the clock, which on a busy machine is before it has begun.
 beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }))
@@ -132,8 +133,8 @@ test('no keys break a view or show its YAML, and only a selected view is deleted
   }
   const parts = fc.array(part, { maxLength: 4 })
   const keys = fc.array(key, { maxLength: 25, size: 'max' })
-  fc.assert(fc.property(parts, fc.constantFrom('\n', '\r\n'), fc.boolean(), keys, run), {
-    seed: 51,
-    numRuns: 100,
-  })
+  fc.assert(
+    fc.property(parts, fc.constantFrom('\n', '\r\n'), fc.boolean(), keys, run),
+    cases(100, 51),
+  )
 })

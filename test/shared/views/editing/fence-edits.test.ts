@@ -4,6 +4,7 @@ import { codeOf } from '../../../../src-renderer/editor/preview/code-text.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import { fenceEdits } from '../../../../src-shared/views/editing/fence-edits.ts'
+import { cases } from '../../../support/volume.ts'
 
 function yamlIn(note: string): string | null {
   const node = parseMarkdown(note).resolveInner(note.indexOf('```') + 1, 1).parent
@@ -48,7 +49,7 @@ test('[Y3] a fence in any container holds the new YAML, and nothing else changes
   }
   fc.assert(
     fc.property(fc.constantFrom(...containers), fc.constantFrom('\n', '\r\n'), lines, lines, holds),
-    { seed: 51, numRuns: 300 },
+    cases(300, 51),
   )
 })
 

@@ -15,6 +15,7 @@ import {
   readFilters,
   writeFilters,
 } from '../../../../src-shared/views/editing/filter-tree.ts'
+import { cases } from '../../../support/volume.ts'
 
 test.each([
   ['note.rating > 6', 'note.rating', 'greater', '6'],
@@ -66,7 +67,7 @@ test('[Y4] any name and value give one expression, which reads as the same row',
       takesValue(operator) ? { subject, operator, value } : { subject, operator },
     )
   }
-  fc.assert(fc.property(conditions, holds), { seed: 51, numRuns: 500 })
+  fc.assert(fc.property(conditions, holds), cases(500, 51))
 })
 
 test('[Y4] untouched filters stay as they are written, and an incomplete row is left out', () => {
