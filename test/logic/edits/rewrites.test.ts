@@ -17,6 +17,7 @@ import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { fieldLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { value } from '../../app/support/devices.ts'
+import { cases } from '../../support/volume.ts'
 import { Log, one, two } from '../replicated/commands.ts'
 import { Desk } from './desk.ts'
 
@@ -382,6 +383,6 @@ test('merging a rewrite gives what rewriting the merged text gives', () => {
       const expected = run(after([]), [write(() => a)], [write(() => b)])
       expect(run(base + end, [...renamer, ...automatic], person)).toEqual(expected)
     }),
-    { seed: Number(process.env.SEED ?? 45), numRuns: Number(process.env.RUNS ?? 200) },
+    cases(200, 45),
   )
 })

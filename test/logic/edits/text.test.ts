@@ -25,6 +25,7 @@ import {
   splice,
   split,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../support/volume.ts'
 import { changesOf, edit, text } from '../replicated/arbitraries.ts'
 
 /** The plain model: a text is a list of units, a change set is walked unit by unit. */
@@ -49,7 +50,7 @@ test('splice matches the change set for every UTF-16 unit, lone CRs and surrogat
       expect(lengthBefore(changes)).toBe(before.length)
       expect(lengthAfter(changes)).toBe(splice(before, changes).length)
     }),
-    { numRuns: 1000 },
+    cases(1000),
   )
 })
 
@@ -70,7 +71,7 @@ test('inverting a change with its removed text restores the original', () => {
       expect(splice(splice(before, changes), back)).toBe(before)
       expect(parseChanges(back)).toEqual(back)
     }),
-    { numRuns: 1000 },
+    cases(1000),
   )
 })
 
@@ -85,7 +86,7 @@ test('a composed change equals applying both in turn', () => {
       expect(parseChanges(both)).toEqual(both)
       expect(misfit(both, before)).toBe(null)
     }),
-    { numRuns: 1000 },
+    cases(1000),
   )
 })
 
@@ -102,7 +103,7 @@ test('concurrent edits converge in either order (TP1), and split no surrogate pa
       expect(misfit(map(b, a), splice(before, a))).toBe(null)
       expect(parseChanges(map(a, b, true))).toEqual(map(a, b, true))
     }),
-    { numRuns: 5000 },
+    cases(5000),
   )
 })
 
@@ -200,7 +201,7 @@ test('a change set of many sections splits into several with the same effect', (
         expect(normalize(chunk)).toEqual(chunk)
       }
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 

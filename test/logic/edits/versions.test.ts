@@ -10,6 +10,7 @@ import { stepsSince } from '../../../src-main/logic/edits/window-steps.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../support/volume.ts'
 import { at, change, create, Log, one, two } from '../replicated/commands.ts'
 import { Desk } from './desk.ts'
 
@@ -178,7 +179,7 @@ test('[D10] each version is merged from the common base, and the last as if it w
           expect(writer.log.note.conflicts).toHaveLength(1)
       },
     ),
-    { numRuns: 150 },
+    cases(150),
   )
 })
 

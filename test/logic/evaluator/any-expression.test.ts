@@ -6,11 +6,14 @@ import { overloadsOf } from '../../../src-main/logic/evaluator/functions/table.t
 import { plainView } from '../../../src-main/logic/evaluator/plain-result.ts'
 import { prefillFor } from '../../../src-main/logic/evaluator/prefill.ts'
 import { pageOf } from '../../../src-main/logic/evaluator/result.ts'
+import { cases } from '../../support/volume.ts'
 import { functionNames } from './function-names.ts'
 import { environmentOf, finish, open } from './vault.ts'
 
-const numRuns = Number(process.env.RUNS ?? 1_500)
-const { files, cases } = JSON.parse(readFileSync(new URL('cases.json', import.meta.url), 'utf8'))
+const options = cases(1_500)
+const { files, cases: examples } = JSON.parse(
+  readFileSync(new URL('cases.json', import.meta.url), 'utf8'),
+)
 const environment = environmentOf(Object.fromEntries(Object.entries(files).slice(0, 2)), 'Birch')
 
 /** Throws if the base crashes the evaluator, or gives something that a window could not take. */
@@ -157,9 +160,9 @@ test('any well-formed expression ends with a value or a fault', () => {
       if (failure === null && problems.length === 0) answered++
       check({ formulas: { other }, filters: it })
     }),
-    { numRuns },
+    options,
   )
-  expect(answered).toBeGreaterThan(numRuns / 3)
+  expect(answered).toBeGreaterThan(options.numRuns / 3)
 })
 
 test('every function ends with a value or a fault for every kind of value', () => {
@@ -169,7 +172,7 @@ test('every function ends with a value or a fault for every kind of value', () =
   )
   fc.assert(
     fc.property(calls, (it) => void check(baseWith(it))),
-    { numRuns },
+    options,
   )
 })
 
@@ -190,7 +193,7 @@ test('any damaged expression ends with a value or a fault', () => {
   const signs = ['', ...'()[]{}.,;?:"\'/\\=&|!\n\0é'.split(''), '?.', '\ud83d', '()']
   fc.assert(
     fc.property(damaged(expressionOf(2), signs), (it) => void check(baseWith(it))),
-    { numRuns },
+    options,
   )
 })
 
@@ -208,9 +211,9 @@ test('any damaged base ends with rows or a fault', () => {
   ]
   fc.assert(
     fc.property(
-      damaged(pick(cases.map(({ source }) => source)), signs),
+      damaged(pick(examples.map(({ source }) => source)), signs),
       (base) => void check(base),
     ),
-    { numRuns },
+    options,
   )
 })

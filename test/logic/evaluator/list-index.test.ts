@@ -4,6 +4,7 @@ import { hasItem } from '../../../src-main/logic/evaluator/equality.ts'
 import { indexedLengthMin, listHas } from '../../../src-main/logic/evaluator/list-index.ts'
 import { Run } from '../../../src-main/logic/evaluator/run.ts'
 import { linkNamed, type Value } from '../../../src-main/logic/evaluator/values.ts'
+import { cases } from '../../support/volume.ts'
 import { environmentOf, plain } from './vault.ts'
 
 const titles = Array.from({ length: 6_000 }, (_, n) => `Entry ${n}`)
@@ -47,6 +48,6 @@ test('a list has the same items with an index as without, below and above the le
           all.map((wanted) => hasItem(vault, list, wanted)),
         )
     }),
-    { seed: 1 },
+    cases(100),
   )
 })

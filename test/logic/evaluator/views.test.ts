@@ -7,6 +7,7 @@ import { readProperties } from '../../../src-main/logic/evaluator/properties.ts'
 import { jsonOf } from '../../../src-main/logic/evaluator/text.ts'
 import { rewrite } from '../../../src-shared/views/editing/rewrite.ts'
 import { formerNamesMax, renameView } from '../../../src-shared/views/editing/view-changes.ts'
+import { cases } from '../../support/volume.ts'
 import { environmentOf, open, plain, shown } from './vault.ts'
 
 const note = (yaml: string, text = '') => `---\n${yaml.replaceAll('; ', '\n')}\n---\n${text}`
@@ -333,7 +334,7 @@ test('properties are read as YAML reads them', () => {
       const yaml = field('one', one) + field('Other key', other)
       expect(read(yaml), yaml).toEqual(parse(yaml))
     }),
-    { numRuns: 1_000 },
+    cases(1_000),
   )
 })
 

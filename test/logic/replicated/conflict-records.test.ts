@@ -21,6 +21,7 @@ import {
 } from '../../../src-shared/notes/replicated/limits.ts'
 import type { TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import { isInsidePair, replacing } from '../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../support/volume.ts'
 import { Desk } from '../edits/desk.ts'
 import { change, command, create, Log, noteId, one, two } from './commands.ts'
 
@@ -363,7 +364,7 @@ test('a title that arrived while another was typed is the title or a conflict, c
       expect([log.note.title, ...lost]).toEqual(expect.arrayContaining(added))
       if (given === before || given === typed) expect(lost).toEqual([])
     }),
-    { numRuns: 300 },
+    cases(300),
   )
 })
 
@@ -452,6 +453,6 @@ test('any offline edits converge, with conflict records in order', () => {
         expect(over[1]).toBeLessThan(log.note.rev)
       }
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })

@@ -9,6 +9,7 @@ import { livePreview } from '../../../src-renderer/editor/preview/live-preview.t
 import { setMode } from '../../../src-renderer/editor/preview/mode.ts'
 import { redraw, setFocused } from '../../../src-renderer/editor/preview/revealing.ts'
 import { safeStyle } from '../../../src-renderer/markdown/sanitize.ts'
+import { cases } from '../../support/volume.ts'
 
 const extensions = [EditorState.lineSeparator.of('\n'), boundedMarkdown(), livePreview()]
 
@@ -88,7 +89,7 @@ test('drawing only the changed blocks equals drawing everything', () => {
       }
     },
   )
-  fc.assert(property, { numRuns: 700, seed: 1, endOnFailure: true })
+  fc.assert(property, { ...cases(700), endOnFailure: true })
 })
 
 test('a footnote is numbered in a note of up to `numberedLengthMax` characters, and shows its label in a longer one', () => {

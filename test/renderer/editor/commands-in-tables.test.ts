@@ -11,6 +11,7 @@ import { rowOf } from '../../../src-renderer/editor/tables/table-model.ts'
 import { tables } from '../../../src-renderer/editor/tables/tables.ts'
 import { templateInsertion } from '../../../src-renderer/features/daily/template-insertion.ts'
 import { commands as writingCommands } from '../../../src-renderer/features/writing/writing.commands.ts'
+import { cases } from '../../support/volume.ts'
 
 // The parser stops by the clock, which on a busy machine is before it has begun.
 beforeAll(() => {
@@ -133,7 +134,7 @@ test('no series of commands that begin in a cell breaks a table', () => {
     }
   }
   const series = fc.array(step, { maxLength: 5 })
-  fc.assert(fc.property(fc.constantFrom(...notes), series, holds), { seed: 1, numRuns: 200 })
+  fc.assert(fc.property(fc.constantFrom(...notes), series, holds), cases(200))
 })
 
 test.each([

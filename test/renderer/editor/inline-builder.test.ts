@@ -13,6 +13,7 @@ import { drawEdited, drawVisible } from '../../../src-renderer/editor/preview/in
 import { livePreview } from '../../../src-renderer/editor/preview/live-preview.ts'
 import { redraw, setFocused } from '../../../src-renderer/editor/preview/revealing.ts'
 import { sessionNote } from '../../../src-renderer/session/note-of.ts'
+import { cases, expectedAtLeast, runCount } from '../../support/volume.ts'
 
 const preview = [EditorState.lineSeparator.of('\n'), boundedMarkdown(), livePreview()]
 
@@ -93,8 +94,8 @@ test('drawing only the edited block equals drawing everything', () => {
       )
     }
   })
-  fc.assert(property, { numRuns: 500 })
-  expect(shortcuts).toBeGreaterThan(300)
+  fc.assert(property, cases(500))
+  expect(shortcuts).toBeGreaterThan(expectedAtLeast(0.6, runCount(500)))
 })
 
 test('a block counts as edited alone up to `editedBlockLengthMax`', () => {

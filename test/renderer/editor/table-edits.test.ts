@@ -23,6 +23,7 @@ import {
 } from '../../../src-renderer/editor/tables/table-model.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { tableLengthMax, tableRowsMax } from '../../../src-shared/markdown/syntax/tables.ts'
+import { cases } from '../../support/volume.ts'
 
 function tableOf(text: string): Table {
   let found: Table | undefined
@@ -98,10 +99,10 @@ test('any sequence of operations gives the expected cells, and leaves the text a
       table = done.table
     }
   }
-  fc.assert(fc.property(fc.constantFrom(...tables), fc.constantFrom('\n', '\r\n'), steps, holds), {
-    seed: 1,
-    numRuns: 600,
-  })
+  fc.assert(
+    fc.property(fc.constantFrom(...tables), fc.constantFrom('\n', '\r\n'), steps, holds),
+    cases(600),
+  )
 })
 
 test.each([
@@ -152,10 +153,7 @@ test('sorting only reorders whole rows, keeps equal ones in order, and the curso
   const ends = fc.constantFrom('\n', '\r\n')
   fc.assert(
     fc.property(rows, fc.constantFrom('', '> '), ends, fc.constantFrom(1, -1), fc.nat(), holds),
-    {
-      seed: Number(process.env.SEED ?? 1),
-      numRuns: Number(process.env.RUNS ?? 150),
-    },
+    cases(150),
   )
 })
 

@@ -6,6 +6,7 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { enter } from '../../../src-renderer/editor/enter-key.ts'
 import { wrapping } from '../../../src-renderer/editor/pairs.ts'
+import { cases } from '../../support/volume.ts'
 
 // The parser stops by the clock.
 beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }))
@@ -46,7 +47,7 @@ test('Enter keeps every letter, and whether it is bold, italic, struck or code',
       enter({ state: before, dispatch: (transaction) => (after = transaction.state) })
       expect(letters(after)).toEqual(letters(before))
     }),
-    { numRuns: 1_000 },
+    cases(1_000),
   )
 })
 
@@ -61,6 +62,6 @@ test('a mark that is typed over a selection removes nothing, and the words stay 
       expect(wrapped.newDoc.length).toBeGreaterThanOrEqual(doc.length + 2)
       expect(selected(wrapped.state)).toBe(selected(state))
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })

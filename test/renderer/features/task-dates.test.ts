@@ -12,6 +12,7 @@ import {
 import { followLine } from '../../../src-renderer/features/tasks/dates/task-lines.ts'
 import { nextRows } from '../../../src-renderer/features/tasks/task-rows.ts'
 import { difference } from '../../../src-renderer/session/difference.ts'
+import { cases } from '../../support/volume.ts'
 
 test.each([
   ['Pay 📅 2027-05-13', ['Overdue, Thu 13 May']],
@@ -151,7 +152,7 @@ describe('the picker’s line', () => {
         if (found !== null) expect(fresh[found]).toBe(old[index])
         else expect(fresh.filter((line) => line === old[index])).not.toHaveLength(1)
       }),
-      { numRuns: 500 },
+      cases(500),
     )
   })
 })

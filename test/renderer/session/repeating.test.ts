@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest'
 import { difference, textOf } from '../../../src-renderer/session/difference.ts'
 import { mergeUndo } from '../../../src-renderer/session/undo-groups.ts'
-import { check, routineOf, seeds } from '../../shared/merging/repeating/routines.ts'
+import { check, routineOf } from '../../shared/merging/repeating/routines.ts'
+import { seedRange } from '../../support/volume.ts'
 import { Authority, openView, type View } from './session-scene.ts'
 
 async function crossing(base: string, steps: readonly (readonly string[])[]) {
@@ -20,7 +21,7 @@ async function crossing(base: string, steps: readonly (readonly string[])[]) {
 }
 
 test('two windows check and postpone at once', async () => {
-  for (const seed of seeds(30)) {
+  for (const seed of seedRange(30)) {
     const { base, steps, sides, faultIn } = routineOf(seed)
     const { text, conflicts } = await crossing(base, steps)
     expect

@@ -10,6 +10,7 @@ import { PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
 import { formatLengthMax, settingProblem } from '../../../src-shared/daily/setting-problem.ts'
 import { addDays } from '../../../src-shared/time/local-time.ts'
 import { isoWeeks, sundayWeeks } from '../../../src-shared/time/weeks.ts'
+import { cases } from '../../support/volume.ts'
 
 const daily = (format: string, more = {}) =>
   ({ period: 'day', format, weeks: sundayWeeks, notebook: 'Log', template: null, ...more }) as const
@@ -60,7 +61,7 @@ test('a name reads back as its own day or week, in any notebook and by any rule'
         expect(names.keyIn(`${names.pathOf(date)} with Mira`)).toBeNull()
       },
     ),
-    { numRuns: 1_000 },
+    cases(1_000),
   )
 })
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
+import { cases } from '../../support/volume.ts'
 
 const fill = (template: string, title: string) =>
   fillTemplate(template, { date: '2027-01-02', time: '14:05:09', title }).text
@@ -68,7 +69,7 @@ test('any title stays that value in every style of property, and in its cell', (
     })
     expect(`${parseMarkdown(filled)}`.match(/TableCell/g)).toHaveLength(4)
   }
-  fc.assert(fc.property(titles, holds), { seed: 1, numRuns: 300 })
+  fc.assert(fc.property(titles, holds), cases(300))
 })
 
 test('any title stays within its code, formula or wiki link, and code holds it exactly', () => {
@@ -82,5 +83,5 @@ test('any title stays within its code, formula or wiki link, and code holds it e
     expect(code.replace(/^ (.*) $/, '$1')).toBe(title)
     expect(filled.split('\n')[3]).toBe(title)
   }
-  fc.assert(fc.property(titles, holds), { seed: 1, numRuns: 500 })
+  fc.assert(fc.property(titles, holds), cases(500))
 })

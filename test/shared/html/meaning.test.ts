@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import katex from 'katex'
 import { expect, test } from 'vitest'
 import { htmlToCells, htmlToMarkdown } from '../../../src-shared/html/to-markdown.ts'
+import { cases } from '../../support/volume.ts'
 
 const copied = (tex: string) =>
   katex.renderToString(tex).replace(/<annotation.*<\/annotation>/s, '')
@@ -85,5 +86,5 @@ test('numbers that a browser shows apart stay apart, however they are nested', (
   const holds = (html: string): void => {
     expect(numbers(htmlToMarkdown(html))).toEqual(numbers(html.replace(/<[^>]*>/g, ' ')))
   }
-  fc.assert(fc.property(page, holds), { seed: 1, numRuns: 300 })
+  fc.assert(fc.property(page, holds), cases(300))
 })

@@ -3,11 +3,6 @@ import fc from 'fast-check'
 import { isMap, parseDocument } from 'yaml'
 import type { YamlValue } from '../../../src-shared/markdown/yaml/values.ts'
 
-/** `SEED` and `RUNS` ask for other and more cases. */
-export function runs(seed: number, numRuns: number) {
-  return { seed: Number(process.env.SEED ?? seed), numRuns: Number(process.env.RUNS ?? numRuns) }
-}
-
 const pieces = [
   'a',
   'b',

@@ -11,7 +11,8 @@ import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { convert, renameProperty } from '../../../src-shared/properties/property-edits.ts'
 import { readProperties } from '../../../src-shared/properties/property-model.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
-import { lineEnd, readByPackage, runs } from './awkward-yaml.ts'
+import { cases, expectedAtLeast, runCount } from '../../support/volume.ts'
+import { lineEnd, readByPackage } from './awkward-yaml.ts'
 
 const note = (yaml: string, end = '\n') => `---\n${yaml}\n---\nText`.replaceAll('\n', end)
 
@@ -148,8 +149,8 @@ test('an unquoted title or alias is its whole line, and an edit loses no part of
       value: { text },
     })
   })
-  fc.assert(property, runs(79, 300))
-  expect(edits).toBeGreaterThan(50)
+  fc.assert(property, cases(300, 79))
+  expect(edits).toBeGreaterThan(expectedAtLeast(0.08, runCount(300)))
 })
 
 test('each #word is a tag, and an edit keeps the other tags and the comment', () => {
@@ -177,5 +178,5 @@ test('each #word is a tag, and an edit keeps the other tags and the comment', ()
     expect(after).toContain(comment.trim())
     if (frontMatterOf(text)?.problem === null) expect(frontMatterOf(after)?.problem).toBeNull()
   })
-  fc.assert(property, runs(79, 300))
+  fc.assert(property, cases(300, 79))
 })

@@ -12,7 +12,8 @@ import { repeatedValuesMax } from '../../../src-shared/markdown/yaml/library.ts'
 import { propertyTagsOf } from '../../../src-shared/notes/tags-property.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { readProperties as readPanel } from '../../../src-shared/properties/property-model.ts'
-import { awkwardYaml, dataOf, lineEnd, readByPackage, runs } from './awkward-yaml.ts'
+import { cases, expectedAtLeast, isRunCountGiven, runCount } from '../../support/volume.ts'
+import { awkwardYaml, dataOf, lineEnd, readByPackage } from './awkward-yaml.ts'
 
 const note = (yaml: string) => `---\n${yaml}\n---\nText`
 
@@ -34,9 +35,9 @@ test('the reader agrees with the yaml package wherever that reads a map, and els
     for (const [at, name] of expected.names.entries())
       if (typeof name === 'string') expect(matter!.fields[at]!.name).toBe(name)
   })
-  fc.assert(property, runs(62, 500))
-  expect(Math.min(seen.read, seen.other)).toBeGreaterThan(100)
-  if (process.env.RUNS) process.stdout.write(`${JSON.stringify(seen)}\n`)
+  fc.assert(property, cases(500, 62))
+  expect(Math.min(seen.read, seen.other)).toBeGreaterThan(expectedAtLeast(0.2, runCount(500)))
+  if (isRunCountGiven) process.stdout.write(`${JSON.stringify(seen)}\n`)
 })
 
 test.each([

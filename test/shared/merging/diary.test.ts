@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { Random } from '../../../src-shared/basics/random.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 import { pick, several } from './data/model.ts'
 
 interface Day {
@@ -60,7 +61,7 @@ function diaryOf(random: Random, edit: Edit) {
 }
 
 test.each(Object.entries(edits))('both tick and add days, and one also %s', (_, edit) => {
-  for (let seed = 0; seed < 100; seed++) {
+  for (const seed of seedRange(100, 0)) {
     const { texts, results } = diaryOf(seededRandom(seed), edit)
     const [base, one, other] = texts
     expect(results, `seed ${seed}`).toContain(merge(base, one, other).text)

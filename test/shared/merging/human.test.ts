@@ -1,15 +1,13 @@
 /** `SEED` is the seed of the first case and `RUNS` the number of cases of each test. */
 import { expect, test } from 'vitest'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 import { humanCase, humanEdit, humanNote, inventedWords } from './human-edits.ts'
 import { faultsOf, repeatedLines } from './human-faults.ts'
 
-const first = Number(process.env.SEED ?? 59)
-const runs = Number(process.env.RUNS ?? 300)
-
 function expectNoFaults(check: (random: () => number) => { faults: string[] }): void {
   const wrong: unknown[] = []
-  for (let seed = first; seed < first + runs; seed++) {
+  for (const seed of seedRange(300, 59)) {
     const { below } = seededRandom(seed)
     const checked = check(() => below(2 ** 32) / 2 ** 32)
     if (checked.faults.length > 0) wrong.push({ seed, ...checked })

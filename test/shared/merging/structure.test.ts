@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { merge } from '../../../src-shared/merging/merge.ts'
+import { cases } from '../../support/volume.ts'
 
 type Version = 'base' | 'committed' | 'ours'
 
@@ -120,6 +121,6 @@ test('every line, and both versions of a conflict, stay in their paragraph, list
       )
       expect(paragraphsOf(text), text).toEqual(paragraphsOf(textOf(parts, mergedAmounts)))
     }),
-    { numRuns: 1000 },
+    cases(1000),
   )
 })

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { merge } from '../../../src-shared/merging/merge.ts'
+import { cases } from '../../support/volume.ts'
 
 type Table = readonly (readonly string[])[]
 type Step = (table: Table, fresh: () => string) => Table
@@ -80,7 +81,7 @@ test.each([
           if (/north|south/.test(word)) expect(text).toContain(` ${word} `)
         }
       }),
-      { numRuns: 1000 },
+      cases(1000),
     )
   },
 )

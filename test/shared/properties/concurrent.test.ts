@@ -9,6 +9,7 @@ import type { PropertyChange } from '../../../src-shared/properties/property-cha
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
 import { Desk } from '../../logic/edits/desk.ts'
 import { Log, one, two } from '../../logic/replicated/commands.ts'
+import { cases } from '../../support/volume.ts'
 
 type Request = readonly [name: string, change: PropertyChange]
 const set = (name: string, value): Request => [name, { kind: 'set', value }]
@@ -122,7 +123,7 @@ test('changes of different properties all hold, and a shared one gets one sideâ€
     expect(orders.map(read)).toContainEqual(read(text))
     expect(text.replace(/^---\n.*---\n/s, '')).toBe('# Dune\n')
   })
-  fc.assert(property, { seed: 51, numRuns: Number(process.env.RUNS ?? 200) })
+  fc.assert(property, cases(200, 51))
 })
 
 const fence = (yaml: string) => `Books\n\n\`\`\`base\n${yaml}\n\`\`\`\n`

@@ -8,7 +8,8 @@ import {
   type PropertyChange,
 } from '../../../src-shared/properties/property-change.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
-import { awkwardYaml, lineEnd, readByPackage, runs, word } from '../markdown/awkward-yaml.ts'
+import { cases, expectedAtLeast, isRunCountGiven, runCount } from '../../support/volume.ts'
+import { awkwardYaml, lineEnd, readByPackage, word } from '../markdown/awkward-yaml.ts'
 
 const note = (yaml: string) => `---\n${yaml}\n---\nText`
 const set = (value): PropertyChange => ({ kind: 'set', value })
@@ -189,8 +190,8 @@ test('an edit changes only its own value or is refused, and its undo gives back 
       expect(text.replaceAll(end, '')).not.toMatch(/[\r\n]/)
     },
   )
-  fc.assert(property, runs(62, 300))
-  expect(seen.edited).toBeGreaterThan(200)
+  fc.assert(property, cases(300, 62))
+  expect(seen.edited).toBeGreaterThan(expectedAtLeast(2 / 3, runCount(300)))
   expect(seen.unwritable ?? 0).toBeLessThan(seen.edited! / 50)
-  if (process.env.RUNS) process.stdout.write(`${JSON.stringify(seen)}\n`)
+  if (isRunCountGiven) process.stdout.write(`${JSON.stringify(seen)}\n`)
 })

@@ -4,6 +4,7 @@ import { parse } from 'yaml'
 import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
 import type { PropertyChange } from '../../../src-shared/properties/property-change.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
+import { cases } from '../../support/volume.ts'
 
 const set = (value): PropertyChange => ({ kind: 'set', value })
 const items = (add: string[], remove: string[] = []): PropertyChange => ({
@@ -137,5 +138,5 @@ test('any change gives the requested value and keeps every byte around it', () =
     const kept = before.filter((each) => !change.remove.includes(each))
     expect(new Set([key ?? []].flat())).toEqual(new Set([...kept, ...change.add]))
   })
-  fc.assert(property, { seed: 51, numRuns: 600 })
+  fc.assert(property, cases(600, 51))
 })

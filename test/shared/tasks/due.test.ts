@@ -4,6 +4,7 @@ import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
 import { rewriteTask } from '../../../src-main/features/tasks/task-changes.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { postponeLine } from '../../../src-shared/tasks/schedule.ts'
+import { cases } from '../../support/volume.ts'
 
 const postponeEdits = (text: string, key: string, until: string) =>
   rewriteTask(text, key, (line) => postponeLine(line, until))?.edits ?? null
@@ -143,6 +144,6 @@ test('postponing changes one line, which keeps its words and reminds at the new 
         expect(is.text).toContain('09:30-10:30')
       else expect(is.text).toBe(was.text)
     }),
-    { seed: Number(process.env.SEED ?? 1), numRuns: Number(process.env.RUNS ?? 100) },
+    cases(100),
   )
 })

@@ -16,9 +16,10 @@ import {
   rescheduleLine,
   scheduleOf,
 } from '../../../src-shared/tasks/schedule.ts'
+import { cases } from '../../support/volume.ts'
 
 const calendar = { today: '2027-03-05', nextDay }
-const runs = { seed: Number(process.env.SEED ?? 1), numRuns: Number(process.env.RUNS ?? 100) }
+const runs = cases(100)
 const pills = (day: number) => `Pills 🔁 every day 📅 2027-03-0${day}`
 const done = '✅ 2027-03-05'
 

@@ -2,12 +2,14 @@
 import { expect, test } from 'vitest'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import { check, routineOf, seeds } from '../../../shared/merging/repeating/routines.ts'
+import { check, routineOf } from '../../../shared/merging/repeating/routines.ts'
+import { seedRange } from '../../../support/volume.ts'
 import { id, now, Stage } from './stage.ts'
 import { reviewsOf, ways } from './ways.ts'
 
 test.each(Object.entries(ways))('two devices, %s', async (_, play) => {
-  const routines = seeds(12).map((seed) => routineOf(seed))
+  const seeds = seedRange(12)
+  const routines = seeds.map((seed) => routineOf(seed))
   const outcomes = await play(
     routines.map(({ base, sides: [first, second], steps }) => ({
       base,
@@ -18,9 +20,11 @@ test.each(Object.entries(ways))('two devices, %s', async (_, play) => {
   )
   for (const [at, { met, texts, conflicts }] of outcomes.entries()) {
     const { base, sides, faultIn } = routines[at]
-    expect(new Set(texts).size).toBe(1)
+    expect(new Set(texts).size, `seed ${seeds[at]}`).toBe(1)
     for (const text of new Set([...met, ...texts]))
-      expect.soft(faultIn(text, conflicts.length), [base, ...sides, text].join('\n==\n')).toBeNull()
+      expect
+        .soft(faultIn(text, conflicts.length), [seeds[at], base, ...sides, text].join('\n==\n'))
+        .toBeNull()
   }
 })
 
@@ -97,7 +101,7 @@ async function noteAfter(path: string, base: string, steps: Scene['steps']) {
 }
 
 test.each(Object.keys(paths))('three writers: %s', async (path) => {
-  for (const seed of seeds(6)) {
+  for (const seed of seedRange(6)) {
     const { base, steps, sides, faultIn } = routineOf(seed, 3)
     const { body, conflicts } = await noteAfter(path, base, steps)
     expect

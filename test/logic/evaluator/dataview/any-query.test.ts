@@ -14,10 +14,13 @@ import {
 import { runQuery } from '../../../../src-main/logic/evaluator/dataview/run-query.ts'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import * as limits from '../../../../src-shared/views/limits.ts'
+import { cases } from '../../../support/volume.ts'
 import { environmentOf, finish } from '../vault.ts'
 
-const options = { numRuns: Number(process.env.RUNS ?? 600), seed: Number(process.env.SEED ?? 1) }
-const { files, cases } = JSON.parse(readFileSync(new URL('cases.json', import.meta.url), 'utf8'))
+const options = cases(600)
+const { files, cases: examples } = JSON.parse(
+  readFileSync(new URL('cases.json', import.meta.url), 'utf8'),
+)
 const vault = environmentOf(files, 'Otto')
 const single = environmentOf({ 'One.md': 'a:: 1' })
 
@@ -106,7 +109,7 @@ test('any query ends with rows or a fault, and a well-formed one is never a synt
 })
 
 test('any damaged query ends with rows or a fault', () => {
-  const sources = pick<string>(cases.map(({ source }) => source))
+  const sources = pick<string>(examples.map(({ source }) => source))
   fc.assert(
     fc.property(damaged(sources, signs), (text) => void check(text)),
     options,
@@ -121,7 +124,7 @@ test('any damaged note has fields and tasks that a query can read', () => {
       for (const source of ['TABLE mood, steps, company.x, ate', 'TASK SORT due, tags'])
         expect(check(source, environment).failure).toBeNull()
     }),
-    { ...options, numRuns: options.numRuns / 3 },
+    cases(200),
   )
 })
 

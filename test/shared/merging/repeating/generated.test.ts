@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
 import { merge } from '../../../../src-shared/merging/merge.ts'
-import { kinds, routineOf, seeds } from './routines.ts'
+import { isRunCountGiven, seedRange } from '../../../support/volume.ts'
+import { kinds, routineOf } from './routines.ts'
 
 /** Equal tasks in and outside a quote; a first date beside a reworded namesake; two rules for a task that was deleted. */
 const found = [700_632, 702_749, 703_259]
 
 test.each(kinds)('[M6] two or three devices %s apart', (kind) => {
-  const chosen = [...seeds(450), ...found].filter((seed) => kinds[seed % kinds.length] === kind)
+  const chosen = [...seedRange(450), ...found].filter((seed) => kinds[seed % kinds.length] === kind)
   const faults = []
   let listed = 0
   for (const seed of chosen) {
@@ -22,6 +23,6 @@ test.each(kinds)('[M6] two or three devices %s apart', (kind) => {
     if (fault !== null) faults.push({ seed, fault, base, sides, text })
     if (conflicts > 0) listed++
   }
-  if (process.env.RUNS) console.info(`${kind}: ${listed} of ${chosen.length} list a conflict`)
+  if (isRunCountGiven) console.info(`${kind}: ${listed} of ${chosen.length} list a conflict`)
   expect(faults.slice(0, 3), `${faults.length} faults`).toEqual([])
 })

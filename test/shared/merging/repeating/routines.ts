@@ -175,9 +175,3 @@ export function routineOf(seed: number, devices = 2): Routine {
   }
   return { kind, base: write(start), steps, sides, faultIn }
 }
-
-/** `SEED` and `RUNS` choose others. */
-export function seeds(count: number): number[] {
-  const first = Number(process.env.SEED ?? 1)
-  return Array.from({ length: Number(process.env.RUNS ?? count) }, (_, at) => first + at)
-}

@@ -26,6 +26,7 @@ import { fieldsIn, isSameData, readData } from '../../../../src-shared/views/edi
 import { missingData } from '../../../support/expected-skips.ts'
 import { testIf } from '../../../support/skipping.ts'
 import { thirdParty } from '../../../support/third-party.ts'
+import { cases } from '../../../support/volume.ts'
 
 const books = `# My books
 filters:
@@ -197,13 +198,10 @@ function holds(source: string, lineEnd: string, steps: readonly ViewSpecChange[]
   }
 }
 
-function check(sources: readonly string[], numRuns: number): void {
+function check(sources: readonly string[], runs: number): void {
   const steps = fc.array(changes, { minLength: 1, maxLength: 4 })
   const lineEnds = fc.constantFrom('\n', '\r\n')
-  fc.assert(fc.property(fc.constantFrom(...sources), lineEnds, steps, holds), {
-    seed: 51,
-    numRuns,
-  })
+  fc.assert(fc.property(fc.constantFrom(...sources), lineEnds, steps, holds), cases(runs, 51))
 }
 
 test('[Y1] any changes give exactly the new data', () => check(forms, 150))
