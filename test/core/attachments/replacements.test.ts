@@ -10,6 +10,7 @@ import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { canvasText, card } from '../../support/canvases.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { quiet } from '../../support/replica-world.ts'
+import { cases } from '../../support/volume.ts'
 
 const key = 'board.png'
 const fileWith = (content: number) => ({
@@ -109,7 +110,7 @@ test('[F4] [P5] whatever is delayed, repeated or restarted, every saved content 
       expect(former.filter(({ state }) => state !== 'trashed')).toEqual([])
     },
   )
-  await fc.assert(property, { seed: 44, numRuns: 300 })
+  await fc.assert(property, cases(300, 44))
 })
 
 test('[P5] [F6] whatever is delayed, repeated or restarted, the saves of a canvas merge, and no deleted card returns', async () => {
@@ -155,10 +156,7 @@ test('[P5] [F6] whatever is delayed, repeated or restarted, the saves of a canva
       expect(active.map((file) => new Set(cardsOn(file).map(({ id }) => id)))).toEqual([expected])
     },
   )
-  await fc.assert(property, {
-    seed: Number(process.env.SEED ?? 66),
-    numRuns: Number(process.env.RUNS ?? 60),
-  })
+  await fc.assert(property, cases(60, 66))
 })
 
 test('a replacement stops waiting when it is applied, although later entries are committed already', async () => {

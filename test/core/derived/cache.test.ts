@@ -5,6 +5,7 @@ import { manyTextsMin } from '../../../src-main/core/derived/note-texts.ts'
 import { segmentNotesMax } from '../../../src-main/core/derived/segment.ts'
 import { searchBudgetMs } from '../../../src-main/core/search/search.ts'
 import { readQuery } from '../../../src-shared/notes/query.ts'
+import { cases } from '../../support/volume.ts'
 import {
   expectFullScan,
   expectRightFacts,
@@ -73,7 +74,7 @@ test('[Z1] search and facts equal a full scan under edits, evictions, purges and
       expect(shelf.failures).toEqual([])
     },
   )
-  await fc.assert(property, { numRuns: 25 })
+  await fc.assert(property, cases(25))
 })
 
 test('a search gives correct results for the other notes when one is changed or purged during it', async () => {

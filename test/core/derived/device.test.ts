@@ -11,6 +11,7 @@ import { textInfoOf } from '../../../src-shared/links/note-links.ts'
 import { isFound, readQuery } from '../../../src-shared/notes/query.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn, run } from '../../app/support/operations.ts'
+import { scaled } from '../../support/volume.ts'
 import { sampleQueries, sampleText } from './full-scan.ts'
 
 const house = new Household()
@@ -90,7 +91,7 @@ test('search, links, tags and tasks equal a full scan under edits, purges and re
   const dir = await house.newDir()
   let device = await house.start('Laptop', dir)
   const notes = new Map<string, { id: string; text: string }>()
-  for (const { kind, title, text, queries } of fc.sample(step, 60)) {
+  for (const { kind, title, text, queries } of fc.sample(step, scaled(60))) {
     const id = notes.get(title)?.id
     if (kind === 'put' && id !== undefined)
       value(await device.notes.putText(id, { body: text, baseRev: null }, wait))

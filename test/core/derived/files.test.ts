@@ -4,6 +4,7 @@ import { deriveQuietMs, eraseMs, retryMs } from '../../../src-main/core/derived/
 import { decodeSegment, formatVersion } from '../../../src-main/core/derived/segment-codec.ts'
 import { luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed } from '../../support/volume.ts'
 import { expectFullScan, expectRightFacts } from './full-scan.ts'
 import { dir, Shelf } from './shelf.ts'
 
@@ -62,7 +63,7 @@ test('[Z2] a power cut at any disk call leaves right results, and nothing of a p
   }
   const calls = (await work(Number.POSITIVE_INFINITY)).disk.calls
   expect(calls).toBeGreaterThan(15)
-  const random = seededRandom(49)
+  const random = seededRandom(firstSeed(49))
   for (let cutAt = 1; cutAt <= calls; cutAt++) {
     for (const survives of [() => true, luck(random)]) {
       const shelf = await work(cutAt)

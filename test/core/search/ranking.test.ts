@@ -20,6 +20,7 @@ import {
   shortWordLengthMax,
   startOfPassage,
 } from '../../../src-shared/notes/search-passage.ts'
+import { cases } from '../../support/volume.ts'
 import { sampleQueries, sampleText } from '../derived/full-scan.ts'
 import { type SampleNote, Shelf } from '../derived/shelf.ts'
 
@@ -171,7 +172,7 @@ test('the same notes match, and each page is the start of one order, counted or 
       expect(reversed).toEqual(all.toReversed().slice(0, limit))
     }
   })
-  await fc.assert(property, { numRuns: 8, seed: Number(process.env.SEED ?? 1) })
+  await fc.assert(property, cases(8))
 })
 
 test('aliases, words and matches count up to their limits', async () => {

@@ -13,6 +13,7 @@ import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { highlightPatterns, queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
 import { applied, Household, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
+import { cases } from '../../support/volume.ts'
 import { Shelf } from '../derived/shelf.ts'
 
 const house = new Household()
@@ -179,7 +180,7 @@ test('all visible text is found, with and without the index', async () => {
     expect((await find(`nowhere OR "${seen}"`)).total).toBe(1)
     expect((await find(`-"${seen}"`)).total).toBe(0)
   })
-  await fc.assert(property, { numRuns: 300 })
+  await fc.assert(property, cases(300))
 })
 
 test('a phrase is found after and across more than 65,535 characters of words or markup', async () => {

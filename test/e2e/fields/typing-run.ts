@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test'
 import { readText } from '../../../src-main/entry/launch/read-text.ts'
 import type { NewNote, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed } from '../../support/volume.ts'
 import type { TestDevice } from '../support/test-device.ts'
 import type { Field } from './fields.ts'
 
@@ -37,7 +38,7 @@ export function notesOf(device: TestDevice): Notes {
 
 /** Adds a note for each field. `SEED` decides the order of the fields, and their words. */
 export async function addCases(notes: Notes, fields: readonly Field[]): Promise<Case[]> {
-  const random = seededRandom(Number(process.env.SEED ?? 1))
+  const random = seededRandom(firstSeed())
   const word = () => vocabulary[random.below(vocabulary.length)]
   const cases: Case[] = []
   for (const [index, field] of fields.entries()) {

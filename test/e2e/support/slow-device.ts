@@ -1,9 +1,10 @@
 /** A busy machine: calls, responses, events and code that loads late are each delayed. `SEED=7` tries other delays. */
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed } from '../../support/volume.ts'
 import type { TestDevice } from './test-device.ts'
 import type { Delivery } from './window-proxy.ts'
 
-export const seed = Number(process.env.SEED ?? 1)
+export const seed = firstSeed()
 
 const delayMsMax = 1_000
 

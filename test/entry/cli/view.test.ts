@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { alignGrid, csvLine } from '../../../src-main/entry/cli/grid-text.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
 import { Household } from '../../app/support/devices.ts'
+import { cases } from '../../support/volume.ts'
 import { quire } from './support.ts'
 
 const house = new Household()
@@ -142,7 +143,7 @@ test('any text comes back from CSV whole, and never starts as a formula', () => 
         expect(field).not.toMatch(/^[\s\u200b]*[=+\-@＝]|^[\t\r]/)
       })
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 

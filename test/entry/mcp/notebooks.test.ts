@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { limitNotebooksMax } from '../../../src-main/core/requests/notebook-limit.ts'
 import { findRunningDevice } from '../../../src-main/entry/serve/api-client.ts'
 import { Household, until, value, wait } from '../../app/support/devices.ts'
+import { runCount } from '../../support/volume.ts'
 import { quire } from '../cli/support.ts'
 import { connectAssistant } from './support.ts'
 import { canvasWith, importVault, startApp } from './vault.ts'
@@ -43,7 +44,7 @@ const queries = [
   base,
 ]
 const notebooks = ['Work', 'Daily']
-const randomCallsPerTool = 10
+const randomCallsPerTool = runCount(10)
 
 const house = new Household()
 const dir = await house.newDir()

@@ -8,11 +8,10 @@ import { Household, value, wait } from '../../app/support/devices.ts'
 import { linksOn, run } from '../../app/support/operations.ts'
 import { Dice } from '../../sim/editing/dice.ts'
 import { canvasText, fileCard } from '../../support/canvases.ts'
+import { seedRange } from '../../support/volume.ts'
 import { connectAssistant } from './support.ts'
 import { startApp } from './vault.ts'
 
-const firstSeed = Number(process.env.SEED ?? 1)
-const seeds = Array.from({ length: Number(process.env.RUNS ?? 4) }, (_, at) => firstSeed + at)
 const callsPerStory = 30
 
 /** In hidden titles, aliases and notebooks, and never in a call or in a note that may be read. */
@@ -90,7 +89,7 @@ function drawCall(dice: Dice, own: readonly string[]): readonly [string, object]
   ])
 }
 
-test.for(seeds)(
+test.for(seedRange(4))(
   'no answer has a hidden name, and every link from or to a hidden note keeps its target (seed %i)',
   async (seed, { onTestFinished }) => {
     const dice = new Dice(seed)

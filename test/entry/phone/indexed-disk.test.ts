@@ -7,6 +7,7 @@ import { until } from '../../app/support/devices.ts'
 import { diskContract } from '../../support/contracts/disk.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed } from '../../support/volume.ts'
 import { bundle, diskIn, dump, launch, newPage, newSite, origin } from './support/browser.ts'
 
 let browser: Browser
@@ -32,7 +33,7 @@ afterAll(() => browser.close())
 diskContract('IndexedDB', async () => diskIn(shared, `disk-${++databases}`))
 
 test('any calls around the edges of blocks leave the same files as on the simulated disk, and no other blocks [V51]', async () => {
-  const random = seededRandom(Number(process.env.SEED ?? 1))
+  const random = seededRandom(firstSeed())
   const name = () => 'abc'[random.below(3)]
   const offset = () => Math.max(0, random.below(3) * blockBytes + random.below(5) - 2)
   const real = diskIn(shared, 'random')

@@ -6,16 +6,16 @@ import { serveTools } from '../../../src-main/entry/mcp/server.ts'
 import { publishChannel } from '../../../src-main/entry/serve/private-channel.ts'
 import { Household, until } from '../../app/support/devices.ts'
 import { connectStreams } from '../../entry/mcp/support.ts'
+import { isRunCountGiven, seedRange } from '../../support/volume.ts'
 import { type Modeled, Story, subjectOf } from './story.ts'
 import { inSync, shown, undo } from './support.ts'
 
-const firstSeed = Number(process.env.SEED ?? 1)
-const runs = Number(process.env.RUNS ?? 6)
+const seeds = seedRange(6)
 /** Stories on different notes share the devices and their restarts. */
 const groupSize = 6
 const totals = { notes: 0, editedByBoth: 0, disputed: 0, conflicts: 0, needless: 0 }
 afterAll(() => {
-  if (process.env.RUNS) console.log(totals)
+  if (isRunCountGiven) console.log(totals)
 })
 
 /** As `quire mcp --write`, which would wait three seconds for the other device at each offline write. */
@@ -33,12 +33,7 @@ function connectWithoutWait(dataDir: string) {
   )
 }
 
-const seeds = Array.from(
-  { length: Math.ceil(runs / groupSize) },
-  (_, index) => firstSeed + index * groupSize,
-)
-
-test.for(seeds)(
+test.for(seeds.filter((_, at) => at % groupSize === 0))(
   'an undo leaves the person’s edits and none of the assistant’s, or lists a conflict (from seed %i)',
   async (seed, { onTestFinished }) => {
     const house = new Household()
@@ -50,7 +45,9 @@ test.for(seeds)(
     await house.settled([laptop, desktop])
     let unpublish = publishChannel(laptop, dirs[0])
     const assistant = await connectWithoutWait(dirs[0])
-    const stories = Array.from({ length: groupSize }, (_, index) => new Story(seed + index))
+    const stories = seeds
+      .filter((each) => each >= seed && each < seed + groupSize)
+      .map((each) => new Story(each))
     const inRounds = async (
       count: number,
       act: (story: Story) => Promise<void>,
@@ -110,7 +107,7 @@ test.for(seeds)(
 )
 
 test('few conflicts are listed where the two changed different things', () => {
-  expect(totals.editedByBoth).toBeGreaterThan(runs)
+  expect(totals.editedByBoth).toBeGreaterThan(seeds.length)
   expect(totals.needless).toBeLessThanOrEqual(totals.editedByBoth / 5)
 })
 

@@ -11,6 +11,7 @@ import { sha256 } from '../../../src-main/storage/contents/content-file.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { applied, errorOf, Household, value, wait } from '../../app/support/devices.ts'
 import { backupsOn, notesOn, versionsOf } from '../../app/support/operations.ts'
+import { cases } from '../../support/volume.ts'
 import { bytesOf, cheap, filesIn, passphrase, putFile, settled } from './support.ts'
 
 const runs = Number(process.env.QUIRE_BACKUP_RUNS ?? 0)
@@ -155,10 +156,7 @@ test.each(['plain', 'encrypted'])(
         await scratch.close()
       }
     })
-    await fc.assert(
-      property,
-      runs > 0 ? { numRuns: runs, endOnFailure: true } : { seed: 44, numRuns: 15 },
-    )
+    await fc.assert(property, runs > 0 ? { numRuns: runs, endOnFailure: true } : cases(15, 44))
   },
 )
 

@@ -15,6 +15,7 @@ import {
   wait,
 } from '../../app/support/devices.ts'
 import { notesOn, versionsOf } from '../../app/support/operations.ts'
+import { scaled } from '../../support/volume.ts'
 
 let household = new Household()
 
@@ -98,7 +99,7 @@ test('a device that receives a snapshot fetches the notes’ history automatical
 test('an import keeps its first versions when the app is closed right after it', async () => {
   const dir = await household.newDir()
   const device = await household.start('Laptop', dir)
-  const count = 3_000
+  const count = scaled(3_000)
   const bytes = Buffer.from('x'.repeat((1.2 * snapshotBytes) / count))
   const files = Array.from({ length: count }, (_, n) => ({ path: `${n}.md`, bytes }))
   value(await (await device.transfer.importing()).files({ run: '1', source: '' }, files))

@@ -4,6 +4,7 @@ import { revertChange } from '../../../src-main/features/history/revert-change.t
 import { recordRewrites, rewritesIn } from '../../../src-main/logic/edits/rewrites/records.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { type Changes, replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../support/volume.ts'
 
 /** Undoes the step from the first text to the second. */
 function undone(...texts: string[]) {
@@ -95,7 +96,7 @@ test('with later edits elsewhere or none, the result is exactly the old text wit
       expect(splice(head() + is + tail(), changes)).toBe(head() + was + tail())
       expect(isOverlapping).toBe(false)
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -113,7 +114,7 @@ test('what was written after the change is neither lost nor doubled, wherever it
         marks(now),
       )
     }),
-    { numRuns: Number(process.env.RUNS ?? 300) },
+    cases(300),
   )
 })
 

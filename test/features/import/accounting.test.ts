@@ -6,6 +6,7 @@ import { validMetadata } from '../../../src-main/core/note-files/reading/note-me
 import { notebookPath } from '../../../src-main/core/note-files/reading/notebook-path.ts'
 import { readCsv } from '../../../src-main/features/import/text/csv.ts'
 import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
+import { cases } from '../../support/volume.ts'
 import { enexNote, enexOf, type Files, joplinItem, zipOf } from './exports.ts'
 import { read } from './items.ts'
 
@@ -49,7 +50,7 @@ test('[I41] among any exports, each other file is a note, an attachment or a lin
       for (const each of chosen) expect(arrived).toContain(`exported${exports.indexOf(each)}`)
     },
   )
-  await fc.assert(property, { seed: 44, numRuns: 150 })
+  await fc.assert(property, cases(150, 44))
 })
 
 test.each(exports)('files beside an export get their own importers (%#)', async (each) => {

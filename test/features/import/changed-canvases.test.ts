@@ -10,6 +10,7 @@ import { until, value } from '../../app/support/devices.ts'
 import { linksOn } from '../../app/support/operations.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
 import { allowDataNotes, holdDataNotes, noteAt } from '../../support/data-notes.ts'
+import { cases, scaled } from '../../support/volume.ts'
 import { sha256, upload } from './exports.ts'
 import { filesOn, household, importVault } from './vault.ts'
 
@@ -113,10 +114,7 @@ test.for(forms)(
   async (form, context) => {
     const { read, save, bring } = await opened(context, form)
     const step = fc.record({ isInQuire: fc.boolean(), deletes: fc.boolean() })
-    const histories = fc.sample(fc.array(step, { minLength: 5, maxLength: 5 }), {
-      seed: Number(process.env.SEED ?? 1),
-      numRuns: Number(process.env.RUNS ?? 2),
-    })
+    const histories = fc.sample(fc.array(step, { minLength: 5, maxLength: 5 }), cases(2))
     for (const [run, steps] of histories.entries()) {
       const name = `Board ${run}.canvas`
       const inVault = new Set(['first'])
@@ -318,7 +316,7 @@ test('[I46] an undo keeps the cards from Quire, and the next import brings all o
   const name = 'Board.canvas'
   const cards = async () => new Set<string>(nodeValues((await read(name)).text))
   const step = fc.record({ deletes: fc.boolean(), edits: fc.boolean(), repeats: fc.boolean() })
-  const steps = fc.sample(step, { seed: Number(process.env.SEED ?? 1), numRuns: 10 })
+  const steps = fc.sample(step, scaled(10, 5))
   const inVault = ['first']
   const inQuire: string[] = []
   let imported = [...inVault]

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseWellFormed } from '../../../src-main/features/import/text/light-dom.ts'
 import { elementToMarkdown, htmlToMarkdown } from '../../../src-shared/html/to-markdown.ts'
+import { cases } from '../../support/volume.ts'
 
 const wrapped = (inner: fc.Arbitrary<string>, ...tags: string[]) =>
   fc
@@ -53,7 +54,7 @@ test('gives the same Markdown as the full parser', () => {
       const root = parseWellFormed(html)
       expect(root && elementToMarkdown(root)).toBe(htmlToMarkdown(html))
     }),
-    { seed: 1, numRuns: 200 },
+    cases(200),
   )
 })
 

@@ -5,6 +5,7 @@ import { expect, type TestContext, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { applied, type Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
+import { scaledList } from '../../support/volume.ts'
 import { type Files, filesIn, hashesOn, sha256 } from './exports.ts'
 import { below, rome, soup, vault, vaultPaths, without } from './sample-vault.ts'
 import { agreed, filesOn, household, importVault, liveNotes, noteOn, pathsOn } from './vault.ts'
@@ -50,41 +51,44 @@ const orders = (
 ).flatMap((steps) => ordersOf([...steps, 'pair']))
 
 // Most of the time goes to waiting for the mirror.
-test.concurrent.for(orders)('the order makes no difference: %s, %s, %s', async (steps, context) => {
-  const house = household(context)
-  const member = await house.start('Laptop')
-  const joiner = await house.start('Desktop')
-  const mirrors = new Map<Device, string>()
-  let isPaired = false
-  for (const step of steps) {
-    const device = step.endsWith('member') ? member : joiner
-    if (step.startsWith('import')) expect((await importVault(device, vault)).refused).toEqual([])
-    else if (step.startsWith('mirror')) mirrors.set(device, await mirror(house, device))
-    else await house.pair(member, joiner, true)
-    isPaired ||= step === 'pair'
-    if (!isPaired) continue
-    await house.settled([member, joiner])
+test.concurrent.for(scaledList(orders))(
+  'the order makes no difference: %s, %s, %s',
+  async (steps, context) => {
+    const house = household(context)
+    const member = await house.start('Laptop')
+    const joiner = await house.start('Desktop')
+    const mirrors = new Map<Device, string>()
+    let isPaired = false
+    for (const step of steps) {
+      const device = step.endsWith('member') ? member : joiner
+      if (step.startsWith('import')) expect((await importVault(device, vault)).refused).toEqual([])
+      else if (step.startsWith('mirror')) mirrors.set(device, await mirror(house, device))
+      else await house.pair(member, joiner, true)
+      isPaired ||= step === 'pair'
+      if (!isPaired) continue
+      await house.settled([member, joiner])
+      await agreed(member, joiner)
+      await until(
+        'the same files',
+        async () => `${await filesOn(member)}` === `${await filesOn(joiner)}`,
+      )
+    }
+    // An edit that reaches every folder shows that each mirror has looked at the final state.
+    const edited = soup.replace('four', 'six')
+    const { id } = await noteOn(member, 'Soup')
+    applied(await member.notes.putText(id, { body: edited, baseRev: null }, wait))
+    for (const [device, folder] of mirrors) {
+      await until('the edit', () => Object.values(textsIn(folder)).includes(edited))
+      await upToDate(device)
+      expect(textsIn(folder)).toEqual({ ...vault, 'Food/Soup.md': edited })
+    }
     await agreed(member, joiner)
-    await until(
-      'the same files',
-      async () => `${await filesOn(member)}` === `${await filesOn(joiner)}`,
-    )
-  }
-  // An edit that reaches every folder shows that each mirror has looked at the final state.
-  const edited = soup.replace('four', 'six')
-  const { id } = await noteOn(member, 'Soup')
-  applied(await member.notes.putText(id, { body: edited, baseRev: null }, wait))
-  for (const [device, folder] of mirrors) {
-    await until('the edit', () => Object.values(textsIn(folder)).includes(edited))
-    await upToDate(device)
-    expect(textsIn(folder)).toEqual({ ...vault, 'Food/Soup.md': edited })
-  }
-  await agreed(member, joiner)
-  expect(await pathsOn(member)).toEqual(vaultPaths)
-  expect((await liveNotes(member)).map(({ reviews }) => reviews)).toEqual([0, 0, 0])
-  expect((await hashesOn(member)).sort()).toEqual([sha256('forum'), sha256('tomato')].sort())
-  expect(await hashesOn(joiner, (await noteOn(joiner, 'Rome')).id)).toEqual([sha256('forum')])
-})
+    expect(await pathsOn(member)).toEqual(vaultPaths)
+    expect((await liveNotes(member)).map(({ reviews }) => reviews)).toEqual([0, 0, 0])
+    expect((await hashesOn(member)).sort()).toEqual([sha256('forum'), sha256('tomato')].sort())
+    expect(await hashesOn(joiner, (await noteOn(joiner, 'Rome')).id)).toEqual([sha256('forum')])
+  },
+)
 
 test.concurrent.for([
   ['with its top folder and no source', below('Top', vault), { source: '' }],

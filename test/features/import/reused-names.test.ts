@@ -14,6 +14,7 @@ import {
   saveLettered,
   settledCanvases,
 } from '../../support/data-notes.ts'
+import { cases } from '../../support/volume.ts'
 import { type Files, hashesOn, sha256, zipOf } from './exports.ts'
 import { household, importVault, liveNotes, noteOn } from './vault.ts'
 
@@ -300,10 +301,7 @@ test.for(Object.keys(kinds))(
   { timeout: 180_000 },
   async (kind, context) => {
     const device = await household(context).start('Laptop')
-    const histories = fc.sample(fc.array(anyRound, { minLength: 4, maxLength: 4 }), {
-      seed: Number(process.env.SEED ?? 94),
-      numRuns: Number(process.env.RUNS ?? 2),
-    })
+    const histories = fc.sample(fc.array(anyRound, { minLength: 4, maxLength: 4 }), cases(2, 94))
     for (const [run, rounds] of histories.entries()) {
       const story = new Story(device, `v${run}x`, kind)
       await story.take({ action: 'new and written', pick: 0 })

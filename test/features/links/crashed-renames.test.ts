@@ -8,10 +8,11 @@ import { run } from '../../app/support/operations.ts'
 import { Dice } from '../../sim/editing/dice.ts'
 import { Home, now } from '../../sim/guests/home.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { firstSeed, runCount } from '../../support/volume.ts'
 import { fixturePath, type Image, names, notesWith, renamed } from './unfinished-renames.ts'
 
-const seed = Number(process.env.SEED ?? 1)
-const runs = Number(process.env.RUNS ?? 6)
+const seed = firstSeed()
+const runs = runCount(6)
 const never = Number.POSITIVE_INFINITY
 
 /** Its devices start again at once. */
@@ -184,7 +185,8 @@ test.each([
     await world.crashAfter(dice.below(30 + points.length))
     await world.settle()
     const vault = await vaultOf(world)
-    if (isStored) expect(vault, `write ${point}, ${disks.length} devices`).toEqual(after)
+    if (isStored)
+      expect(vault, `seed ${seed}, write ${point}, ${disks.length} devices`).toEqual(after)
     else expect([vaultWith(before), after]).toContainEqual(vault)
     const entries = isStored && call === 'names/rename' ? [request] : []
     if (isStored) expect((await world.computer()).renames.recent).toMatchObject(entries)
@@ -223,7 +225,7 @@ test.each([...new Set(images.map(({ release }) => release))])(
       const isBegun =
         kind === 'note' || Object.keys(files).some((path) => path.startsWith('names/rename'))
       const expected = notesWith(isBegun ? { ...names, [kind]: renamed[kind] } : names)
-      expect(await world.notes(), `${kind}: ${stored}`).toEqual(new Set(expected))
+      expect(await world.notes(), `seed ${seed}, ${kind}: ${stored}`).toEqual(new Set(expected))
       expect(renameFiles().filter((path) => !path.startsWith('renames/'))).toEqual([])
     }
   },

@@ -9,6 +9,7 @@ import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { applied, errorOf, Household, value, wait } from '../../app/support/devices.ts'
 import { linksOn, run } from '../../app/support/operations.ts'
+import { cases } from '../../support/volume.ts'
 
 const house = new Household()
 afterAll(() => house.close())
@@ -168,9 +169,6 @@ test('every link keeps its heading, and nothing else changes, unless the rename 
     const now = reached(after)
     expect(now).toEqual(reached(text).map((was, each) => was ?? now[each]))
   }
-  fc.assert(fc.property(scenario, holds), {
-    seed: Number(process.env.SEED ?? 1),
-    numRuns: Number(process.env.RUNS ?? 200),
-  })
+  fc.assert(fc.property(scenario, holds), cases(200))
   expect(updates).toBeGreaterThan(0)
 })

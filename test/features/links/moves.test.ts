@@ -16,9 +16,7 @@ import { encodeDestination } from '../../../src-shared/markdown/destination.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { exampleNote, from } from '../../core/note-files/example-notes.ts'
-
-const seed = Number(process.env.SEED ?? 44)
-const numRuns = Number(process.env.RUNS ?? 200)
+import { cases } from '../../support/volume.ts'
 
 const folders = ['', 'Trip', 'Trip/Days', 'Japan', 'Old/Trip', 'My (big) trip', 'Two  spaces']
 const folder = fc.constantFrom(...folders)
@@ -175,5 +173,5 @@ test('after a batch of moves every link means its note, in Quire and as a path i
       }
     }
   }
-  fc.assert(fc.property(scenario, check), { seed, numRuns })
+  fc.assert(fc.property(scenario, check), cases(200, 44))
 })

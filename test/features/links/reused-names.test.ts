@@ -7,10 +7,9 @@ import { emptyCanvas, writeCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { value } from '../../app/support/devices.ts'
 import { Pair } from '../../core/attachments/changes/pair.ts'
 import { Dice } from '../../sim/editing/dice.ts'
+import { seedRange } from '../../support/volume.ts'
 import '../../../src-main/logic/evaluator/renamed-names.ts'
 
-const firstSeed = Number(process.env.SEED ?? 1)
-const seeds = Array.from({ length: Number(process.env.RUNS ?? 6) }, (_, at) => firstSeed + at)
 /** A rename gave way to a namesake from the same device, whose edits had become parcels. */
 const foundSeeds = [9131]
 const actionsPerStory = 24
@@ -138,7 +137,7 @@ class Story {
   }
 }
 
-test.each([...seeds, ...foundSeeds])(
+test.each([...seedRange(6), ...foundSeeds])(
   'no note shows another’s text or picture (seed %i)',
   async (seed) => {
     const isSingle = seed % 3 === 0

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { canvasText, card } from '../../support/canvases.ts'
+import { cases } from '../../support/volume.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 
 const step = fc.record({
@@ -86,8 +87,7 @@ test(
   { timeout: 3_600_000 },
   () =>
     fc.assert(fc.asyncProperty(fc.array(step, { minLength: 3, maxLength: 10 }), run), {
-      seed: Number(process.env.SEED ?? 1),
-      numRuns: Number(process.env.RUNS ?? 25),
+      ...cases(25),
       includeErrorInReport: true,
     }),
 )

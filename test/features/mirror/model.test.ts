@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { test } from 'vitest'
+import { cases } from '../../support/volume.ts'
 import { Model } from './support/model.ts'
 import { cloudSteps, disk, steps } from './support/model-steps.ts'
 
@@ -13,8 +14,7 @@ test.for([
   fc.assert(
     fc.asyncProperty(disk, input, (kind, all) => Model.run(kind, all)),
     {
-      seed: Number(process.env.SEED ?? 1),
-      numRuns: Number(process.env.RUNS ?? 100),
+      ...cases(100),
       includeErrorInReport: true,
     },
   ),

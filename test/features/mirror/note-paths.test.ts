@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { mirrorPaths } from '../../../src-main/features/mirror/note-paths.ts'
+import { cases } from '../../support/volume.ts'
 
 const title = fc.constantFrom('Meeting', 'meeting', 'Plan', 'Plan (2)', 'Why?', 'Work')
 const notebook = fc.constantFrom(null, 'Work', 'work')
@@ -41,8 +42,5 @@ test('[I6] only a change of a note in Quire changes its path, and no path change
       )
     }
   }
-  fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), run), {
-    seed: 1,
-    numRuns: 500,
-  })
+  fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), run), cases(500))
 })

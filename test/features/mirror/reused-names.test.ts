@@ -9,6 +9,7 @@ import {
 import { emptyFileMs } from '../../../src-main/features/mirror/scanner.ts'
 import { mirrorSource } from '../../../src-main/logic/matching/mirror-twins.ts'
 import { pluginFile, shape } from '../../shared/drawings/scenes.ts'
+import { cases } from '../../support/volume.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 import { NamesModel, nameSteps } from './support/names-model.ts'
 import { base, blankNote, canvas, newFiles, type TextWith } from './support/new-files.ts'
@@ -204,8 +205,7 @@ test(
         NamesModel.run(ending, textWith, steps),
       ),
       {
-        seed: Number(process.env.SEED ?? 1),
-        numRuns: Number(process.env.RUNS ?? 40),
+        ...cases(40),
         includeErrorInReport: true,
       },
     ),

@@ -1,6 +1,7 @@
 /** [I12] Saves with words that the note has lost. `SEED` and `RUNS` choose the generated cases. */
 import { expect, test } from 'vitest'
 import { Dice } from '../../sim/editing/dice.ts'
+import { seedRange } from '../../support/volume.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 
 const path = `${root}/List.md`
@@ -56,8 +57,7 @@ test('a save that lacks the words added with the deletion is stale, and the line
 })
 
 test('lines added to the current file all stay, and an old file returns none without a conflict', async () => {
-  const from = Number(process.env.SEED ?? 1)
-  for (let seed = from; seed < from + Number(process.env.RUNS ?? 30); seed++) {
+  for (const seed of seedRange(30)) {
     const dice = new Dice(seed)
     const add = (items: string[], item = dice.pick(['eggs', '6 eggs', 'milk', 'rye bread'])) =>
       items.toSpliced(dice.below(items.length + 1), 0, item)

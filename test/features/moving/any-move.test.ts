@@ -3,10 +3,9 @@ import { expect, test } from 'vitest'
 import { value, wait } from '../../app/support/devices.ts'
 import { Dice } from '../../sim/editing/dice.ts'
 import { canvasText, card, fileCard } from '../../support/canvases.ts'
+import { seedRange } from '../../support/volume.ts'
 import { type Collection, Collections } from './collections.ts'
 
-const firstSeed = Number(process.env.SEED ?? 1)
-const runs = Number(process.env.RUNS ?? 6)
 const names = ['Plan', 'plan', 'My trip', 'Plan 2']
 const folders = ['', 'Work/', 'Work/Old/']
 const pictures = ['photo.png', 'img/photo.png', 'photo-2.png']
@@ -122,7 +121,7 @@ function withoutPaths(text: string): string {
   return text.replace(/(\[\[)[^#|\]]*|(\]\()\S*(?=\))|("file": ?")[^"]*/g, '$1$2$3')
 }
 
-test.each(Array.from({ length: runs }, (_, run) => firstSeed + run))(
+test.each(seedRange(6))(
   'random moves and copies keep every text and link (seed %i)',
   async (seed) => {
     const all = new Collections()

@@ -8,6 +8,7 @@ import { run } from '../../app/support/operations.ts'
 import { canvasText, card, fileCard, nodeValues } from '../../support/canvases.ts'
 import { drawingText, words } from '../../support/drawing-samples.ts'
 import type { LyingDisk } from '../../support/lying-disk.ts'
+import { scaledList } from '../../support/volume.ts'
 import { type Collection, Collections } from './collections.ts'
 
 let all: Collections
@@ -325,7 +326,7 @@ test('[MV1] a kill or a power cut of both sides at any sync of a move loses no n
   await Promise.all([home.close(), work.close()])
   const during = moments.slice(0, moments.findIndex(([label]) => label === 'cut at the end') + 1)
   expect(during.length).toBeGreaterThan(12)
-  for (const [label, ...disks] of during) {
+  for (const [label, ...disks] of scaledList(during)) {
     const [source, target] = await Promise.all(disks.map((disk) => all.open(disk)))
     await expectNothingLost(source, target, label)
     await Promise.all([source.close(), target.close()])

@@ -6,6 +6,7 @@ import { withAccentsJoined, withAccentsOnLetters } from '../../../src-shared/fil
 import { Household, value, wait } from '../../app/support/devices.ts'
 import { run } from '../../app/support/operations.ts'
 import { texPdf } from '../../support/tex-pdf.ts'
+import { cases } from '../../support/volume.ts'
 
 const lines = [
   'Les théorèmes à connaître',
@@ -70,6 +71,6 @@ test('every piece keeps its length, and the page its letters and digits in their
       expect(after.map(({ length }) => length)).toEqual(before.map(({ length }) => length))
       expect(letters(after.join(''))).toBe(letters(before.join('')))
     }),
-    { seed: 1, numRuns: 1_000 },
+    cases(1_000),
   )
 })

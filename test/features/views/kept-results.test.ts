@@ -4,6 +4,7 @@ import { signedLengthMax } from '../../../src-main/core/derived/derive-text.ts'
 import { Views } from '../../../src-main/features/views/views.ts'
 import { applied, Household, value, wait } from '../../app/support/devices.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed, runCount } from '../../support/volume.ts'
 import { atRest, steppedClock } from '../history/past/support.ts'
 
 const house = new Household()
@@ -54,7 +55,7 @@ const parts = [
 
 test('after any edits, a kept result is the one that a new start gives', async () => {
   const { device, newViews, create, put } = await start()
-  const random = seededRandom(Number(process.env.SEED ?? 1))
+  const random = seededRandom(firstSeed())
   const pick = <T>(items: readonly T[]): T => items[random.below(items.length)] as T
   const notes = []
   for (const name of parts[1]) {
@@ -63,7 +64,7 @@ test('after any edits, a kept result is the one that a new start gives', async (
   }
   // Apart, so that what one of them reads does not renew the others.
   const open = requests.map((request) => ({ request, views: newViews() }))
-  for (let round = 0; round < Number(process.env.RUNS ?? 100); round++) {
+  for (let round = 0; round < runCount(100); round++) {
     const { id, texts } = pick(notes)
     const at = random.below(parts.length + 1)
     if (at < parts.length) {

@@ -1,12 +1,10 @@
 /** Invariant I30. Each note has a random story of its own, so that one set of devices tries them all. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { cases, firstSeed } from '../../../support/volume.ts'
 import { value, wait } from '../../support/devices.ts'
 import { TestPhone } from '../test-phone.ts'
 import { add, Home, importZip, notesOf, noWait, replace, saveAll } from './home.ts'
-
-const seed = Number(process.env.SEED ?? 20)
-const numRuns = Number(process.env.RUNS ?? 24)
 
 /** So few values that changes are repeated and taken back. */
 const anyChange = fc.oneof(
@@ -36,7 +34,7 @@ async function change(on, id: string, { dose, milk, ...details }): Promise<void>
 
 test('[I30] the zips of two phones, in any order and again, give each edit once and take none back', async () => {
   const home = await Home.open()
-  const stories = fc.sample(anyStory, { seed, numRuns })
+  const stories = fc.sample(anyStory, cases(24, 20))
   const ids = await Promise.all(stories.map(() => add(home.host, textOf(start))))
   const live = (on, period: number) =>
     Promise.all(
@@ -74,8 +72,8 @@ test('[I30] the zips of two phones, in any order and again, give each edit once 
 
   const devices = [home.host, await restore(), await putBack(), await home.newDevice()]
   const orders = fc.sample(fc.shuffledSubarray([1, 2, 3, 4], { minLength: 4 }), {
-    seed,
-    numRuns: 4,
+    seed: firstSeed(20),
+    numRuns: devices.length,
   })
   for (const [number, device] of devices.entries()) {
     const order = orders[number]

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { aliasOf } from '../../../../src-main/logic/edits/parcels/slots.ts'
 import { addHashSuffix } from '../../../../src-shared/files/choosing.ts'
+import { cases } from '../../../support/volume.ts'
 import { fileOf, World } from './world.ts'
 
 const second = (name: string, text: string) => addHashSuffix(name, fileOf(name, text).hash)
@@ -252,5 +253,5 @@ test('[P6] for any sequence of meetings, a file that a remaining device holds is
     expect(hashes).toEqual(expect.arrayContaining(owed.map(({ hash }) => hash)))
     for (const one of present) expect(one.attachments.naming.hasPending).toBe(false)
   })
-  await fc.assert(property, { numRuns: 60 })
+  await fc.assert(property, cases(60))
 })

@@ -5,6 +5,7 @@ import { changeFiles } from '../../../../src-main/core/attachments/queue-formats
 import { salvageFiles } from '../../../../src-main/core/attachments/salvage-files.ts'
 import { errorOf, value } from '../../../app/support/devices.ts'
 import { canvasText, fileCard } from '../../../support/canvases.ts'
+import { seedRange } from '../../../support/volume.ts'
 import { Pair } from './pair.ts'
 
 const body = '![](a.png) and ![[b.png]]'
@@ -246,7 +247,7 @@ test('a restored file stays, even if the other device deletes it permanently fir
   expect(await world.problems()).toEqual([])
 })
 
-test.each([1, 2, 3])(
+test.each(seedRange(3))(
   'both devices change the same files while apart, and one file is left of each (seed %i)',
   async (seed) => {
     const world = await alone(seed)

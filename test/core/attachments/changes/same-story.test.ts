@@ -2,10 +2,9 @@
 import { expect, test } from 'vitest'
 import { run } from '../../../app/support/operations.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
+import { firstSeed, scaledList, seedRange } from '../../../support/volume.ts'
 import { Pair } from './pair.ts'
 
-const firstSeed = Number(process.env.SEED ?? 1)
-const seeds = Array.from({ length: Number(process.env.RUNS ?? 8) }, (_, at) => firstSeed + at)
 const names = ['image.png', 'Image.png', 'a.png', 'b.png', 'Pics/image.png', 'Pics/c.png']
 const line = '![](image.png) ![[a.png]] ![[Pics/c.png]]'
 const { note, single, group } = await Pair.prepare(
@@ -28,7 +27,7 @@ async function crashAfter(world: Pair, changes: number): Promise<void> {
   await world.switchOn(world.host)
 }
 
-test.each(seeds)('files, embeds and at last the links agree (seed %i)', async (seed) => {
+test.each(seedRange(8))('files, embeds and at last the links agree (seed %i)', async (seed) => {
   const dice = new Dice(seed)
   const reference = await Pair.on(single, seed)
   const world = await Pair.on(group, seed)
@@ -64,9 +63,9 @@ test.each(seeds)('files, embeds and at last the links agree (seed %i)', async (s
   expect([await world.problems(), world.queueFiles]).toEqual([[], []])
 })
 
-test('a kill at any write of a request leaves it whole or absent, and whole once it is answered', async () => {
-  for (let point = 0; point < 8; point++) {
-    const world = await Pair.on(group, firstSeed + point)
+test(`a kill at any write of a request leaves it whole or absent, and whole once it is answered (seed ${firstSeed()})`, async () => {
+  for (const point of scaledList([0, 1, 2, 3, 4, 5, 6, 7], 3)) {
+    const world = await Pair.on(group, firstSeed() + point)
     await world.switchOff()
     let isAnswered = false
     const request = { path: 'a.png', to: 'b.png', queue: true }
@@ -81,10 +80,10 @@ test('a kill at any write of a request leaves it whole or absent, and whole once
   }
 })
 
-test('a change of case alone leaves one file, under no temporary name, wherever its commit is killed', async () => {
-  const dice = new Dice(firstSeed)
-  for (let from = 0; from < 60; from += 10) {
-    const world = await Pair.on(group, firstSeed + from)
+test(`a change of case alone leaves one file, under no temporary name, wherever its commit is killed (seed ${firstSeed()})`, async () => {
+  const dice = new Dice(firstSeed())
+  for (const from of scaledList([0, 10, 20, 30, 40, 50])) {
+    const world = await Pair.on(group, firstSeed() + from)
     await world.switchOff()
     await world.rename('image.png', 'Image.png')
     world.start(world.other)

@@ -10,9 +10,9 @@ import { value } from '../../../app/support/devices.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
 import { Home } from '../../../sim/guests/home.ts'
 import { canvasText, card, nodeValues } from '../../../support/canvases.ts'
+import { firstSeed, runCount, seedRange } from '../../../support/volume.ts'
 
-const firstSeed = Number(process.env.SEED ?? 1)
-const runs = Number(process.env.RUNS ?? 4)
+const runs = runCount(4)
 const path = 'Plan.canvas'
 const oldPhone = '4004'
 const never = Number.POSITIVE_INFINITY
@@ -103,7 +103,7 @@ async function killAtSome(killAt: (point: number) => Promise<number>): Promise<v
   const writes = await killAt(10_000)
   expect(writes).toBeGreaterThan(10)
   const step = Math.ceil(writes / runs)
-  for (let point = new Dice(firstSeed).below(step); point < writes; point += step)
+  for (let point = new Dice(firstSeed()).below(step); point < writes; point += step)
     await killAt(point)
 }
 
@@ -134,11 +134,11 @@ test.each([
   ['a device that returns with saves', 3, returning],
 ])('a kill at any write of %s loses and doubles nothing', async (_, devices, begin) => {
   const killAt = async (point: number): Promise<number> => {
-    const world = await World.before(firstSeed, devices)
+    const world = await World.before(firstSeed(), devices)
     const machine = await begin(world)
     machine.changesLeft = point
     for (let count = 0; count < point % 5; count++) world.dice.below(2) // Varies how it crashes.
-    await world.expectOneNote(`write ${point}`)
+    await world.expectOneNote(`seed ${firstSeed()}, write ${point}`)
     return point - machine.changesLeft
   }
   await killAtSome(killAt)
@@ -148,7 +148,7 @@ test.each([
 const overtakingSeeds = [812308, 812350]
 /** Two leaders convert different contents. */
 const twoLeadersSeed = 812352
-const seeds = Array.from({ length: Math.min(runs, 100) }, (_, at) => firstSeed + at)
+const seeds = seedRange(4).slice(0, 100)
 
 test.each([...overtakingSeeds, twoLeadersSeed, ...seeds])(
   'three devices edit a canvas through its conversion (seed %i)',
@@ -175,7 +175,7 @@ test('[P9] a kill during a join leaves one canvas and one base, with the edits o
   const books = (limit: number, filter: string) =>
     `filters: ${filter}\nviews:\n  - type: table\n    name: All\n    limit: ${limit}\n`
   const killAt = async (point: number): Promise<number> => {
-    const world = new World(firstSeed + point)
+    const world = new World(firstSeed() + point)
     const joiner = await world.addComputer()
     const write = async (machine, canvas: string, base: string): Promise<void> => {
       const { attachments } = await world.memberOf(machine)
@@ -203,7 +203,7 @@ test('[P9] a kill during a join leaves one canvas and one base, with the edits o
     const conflicts = Array.from(member.machine.state.notes.values(), (note) => note.conflicts)
     expect(
       [nodeValues(await read(path)).toSorted(), await read('Books.base'), conflicts],
-      `write ${point}`,
+      `seed ${firstSeed()}, write ${point}`,
     ).toEqual([['b', 'x', 'y'], books(50, 'lent'), [[], []]])
     return writes
   }

@@ -7,9 +7,8 @@ import { homeOf } from '../../../../src-shared/files/links.ts'
 import { value } from '../../../app/support/devices.ts'
 import { blank, Home, now } from '../../../sim/guests/home.ts'
 import { canvasText, card } from '../../../support/canvases.ts'
+import { seedRange } from '../../../support/volume.ts'
 
-const firstSeed = Number(process.env.SEED ?? 1)
-const runs = Number(process.env.RUNS ?? 5)
 const oldPhone = '4004'
 
 /** Each mark is a card or a formula. Without any, it is the text of a new file, in the language of its name. */
@@ -291,9 +290,8 @@ async function live(world: World, machine, ending: string): Promise<Thing[]> {
 
 /** A deleted canvas needs a number, and the joiner has another with that number. */
 const numberedTwiceSeed = 5041
-const seeds = Array.from({ length: runs }, (_, at) => firstSeed + at)
 
-test.each([numberedTwiceSeed, ...seeds])(
+test.each([numberedTwiceSeed, ...seedRange(5)])(
   'a join mixes and loses nothing (seed %i)',
   async (seed) => {
     const { world, home, away } = await World.apart(seed)

@@ -20,6 +20,7 @@ import { diff } from '../../../../src-shared/merging/diff.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import { mergeLiveData } from '../../../../src-shared/rebasing/live-data.ts'
 import { canvasText, card, edge, fileCard, nodeValues } from '../../../support/canvases.ts'
+import { cases } from '../../../support/volume.ts'
 import { blank, id, now, Stage } from './stage.ts'
 import { type Edits, reviewsOf, ways } from './ways.ts'
 
@@ -78,18 +79,15 @@ const generated = fc
     const half = edit(base, steps[2], 'newLamp')
     return { dataKind, base, first, half, second: edit(half, steps[3], 'newStove'), takesBack }
   })
-const cases: Edits[] = [
+const pairs: Edits[] = [
   { dataKind: 'canvas', base: board(5), first: board(50), half: board(1), second: board(15) },
-  ...fc.sample(generated, {
-    seed: Number(process.env.SEED ?? 77),
-    numRuns: Number(process.env.RUNS ?? 24),
-  }),
+  ...fc.sample(generated, cases(24, 77)),
 ]
 
 test.each(Object.keys(ways))('[D8] edits of data notes merge as data: %s', async (way) => {
-  const outcomes = await ways[way](cases)
+  const outcomes = await ways[way](pairs)
   expect(outcomes[0].conflicts).toEqual(doses)
-  for (const [at, edits] of cases.entries()) {
+  for (const [at, edits] of pairs.entries()) {
     const { dataKind, base, first, second, takesBack } = edits
     const { met, texts, conflicts } = outcomes[at]
     const label = JSON.stringify(edits)

@@ -10,6 +10,7 @@ import { isShownAsEditedInTrash } from '../../../../src-main/logic/edits/trash-r
 import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
 import { isEditedInTrash, trashedAsField } from '../../../../src-shared/notes/edited-in-trash.ts'
 import type { Device } from '../../../sim/carrying/device.ts'
+import { cases } from '../../../support/volume.ts'
 import { id, now, Stage } from './stage.ts'
 
 const note = '# Pills\n\nTake 5 mg.\n\n- morning\n'
@@ -78,7 +79,7 @@ test('a note is reported exactly if it has an unseen edit, for every delivery pa
     expect(stage.note.trashed).toBe(true)
     expect([editor, trasher, home].map(isReportedOn)).toEqual([isUnseen, isUnseen, isUnseen])
   })
-  await fc.assert(property, { seed: 59, numRuns: 60 })
+  await fc.assert(property, cases(60, 59))
 })
 
 test('a restore ends the report, and moving the note to Trash again does not bring it back', async () => {

@@ -14,6 +14,7 @@ import { neighbors } from '../../../shared/merging/neighbors.ts'
 import { splits } from '../../../shared/merging/splits.ts'
 import { tables } from '../../../shared/merging/tables.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
+import { scaledList, seedRange } from '../../../support/volume.ts'
 import { type Edits, ways } from './ways.ts'
 
 const otherSide = { first: 'second', second: 'first' } as const
@@ -61,30 +62,30 @@ test('an item that both added and one then deletes', () => {
   return expectOneResult([{ ...edits, takesBack: 'first' }])
 })
 
+// The merger's own tests have each of these cases, so a scaled run takes only some of them along every path.
 test('the cases of cases.json', () => {
   const file = new URL('../../../shared/merging/cases.json', import.meta.url)
   const { cases } = JSON.parse(readFileSync(file, 'utf8'))
-  return expectOneResult(cases.map(({ base, a, b }) => ({ base, first: a, second: b })))
+  return expectOneResult(scaledList(cases).map(({ base, a, b }) => ({ base, first: a, second: b })))
 })
 
 test.each(Object.entries({ everyday, entries, markup, lists, neighbors, splits, tables }))(
   'the merge cases: %s',
   (_, cases) =>
-    expectOneResult(cases.map(({ base, one, other }) => ({ base, first: one, second: other }))),
+    expectOneResult(
+      scaledList(cases).map(({ base, one, other }) => ({ base, first: one, second: other })),
+    ),
 )
 
 const batchSize = 50
-const firstSeed = Number(process.env.SEED ?? 1)
-const batches = Math.ceil(Number(process.env.RUNS ?? 100) / batchSize)
+const seeds = seedRange(100)
 
-test.each(Array.from({ length: batches }, (_, at) => firstSeed + at * batchSize))(
-  `${batchSize} generated cases from seed %i`,
-  (from) => {
-    const cases = Array.from({ length: batchSize }, (_, at) => {
-      const dice = new Dice(from + at)
-      const takesBack = dice.pick([undefined, 'first', 'second'] as const)
-      return { ...humanCase(() => dice.below(2 ** 32) / 2 ** 32), takesBack }
-    })
-    return expectOneResult(cases)
-  },
-)
+test.each(seeds.filter((_, at) => at % batchSize === 0))('generated cases from seed %i', (from) => {
+  const batch = seeds.filter((seed) => seed >= from && seed < from + batchSize)
+  const cases = batch.map((seed) => {
+    const dice = new Dice(seed)
+    const takesBack = dice.pick([undefined, 'first', 'second'] as const)
+    return { ...humanCase(() => dice.below(2 ** 32) / 2 ** 32), takesBack }
+  })
+  return expectOneResult(cases)
+})

@@ -12,6 +12,7 @@ import { fieldLengthMax, recentChangesMax } from '../../../../src-shared/notes/r
 import { value } from '../../../app/support/devices.ts'
 import { lostChores } from '../../../shared/merging/chores.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
+import { seedRange } from '../../../support/volume.ts'
 import { blank, now, Stage } from './stage.ts'
 import { reviewsOf } from './ways.ts'
 
@@ -110,8 +111,7 @@ describe.each(Object.entries(ways))('%s', (_, meet) => {
   })
 
   test('the restored text stands once, with the edits of both', async () => {
-    const from = Number(process.env.SEED ?? 1)
-    for (let seed = from; seed < from + Number(process.env.RUNS ?? 8); seed++) {
+    for (const seed of seedRange(8)) {
       const dice = new Dice(seed)
       const { whole, damaged, edits } = lostChores(dice)
       const [one, other] = edits
@@ -146,8 +146,7 @@ describe.each(Object.entries(ways))('%s', (_, meet) => {
     })
 
     test('after other edits, nothing is lost, and nothing stands twice unlisted', async () => {
-      const from = Number(process.env.SEED ?? 1)
-      for (let seed = from; seed < from + Number(process.env.RUNS ?? 4); seed++) {
+      for (const seed of seedRange(4)) {
         const dice = new Dice(seed)
         const earlier = () => dice.pick([[], [replace('paint', 'glue')], [part, () => damaged]])
         const words = [

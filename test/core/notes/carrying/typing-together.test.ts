@@ -5,6 +5,7 @@ import { mapPosition } from '../../../../src-main/logic/edits/text.ts'
 import { stepsSince } from '../../../../src-main/logic/edits/window-steps.ts'
 import { replacing } from '../../../../src-shared/notes/replicated/splice.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
+import { seedRange } from '../../../support/volume.ts'
 import { id, Stage } from './stage.ts'
 
 const starts = ['# Trip\n\nWe buy red wine.|\n\nThe end.\n', '# Today\n\n|', '# List\n\n- tent|\n']
@@ -36,10 +37,7 @@ function typist(device, start: number, sentence: string) {
   }
 }
 
-const first = Number(process.env.SEED ?? 1)
-const seeds = Array.from({ length: Number(process.env.RUNS ?? 24) }, (_, at) => first + at)
-
-test.each(seeds)('seed %i', async (seed) => {
+test.each(seedRange(24))('seed %i', async (seed) => {
   const dice = new Dice(seed)
   const start = starts[seed % 3]
   const typed = sentences[seed % 3]

@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import type { Device } from '../../../../src-main/app/device/open-device.ts'
 import { applied, Household, textOf, until, value, wait } from '../../../app/support/devices.ts'
+import { scaled } from '../../../support/volume.ts'
 
 const household = new Household()
 
@@ -85,10 +86,10 @@ test(`${cases.length} everyday cases come out as a person would have merged them
   expect(wrong).toEqual([])
 })
 
-test('identical simultaneous replacements on two devices appear once, in thirty rounds', async () => {
+test('identical simultaneous replacements on two devices appear once, in each of many rounds', async () => {
   const devices = await household.group('Phone', 'Tablet')
   const [phone, tablet] = devices as [Device, Device]
-  for (let round = 0; round < 30; round++) {
+  for (let round = 0; round < scaled(30); round++) {
     const { id } = applied(
       await phone.notes.create({ body: '- [ ] call Ann\nTotal 120 €\n' }, wait),
     )

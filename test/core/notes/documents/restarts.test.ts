@@ -8,6 +8,7 @@ import { value } from '../../../app/support/devices.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
 import { luck } from '../../../support/lying-disk.ts'
 import { seededRandom } from '../../../support/seeded-random.ts'
+import { seedRange } from '../../../support/volume.ts'
 
 const now = { ms: 0 }
 
@@ -245,12 +246,10 @@ class Scene {
 }
 
 test('a device killed at any moment shows its user’s edits when restarted alone, and the group gets each once', async () => {
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (const seed of seedRange(60)) {
     const scene = await Scene.open(seed)
     await scene.run(40).catch((error: unknown) => {
       throw new Error(`seed ${seed}`, { cause: error })
     })
   }
 })
-
-const seeds = 60

@@ -8,6 +8,7 @@ import { historyOf } from '../../../../src-main/storage/history-files/note-histo
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { Desk } from '../../../logic/edits/desk.ts'
 import { Log, one, two } from '../../../logic/replicated/commands.ts'
+import { expectedAtLeast, seedRange } from '../../../support/volume.ts'
 
 type Texts = readonly [base: string, mine: string, theirs: string]
 
@@ -125,8 +126,9 @@ const shapes: readonly ((lines: readonly string[]) => string)[] = [
 
 test('no undisputed or later word is lost or doubled, and the rejected word goes', async () => {
   let conflicts = 0
-  for (let seed = 1; seed <= Number(process.env.RUNS ?? 150); seed++) {
-    let state = seed * 7_919
+  const seeds = seedRange(150)
+  for (const seed of seeds) {
+    let state = (seed * 7_919) % 2_147_483_647
     const below = (count: number): number => {
       state = (state * 48_271) % 2_147_483_647
       return state % count
@@ -165,7 +167,7 @@ test('no undisputed or later word is lost or doubled, and the rejected word goes
       expect.soft(numbers.map(Number), story).toEqual(numbers.map((_, at) => at + 1))
     }
   }
-  expect(conflicts).toBeGreaterThan(100)
+  expect(conflicts).toBeGreaterThan(expectedAtLeast(2 / 3, seeds.length))
 }, 120_000)
 
 test.each(['Meeting at 10', 'Meeting at 10. Call Ann first.'])(

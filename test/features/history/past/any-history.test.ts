@@ -10,13 +10,14 @@ import { headOf } from '../../../../src-shared/notes/title.ts'
 import { Household, value } from '../../../app/support/devices.ts'
 import { run } from '../../../app/support/operations.ts'
 import { seededRandom } from '../../../support/seeded-random.ts'
+import { firstSeed, runCount } from '../../../support/volume.ts'
 import { atRest, changesOn, checkedFirstRows, listOn, restoreOn, steppedClock } from './support.ts'
 
 const household = new Household()
 afterAll(() => household.close())
 
-const rounds = Number(process.env.RUNS ?? 12)
-const random = seededRandom(Number(process.env.SEED ?? 1))
+const rounds = runCount(12)
+const random = seededRandom(firstSeed())
 const pick = <T>(items: readonly T[]): T => items[random.below(items.length)] as T
 const titles = ['Plan', 'Shopping', 'Café Süd', 'Trip', 'Ideas']
 const notebooks = ['Work', 'Work/Clients', 'Home', 'Job']

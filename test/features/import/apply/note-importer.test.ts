@@ -15,6 +15,7 @@ import { bytesOf, ImportBench } from '../../../app/support/import-bench.ts'
 import { missingData } from '../../../support/expected-skips.ts'
 import { testIf } from '../../../support/skipping.ts'
 import { thirdParty } from '../../../support/third-party.ts'
+import { cases } from '../../../support/volume.ts'
 
 test('two folders with a file of the same name give two notes', async () => {
   const bench = await ImportBench.open()
@@ -356,7 +357,7 @@ test('any imported folder is exported byte for byte, and reimporting it changes 
       expect(await bench.importZip(bench.zip())).toMatchObject({ unchanged: parts.length + 1 })
       expect(bench.notes()).toEqual(before)
     }),
-    { numRuns: 40 },
+    cases(40),
   )
 })
 

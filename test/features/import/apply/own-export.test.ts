@@ -6,6 +6,7 @@ import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { manifestOf, readManifest } from '../../../../src-main/core/note-files/manifest.ts'
 import { bytesOf, ImportBench } from '../../../app/support/import-bench.ts'
+import { cases } from '../../../support/volume.ts'
 import { zipOf } from '../exports.ts'
 
 const textOf = ({ vault, quire, copy }) =>
@@ -46,7 +47,7 @@ test('[I11] importing a vault and its exports in turn takes no edit back', async
         expect(bench.notes().map(({ body }) => body)).toEqual([textOf(now)])
       }
     }),
-    { seed: Number(process.env.SEED ?? 11), numRuns: Number(process.env.RUNS ?? 25) },
+    cases(25, 11),
   )
 })
 
@@ -120,7 +121,7 @@ test.each(['the vault', 'an export'])(
           expect(here.notes().map(({ body }) => body)).toEqual([textOf(now)])
         }
       }),
-      { seed: Number(process.env.SEED ?? 11), numRuns: Number(process.env.RUNS ?? 12) },
+      cases(12, 11),
     )
   },
 )

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { heldLengthMax } from '../../../../src-main/features/import/apply/held-items.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
 import { ImportBench } from '../../../app/support/import-bench.ts'
+import { cases } from '../../../support/volume.ts'
 import { type Files, zipOf } from '../exports.ts'
 
 const topics = ['soup', 'rome', 'garden', 'taxes', 'books', 'piano']
@@ -81,7 +82,7 @@ test('[I43] after random moves, edits, copies and new files, each file has one n
       }
       expect(await importZip(bench, listing, source)).toMatchObject({ unchanged: files.size })
     }),
-    { seed: Number(process.env.SEED ?? 44), numRuns: Number(process.env.RUNS ?? 40) },
+    cases(40, 44),
   )
 })
 
@@ -113,7 +114,7 @@ test('[I44] whichever files are rewritten, each keeps its note and what was writ
         new Map(files.map(({ path, after, mine }) => [ids.get(path), after + mine])),
       )
     }),
-    { seed: Number(process.env.SEED ?? 44), numRuns: Number(process.env.RUNS ?? 25) },
+    cases(25, 44),
   )
 })
 

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { homeOfNote } from '../../../../src-main/core/notes/note-home.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { ImportBench } from '../../../app/support/import-bench.ts'
+import { cases } from '../../../support/volume.ts'
 import { type Files, zipOf } from '../exports.ts'
 
 /** Each note's title, and the contents of its pictures. */
@@ -146,8 +147,7 @@ test('[I48] whichever notes and pictures each export has, a note shows its own',
       }
     }),
     {
-      seed: Number(process.env.SEED ?? 94),
-      numRuns: Number(process.env.RUNS ?? 15),
+      ...cases(15, 94),
       endOnFailure: true,
     },
   )

@@ -8,6 +8,7 @@ import type { ExportedNote } from '../../../../src-main/core/note-files/export-p
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { Household, value } from '../../../app/support/devices.ts'
 import { ImportBench } from '../../../app/support/import-bench.ts'
+import { cases } from '../../../support/volume.ts'
 import {
   enexNote,
   enexOf,
@@ -119,8 +120,7 @@ describe.each(Object.entries(exporters))('%s', (_, exporter) => {
       expect(twins).toHaveLength(new Set(exports.flat()).size)
     })
     await fc.assert(property, {
-      seed: Number(process.env.SEED ?? 79),
-      numRuns: Number(process.env.RUNS ?? 5),
+      ...cases(5, 79),
       endOnFailure: true,
     })
   })

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { heldLengthMax } from '../../../../src-main/features/import/apply/held-items.ts'
 import { sureWordsMin } from '../../../../src-main/logic/matching/match-twins.ts'
 import { ImportBench } from '../../../app/support/import-bench.ts'
+import { cases } from '../../../support/volume.ts'
 import { type Files, zipOf } from '../exports.ts'
 import { read } from '../items.ts'
 import { exporters, exportOf, gas, rent, type Twin, water, wordFiles } from '../twin-exports.ts'
@@ -89,10 +90,7 @@ async function checkHistories(hasIds: boolean, importAll) {
       }
     },
   )
-  await fc.assert(property, {
-    seed: Number(process.env.SEED ?? 79),
-    numRuns: Number(process.env.RUNS ?? 8),
-  })
+  await fc.assert(property, cases(8, 79))
 }
 
 describe.each(Object.entries(exporters))('%s', (app, { format, hasIds }) => {

@@ -15,6 +15,7 @@ import { frontMatterOf, textUnder } from '../../../../src-shared/markdown/front-
 import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { onOneLine } from '../../../../src-shared/notes/title.ts'
+import { cases } from '../../../support/volume.ts'
 import { pageOf, png, prose } from './site.ts'
 
 const url = 'https://news.invalid/2024/harbor'
@@ -193,7 +194,7 @@ test('whatever a page says, its properties are text, and only attachments are pi
       for (const { destination, isEmbed } of linksOf(text))
         expect(destination, text).toMatch(isEmbed ? /^stored\.png$/ : /^https:/)
     }),
-    { numRuns: Number(process.env.RUNS ?? 60) },
+    cases(60),
   )
 })
 

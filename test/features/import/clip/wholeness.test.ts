@@ -6,6 +6,7 @@ import { datelineDistanceMax } from '../../../../src-main/features/import/clip/d
 import { siteNameBytesMax } from '../../../../src-main/features/import/clip/page-title.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 import { plainTextOf } from '../../../../src-shared/markdown/plain-text.ts'
+import { cases } from '../../../support/volume.ts'
 import { pageOf, prose } from './site.ts'
 
 function clip(html: string | Uint8Array, url: string | null = null) {
@@ -221,6 +222,6 @@ test('[CL1] paragraphs, list items and code have exactly the words that the page
       expect(wordsOf(plainTextOf(body)), rest).toEqual(wordsOf(`${shown} When dry.`))
       expect(rest.match(/\[\^2\](?!:)/g)?.length).toBe(html.match(/footnote-ref/g)?.length)
     }),
-    { numRuns: Number(process.env.RUNS ?? 100) },
+    cases(100),
   )
 })

@@ -5,8 +5,9 @@ import { isEditedInTrash } from '../../../../src-shared/notes/edited-in-trash.ts
 import { errorOf, value } from '../../../app/support/devices.ts'
 import { run } from '../../../app/support/operations.ts'
 import { blank, Home, id, now } from '../../../sim/guests/home.ts'
+import { isScaledDown } from '../../../support/volume.ts'
 
-const stride = Number(process.env.STRIDE ?? 3)
+const stride = Number(process.env.STRIDE ?? (isScaledDown ? 11 : 3))
 const section = '## Food\n\nBring 2 eggs. ^eggs'
 const trip = `# Trip\n\nLeave at 9.\n\n${section}\n\n## Maps\n`
 const plan = '# Plan\n\n## Food\n\nBring 3 eggs. ^eggs\n'

@@ -2,9 +2,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { merge } from '../../../../src-shared/merging/merge.ts'
+import { cases } from '../../../support/volume.ts'
 import { extracted, meaningsIn, merged, missing, noteAt, vaultOf, wordsOf } from './meanings.ts'
 
-const options = { seed: Number(process.env.SEED ?? 81), numRuns: Number(process.env.RUNS ?? 100) }
+const options = cases(100, 81)
 const textsOf = (vault) => vault.notes?.map(({ text }) => text) ?? vault
 
 test.each([
