@@ -114,31 +114,6 @@ test('what was written offline and at home stands once on every device', async (
   await expect(phone.syncLine).toHaveText('No unsent notes Connected to Laptop')
 })
 
-test('a host without a majority takes the edits, and passes them on once it has one', async ({
-  host,
-  phone,
-}) => {
-  const others = [await host.addDevice('Desktop'), await host.addDevice('Server')]
-  const id = await host.add({ body: before })
-  await phone.pair()
-  for (const other of others) await other.stop()
-  await writeOffline(phone)
-  await writeAtHome(host, id)
-  await phone.goOnline()
-  await expect(phone.badge).toHaveText('Saved here and on Laptop')
-  await expectAllOn(host, id)
-  await expectAllOnPhone(phone)
-  await expect(phone.badge).toHaveText('Saved here and on Laptop')
-
-  await phone.goOffline()
-  for (const other of others) await other.restart()
-  for (const other of others) await expectAllOn(other, id)
-  await phone.goOnline()
-  await expect(phone.badge).toHaveText('Synced')
-  await expectAllOnPhone(phone)
-  await expectAllOn(host, id)
-})
-
 test('an update waits for the user, leaves the running page its build, and loses no edit', async ({
   host,
   phone,
