@@ -94,6 +94,7 @@ const jobs: Readonly<Record<string, Job>> = {
     await hands.into(text(page))
     await desktop.changeElsewhere(id, 0, 0, 'zero ')
     await expect(text(page)).toHaveText('zero one two')
+    await expect(page.getByText('Being edited on Desktop')).toBeVisible()
     await page.keyboard.type('x')
     await expect.poll(device.text).toContain('x')
   },

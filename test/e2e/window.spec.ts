@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test'
+import { scaled } from '../support/volume.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { refetchLateCode, test } from './support/device-fixture.ts'
 import { groupStatus, threeMembers } from './support/group-statuses.ts'
@@ -54,42 +55,6 @@ test('without a token the page asks for the address, and a pasted one opens it',
   await field.fill(device.open)
   await page.keyboard.press('Enter')
   await expect(page.getByRole('option', { name: 'hello' })).toBeVisible()
-})
-
-test('remote edits show during typing, and the cursor stays with its text', async ({
-  page,
-  device,
-}) => {
-  const id = await device.add({ body: 'one two' })
-  const desktop = await device.addDevice('Desktop')
-  await page.goto(device.open)
-  await text(page).click()
-  await page.keyboard.press('ControlOrMeta+End')
-  await page.keyboard.type('!')
-  await expect.poll(device.text).toBe('one two!')
-  await expect.poll(desktop.text).toBe('one two!')
-  await desktop.changeElsewhere(id, 0, 0, 'zero ')
-  await expect(text(page)).toHaveText('zero one two!')
-  await page.keyboard.type('?')
-  await expect.poll(device.text).toBe('zero one two!?')
-  await expect(page.getByText('Being edited on Desktop')).toBeVisible()
-})
-
-test('undo reverts local typing and no remote edits', async ({ page, device }) => {
-  const id = await device.add({ body: 'base' })
-  await page.goto(device.open)
-  await text(page).click()
-  await page.keyboard.press('ControlOrMeta+End')
-  // Keys that are typed far apart would be undone one by one.
-  await page.clock.setFixedTime(Date.now())
-  await page.keyboard.type(' mine')
-  await expect.poll(device.text).toBe('base mine')
-  await device.changeElsewhere(id, 0, 0, 'theirs ')
-  await expect(text(page)).toHaveText('theirs base mine')
-  await page.keyboard.press('ControlOrMeta+z')
-  await expect.poll(device.text).toBe('theirs base')
-  await page.keyboard.press('ControlOrMeta+Shift+z')
-  await expect.poll(device.text).toBe('theirs base mine')
 })
 
 test('keystrokes typed while disconnected are kept, reported as kept, and sent on reconnecting', async ({
@@ -369,19 +334,20 @@ test('bold, italic and link as Markdown', async ({ page, device }) => {
   await expect.poll(device.text).toBe('[word]()')
 })
 
-test('a list of ten thousand notes scrolls, and renders only the visible rows', async ({
+test('a list of thousands of notes scrolls, and renders only the visible rows', async ({
   page,
   device,
 }) => {
-  await device.addAll(manyNotes(10_000))
+  const count = scaled(10_000, 1_000)
+  await device.addAll(manyNotes(count))
   await page.goto(device.open)
-  await expect(page.getByRole('option').first()).toHaveAttribute('aria-setsize', '10000')
+  await expect(page.getByRole('option').first()).toHaveAttribute('aria-setsize', `${count}`)
   expect(await page.getByRole('option').count()).toBeLessThan(40)
   await page.getByRole('listbox').focus()
   await page.keyboard.press('End')
   await expect(page.getByRole('option', { selected: true })).toHaveAttribute(
     'aria-posinset',
-    '10000',
+    `${count}`,
   )
 })
 

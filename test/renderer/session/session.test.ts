@@ -8,6 +8,7 @@ import { NoteSession } from '../../../src-renderer/session/session.ts'
 import {
   asOneUndoStep,
   asRestoration,
+  redoWithGroups,
   undoWithGroups,
 } from '../../../src-renderer/session/undo-groups.ts'
 import type { StepBatch } from '../../../src-shared/ipc/contract.ts'
@@ -128,6 +129,27 @@ test('a remote change moves the cursor with its text', async () => {
   authority.elsewhere(0, 0, 'zero ')
   expect(view.text).toBe('zero one two')
   expect(view.state.selection.main.head).toBe(9)
+})
+
+test('undo and redo change local typing and no remote edit', async () => {
+  const authority = new Authority('base')
+  const view = await openView(authority)
+  const textAfter = async (command: typeof undoWithGroups): Promise<string> => {
+    command({
+      state: view.state,
+      dispatch: (transactions) => {
+        for (const transaction of transactions) view.dispatch(transaction)
+      },
+    })
+    await authority.settle()
+    return authority.text.toString()
+  }
+  view.type(4, ' mine')
+  await authority.settle()
+  authority.elsewhere(0, 0, 'theirs ')
+  expect(await textAfter(undoWithGroups)).toBe('theirs base')
+  expect(await textAfter(undoWithGroups)).toBe('theirs base')
+  expect(await textAfter(redoWithGroups)).toBe('theirs base mine')
 })
 
 test('remote writers are reported periodically, not on each keystroke', async () => {
