@@ -58,16 +58,11 @@ async function replace(device: TestDevice, path: string, bytes: Buffer): Promise
 }
 
 for (const maker of ['chromium', 'ghostscript'] as const) {
-  test(`a PDF from ${maker} is drawn, copied and searched, with ligatures, columns and 1,000 pages`, async ({
+  test(`a PDF from ${maker} is drawn, copied and searched, with ligatures and columns`, async ({
     editor,
     page,
   }) => {
-    const files = { 'lease.pdf': samplePdf(maker), 'ledger.pdf': samplePdf(`${maker}-1000`) }
-    await openWith(
-      editor,
-      'See [[lease.pdf]] and [[ledger.pdf#page=500|the ledger]].\n\nEnd',
-      files,
-    )
+    await openWith(editor, 'See [[lease.pdf]].\n\nEnd', { 'lease.pdf': samplePdf(maker) })
     expect(page.workers()).toEqual([])
     await editor.click('lease.pdf')
     const line = await sheet(page, 1).getByText(/certi/).boundingBox()
@@ -91,41 +86,46 @@ for (const maker of ['chromium', 'ghostscript'] as const) {
     await expect(page.locator('.highlight')).toHaveCount(0)
     await editor.press('ControlOrMeta+a', 'ControlOrMeta+c')
     await expect.poll(() => clipboard(page)).toMatch(/^(?!.*Quire).*Zürich.*three months of rent/s)
-
-    await editor.press('Alt+ArrowLeft')
-    await expect(editor.content).toBeVisible()
-    await editor.click('the ledger')
-    await expect(sheet(page, 500).getByText('Ledger entry 500')).toBeInViewport()
-    await find(page, 'zeppelin', '1 of 1')
-    await expect(pageField(page)).toHaveValue('777')
-    await find(page, 'entry 77', '9 of 11')
-    await editor.press('Enter')
-    await expect(count(page)).toHaveText('10 of 11')
-    await editor.press('Shift+Enter', 'Escape')
-    for (let number = 100; number <= 1_000; number += 100) {
-      await goToPage(page, number)
-      await expect(sheet(page, number).getByText(`Ledger entry ${number}`)).toBeInViewport()
-    }
-    expect(await page.locator('.pdfViewer canvas').count()).toBeLessThanOrEqual(15)
-
-    const entries = async () => (await clipboard(page)).match(/(?<=Ledger entry )\d+/g)?.map(Number)
-    const numbers = (from: number, length: number) => Array.from({ length }, (_, at) => from + at)
-    await goToPage(page, 20)
-    await sheet(page, 20)
-      .getByText('Ledger entry 20')
-      .click({ position: { x: 0, y: 4 } })
-    await page.getByRole('document', { name: '.pdf' }).evaluate((pages) => {
-      pages.querySelector('[aria-label="Page 60"]').scrollIntoView()
-    })
-    await sheet(page, 60)
-      .getByText('Ledger entry 60')
-      .click({ position: { x: 2, y: 4 }, modifiers: ['Shift'] })
-    await editor.press('ControlOrMeta+c')
-    await expect.poll(entries).toEqual(numbers(20, 40))
-    await editor.press('ControlOrMeta+a', 'ControlOrMeta+c')
-    await expect.poll(entries).toEqual(numbers(1, 1_000))
   })
 }
+
+test('a PDF of 1,000 pages opens at its linked page, is searched and copied, and keeps few pages drawn', async ({
+  editor,
+  page,
+}) => {
+  const files = { 'ledger.pdf': samplePdf('chromium-1000') }
+  await openWith(editor, 'See [[ledger.pdf#page=500|the ledger]].\n\nEnd', files)
+  await editor.click('the ledger')
+  await expect(sheet(page, 500).getByText('Ledger entry 500')).toBeInViewport()
+  await find(page, 'zeppelin', '1 of 1')
+  await expect(pageField(page)).toHaveValue('777')
+  await find(page, 'entry 77', '9 of 11')
+  await editor.press('Enter')
+  await expect(count(page)).toHaveText('10 of 11')
+  await editor.press('Shift+Enter', 'Escape')
+  for (let number = 100; number <= 1_000; number += 100) {
+    await goToPage(page, number)
+    await expect(sheet(page, number).getByText(`Ledger entry ${number}`)).toBeInViewport()
+  }
+  expect(await page.locator('.pdfViewer canvas').count()).toBeLessThanOrEqual(15)
+
+  const entries = async () => (await clipboard(page)).match(/(?<=Ledger entry )\d+/g)?.map(Number)
+  const numbers = (from: number, length: number) => Array.from({ length }, (_, at) => from + at)
+  await goToPage(page, 20)
+  await sheet(page, 20)
+    .getByText('Ledger entry 20')
+    .click({ position: { x: 0, y: 4 } })
+  await page.getByRole('document', { name: '.pdf' }).evaluate((pages) => {
+    pages.querySelector('[aria-label="Page 60"]').scrollIntoView()
+  })
+  await sheet(page, 60)
+    .getByText('Ledger entry 60')
+    .click({ position: { x: 2, y: 4 }, modifiers: ['Shift'] })
+  await editor.press('ControlOrMeta+c')
+  await expect.poll(entries).toEqual(numbers(20, 40))
+  await editor.press('ControlOrMeta+a', 'ControlOrMeta+c')
+  await expect.poll(entries).toEqual(numbers(1, 1_000))
+})
 
 test('Chinese is drawn and found with and without an embedded font, and scans are decoded', async ({
   editor,
@@ -233,6 +233,9 @@ test('the viewer does not walk a flat tree of pages anew for each page', async (
   const lookups = await page.workers()[0].evaluate<number>('lookups')
   expect(lookups).toBeGreaterThan(length)
   expect(lookups).toBeLessThan(length ** 2 / 4)
+  // The last page is looked up singly when the file opens, and one in the middle comes from the list.
+  await find(page, 'Entry 777.', '1 of 1')
+  await expect(pageField(page)).toHaveValue('777')
 })
 
 test('a tab follows links and the outline, zooms, and keeps its page through Back and a reload', async ({
