@@ -1,9 +1,11 @@
 /**
  * Runs every command of the table on a slow device, and types at once. What is typed early must arrive intact where keys go once
  * loading has finished, and no other note may change. `SEED=7` tries other delays, `COMMAND=note.new` one command.
+ * A run that is scaled down tries a selection of the commands.
  */
 import { expect, type Page } from '@playwright/test'
 import { type CommandId, commands, entryOf } from '../../src-shared/ipc/commands.ts'
+import { scaledList } from '../support/volume.ts'
 import { refetchLateCode, test } from './support/device-fixture.ts'
 import { press } from './support/open-note.ts'
 import { addTextConflict } from './support/sample-history.ts'
@@ -228,10 +230,11 @@ async function tryCommand(page: Page, device: TestDevice, id: CommandId): Promis
 /** Where the palette does not show the table's label. */
 const labels: { readonly [Id in CommandId]?: string } = { 'note.archive': 'Archive' }
 
-const tried = commands
+const moving = commands
   .map(({ id }) => id)
   .filter((id) => !notMoving.some((pattern) => pattern.test(id)))
-  .filter((id) => process.env.COMMAND?.split(',').includes(id) ?? true)
+const named = process.env.COMMAND?.split(',')
+const tried = named === undefined ? scaledList(moving) : moving.filter((id) => named.includes(id))
 
 for (const id of tried) {
   test(`keys typed at once follow ${id} (seed ${seed})`, ({ page, device }) =>

@@ -1,6 +1,6 @@
 /** Every way to type against every mishap. Each field has a window of its own, so that one quit or kill meets them all. */
 import { expect, type Page } from '@playwright/test'
-import { fields } from '../../e2e/fields/fields.ts'
+import { type Field, fields } from '../../e2e/fields/fields.ts'
 import {
   acceptOffers,
   addCases,
@@ -15,9 +15,13 @@ import {
   storedDrafts,
   typeWords,
 } from '../../e2e/fields/typing-run.ts'
+import { scaledList } from '../../support/volume.ts'
 import { test } from './support/fixture.ts'
 import type { Machine } from './support/machine.ts'
 import { Shell } from './support/shell.ts'
+
+/** A run that is scaled down meets every field only with a quit. */
+const scaledFields = scaledList(fields, 3)
 
 interface Running {
   readonly shell: Shell
@@ -61,15 +65,18 @@ async function openWindow(machine: Machine, { shell, main }: Running, { note }: 
   return page
 }
 
-async function typeEverywhere(machine: Machine): Promise<Running & { cases: Case[] }> {
+async function typeEverywhere(
+  machine: Machine,
+  tried: readonly Field[],
+): Promise<Running & { cases: Case[] }> {
   const running = await start(machine)
-  const cases = await addCases(running.notes, fields)
+  const cases = await addCases(running.notes, tried)
   for (const each of cases) await typeWords(await openWindow(machine, running, each), each)
   return { ...running, cases }
 }
 
 test('a quit saves what is typed in every field', async ({ machine }) => {
-  const { shell, cases } = await typeEverywhere(machine)
+  const { shell, cases } = await typeEverywhere(machine, fields)
   expect(await shell.quit()).toBe(0)
   expect(storedDrafts(machine.notes)).toEqual([])
   await expectSaved((await start(machine)).notes, cases)
@@ -116,7 +123,7 @@ test('a quit waits for keys whose note is still opening', async ({ machine }) =>
 
 test('closing the window saves what is typed in every field', async ({ machine }) => {
   const running = await start(machine)
-  const cases = await addCases(running.notes, fields)
+  const cases = await addCases(running.notes, scaledFields)
   for (const each of cases) {
     const page = await openWindow(machine, running, each)
     await typeWords(page, each)
@@ -133,7 +140,7 @@ test('a switch of note saves what is typed in every field', async ({ machine }) 
   const running = await start(machine)
   const { main, notes } = running
   const other = await notes.add({ title: 'Other', body: 'Untouched' })
-  const cases = await addCases(notes, fields)
+  const cases = await addCases(notes, scaledFields)
   // The quick note comes last, because it takes the focus from the main window.
   for (const each of cases.toSorted((a, b) => Number(!a.note) - Number(!b.note))) {
     const page = each.note === null ? await openWindow(machine, running, each) : main
@@ -149,7 +156,7 @@ test('a switch of note saves what is typed in every field', async ({ machine }) 
 test('after a kill, text is in its note, and every other field’s draft is offered back', async ({
   machine,
 }) => {
-  const { shell, main, notes, cases } = await typeEverywhere(machine)
+  const { shell, main, notes, cases } = await typeEverywhere(machine, scaledFields)
   const drafted = cases.filter(({ field }) => !field.isText)
   const written = cases.filter(({ field }) => field.isText)
   await expectSaved(notes, written)
