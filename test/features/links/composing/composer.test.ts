@@ -5,9 +5,9 @@ import { isEditedInTrash } from '../../../../src-shared/notes/edited-in-trash.ts
 import { errorOf, value } from '../../../app/support/devices.ts'
 import { run } from '../../../app/support/operations.ts'
 import { blank, Home, id, now } from '../../../sim/guests/home.ts'
-import { isScaledDown } from '../../../support/volume.ts'
+import { stride } from '../../../support/volume.ts'
 
-const stride = Number(process.env.STRIDE ?? (isScaledDown ? 11 : 3))
+const writesPerStep = Number(process.env.STRIDE ?? 3 * stride)
 const section = '## Food\n\nBring 2 eggs. ^eggs'
 const trip = `# Trip\n\nLeave at 9.\n\n${section}\n\n## Maps\n`
 const plan = '# Plan\n\n## Food\n\nBring 3 eggs. ^eggs\n'
@@ -166,7 +166,7 @@ test.each([
 ])(
   '%s and its undo: after a %s at any write, a link still shows the words',
   async (kind, fault) => {
-    for (let point = 0, isFinished = false; !isFinished; point += stride) {
+    for (let point = 0, isFinished = false; !isFinished; point += writesPerStep) {
       const { home, call, text, into, linking } = await start()
       await home.sync()
       await home.leave()
