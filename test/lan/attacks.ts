@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
 import { until } from '../support/headless-device.ts'
+import { firstSeed } from '../support/volume.ts'
 import type { Machine } from './machine.ts'
 import { admit, areLinked, converge, refOf, type Scene, showCode, status, timed } from './scene.ts'
 import type { Table } from './table.ts'
@@ -11,7 +12,7 @@ const cutOffMsMax = 1_000
 const foundMax = 64
 const slanderMs = 10_000
 const fuzzPackets = 20_000
-const fuzzSeed = 7
+const fuzzSeed = firstSeed(7)
 const grownMibMax = 50
 
 /** Attacks by a removed device, and by an outsider on the network. */

@@ -1,13 +1,15 @@
-/** Kills a device at seeded moments of an import that fills a batch. `SEED` chooses the moments, and `ROUNDS` their number. */
+/** Kills a device at seeded moments of an import that fills a batch. `SEED` chooses the moments, and `RUNS` their number. */
+
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, expect, test, vi } from 'vitest'
 import { snapshotBytes } from '../../src-main/consensus/replica/snapshots.ts'
 import { sha256, zipOf } from '../features/import/exports.ts'
 import { type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 import { seededRandom } from '../support/seeded-random.ts'
+import { firstSeed, runCount } from '../support/volume.ts'
 
-const seed = Number(process.env.SEED ?? 1)
-const rounds = Number(process.env.ROUNDS ?? 3)
+const seed = firstSeed()
+const rounds = runCount(3)
 
 // The smallest batch that ends with a snapshot.
 vi.stubEnv('QUIRE_IMPORT_BATCH_MIB', String(snapshotBytes / 2 ** 20))
@@ -58,7 +60,7 @@ const phases = [
 ] as const
 
 test.each(Array.from({ length: rounds }, (_, round) => round))(
-  'a kill during an import loses nothing that was acknowledged, and importing again doubles nothing (%i)',
+  `a kill during an import loses nothing that was acknowledged, and importing again doubles nothing (seed ${seed}, round %i)`,
   async (round) => {
     const random = seededRandom(1_000 * seed + round)
     const [from, to] = phases[(seed + round) % phases.length] ?? phases[0]

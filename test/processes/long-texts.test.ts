@@ -4,24 +4,27 @@ import { dirname, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
 import { liveMs } from '../../src-main/core/notes/documents/group-contact.ts'
+import { longTextLength } from '../../src-main/logic/edits/advance.ts'
 import { longMerge } from '../bench/editing/long-merge.ts'
 import { longNote } from '../bench/editing/long-note.ts'
 import { type DeviceHost, here, startGroup, until } from '../support/headless-device.ts'
+import { scaled } from '../support/volume.ts'
 
 // The benchmarks ask for the status all the time, which costs more than the work that is tested here.
 const pollMs = 200
+const longLength = scaled(700_000, 600_000)
 const runUnmeasured = (_devices: unknown, step: () => Promise<void>) => step().then(() => 0)
 
 test('a long note that both changed in every line is merged in a thread of its own', {
   timeout: 600_000,
 }, async () => {
-  const { logs } = await longMerge(100_000, pollMs)
+  const { logs } = await longMerge(scaled(100_000, 2 * longTextLength), pollMs)
   expect(logs).toContain('advance ran in a thread')
   expect(logs).not.toContain('the worker thread failed')
 })
 
 test('a long note is compared, merged, encoded, applied and stored in a thread', async () => {
-  const { logs } = await longNote(700_000, here, runUnmeasured)
+  const { logs } = await longNote(longLength, here, runUnmeasured)
   const works = [
     'rebaseEdit',
     'rebaseFile',
@@ -46,7 +49,9 @@ test('a long note is saved, backed up and mirrored also after an update has repl
   const { device, close } = await startGroup(['Laptop'], { ...here, spawn })
   onTestFinished(close)
   rmSync(join(copy, 'headless'), { recursive: true })
-  const made = await device(0).call('POST', '/v1/notes?wait=60000', { body: 'x'.repeat(700_000) })
+  const made = await device(0).call('POST', '/v1/notes?wait=60000', {
+    body: 'x'.repeat(longLength),
+  })
   expect(made.status).toBe(201)
   const backup = await device(0).call('POST', '/v1/backups', { folder: join(copy, 'backups') })
   expect(backup.body).toMatchObject({ verified: true })

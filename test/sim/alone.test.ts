@@ -1,17 +1,18 @@
-import { expect, test } from 'vitest'
+import { test } from 'vitest'
+import { newSeeds, scaled } from '../support/volume.ts'
 import { playTwice } from './alone/run.ts'
+import { expectKinds, withCommand } from './seeds.ts'
 
-/** Together they have every kind of action and of ending. `npm run sim -- alone` tries new ones. */
+/** Together they have every kind of action and of ending. */
 const seeds = [1, 2, 3, 4, 5, 6]
 
+function play(seed: number): Promise<Record<string, number>> {
+  return withCommand(`alone --seed ${seed} --runs 1`, () => playTwice(seed))
+}
+
 test('a story gives the same notes, files, searches and deleted text alone as on a single device', async () => {
-  const seen = new Set<string>()
-  for (const seed of seeds) {
-    const counts = await playTwice(seed).catch((cause) => {
-      throw new Error(`npm run sim -- alone --seed ${seed} --trace`, { cause })
-    })
-    for (const [name, count] of Object.entries(counts)) if (count > 0) seen.add(name)
-  }
+  const runs: Record<string, number>[] = []
+  for (const seed of seeds.slice(0, scaled(seeds.length))) runs.push(await play(seed))
   // Guards against a vacuous pass: both devices could have refused an action.
   const meant = [
     ...['create', 'type', 'put', 'reword', 'replace-all', 'delete-paragraph', 'rename-note'],
@@ -20,5 +21,12 @@ test('a story gives the same notes, files, searches and deleted text alone as on
     ...['pause', 'sleep', 'restart', 'kill', 'power-cut'],
     ...['reunion', 'recover', 'join', 'found'],
   ]
-  expect(meant.filter((name) => !seen.has(name))).toEqual([])
+  expectKinds(meant, runs)
 })
+
+test.each(newSeeds(25))(
+  'new seed %i: a story gives the same alone as on a single device',
+  async (seed) => {
+    await play(seed)
+  },
+)

@@ -1,41 +1,47 @@
 import { expect, test } from 'vitest'
+import { newSeeds, scaled, scaledList } from '../support/volume.ts'
 import { runCarrying } from './carrying.ts'
+import { assertNoFaults, expectKinds, withCommand } from './seeds.ts'
+import { hasPausesInLongRun } from './wall-clock.ts'
 
-/** They catch the mutants that name this file, and have every kind of fault. `npm run sim -- carrying` tries new ones. */
+/** They catch the mutants that name this file, and have every kind of fault. */
 const seeds = [1, 2, 3, 4, 5, 8, 14, 16, 18]
 
+function play(seed: number, hasPauses = false): Promise<Record<string, number>> {
+  return withCommand(`carrying --seed ${seed} --runs 1 --pauses ${hasPauses}`, async () => {
+    const { counts, failed } = await runCarrying(1, seed, null, () => hasPauses)
+    assertNoFaults(failed)
+    return counts
+  })
+}
+
 test('worlds of devices that meet in pairs: every acknowledged word is kept exactly once', async () => {
-  const counts: Record<string, number> = {}
-  for (const seed of seeds) {
-    const totals = await runCarrying(1, seed)
-    expect(totals.failed).toEqual([])
-    for (const [name, count] of Object.entries(totals.counts))
-      counts[name] = (counts[name] ?? 0) + count
-  }
+  const runs: Record<string, number>[] = []
+  for (const seed of seeds.slice(0, scaled(seeds.length))) runs.push(await play(seed))
   // Guards against a vacuous pass: the simulation must really have carried edits and injected each kind of fault.
-  expect(counts.carried).toBeGreaterThan(1_000)
-  for (const name of [
-    'crashes',
-    'destroyed',
-    'removed',
-    'restored',
-    'snapshots',
-    'aliased',
-    'retyped',
-    'equalChanges',
-    'takenBack',
-  ]) {
-    expect(counts[name], name).toBeGreaterThan(0)
-  }
-  for (const name of ['rescues', 'returnsByLog', 'returnsBySnapshot']) {
-    expect(counts[name], name).toBeGreaterThan(0)
-  }
+  expect(runs.reduce((sum, { carried }) => sum + carried, 0)).toBeGreaterThan(scaled(1_000))
+  expectKinds(['crashes', 'destroyed', 'removed', 'restored', 'snapshots'], runs)
+  expectKinds(['aliased', 'retyped', 'equalChanges', 'takenBack'], runs)
+  expectKinds(['rescues', 'returnsByLog', 'returnsBySnapshot'], runs)
 })
 
-test('worlds with pauses, whose devices carry many versions, keep every word too', async () => {
-  expect((await runCarrying(2, 1, null, () => true)).failed).toEqual([])
+const namedSeeds: [number, string, boolean][] = [
+  [1, 'devices that carry many versions keep every word too', true],
+  [2, 'devices that carry many versions keep every word too', true],
+  [
+    5_900_194,
+    'a deleted item stays deleted when the parcels before its deletion are committed out of order',
+    false,
+  ],
+]
+
+test.each(scaledList(namedSeeds))('seed %i: %s', async (seed, _, hasPauses) => {
+  await play(seed, hasPauses)
 })
 
-test('a deleted item stays deleted when the parcels before its deletion are committed out of order', async () => {
-  expect((await runCarrying(1, 5_900_194)).failed).toEqual([])
-})
+test.each(newSeeds(25))(
+  'new seed %i: every acknowledged word is kept exactly once',
+  async (seed) => {
+    await play(seed, hasPausesInLongRun(seed))
+  },
+)

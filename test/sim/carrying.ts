@@ -1,8 +1,8 @@
-/** `npm run sim -- carrying --runs N [--seed N] [--trace]`: pending edits that pass between devices without a majority. */
+/** `npm run sim -- carrying --runs N [--seed N] [--pauses true|false] [--trace]`: pending edits that pass between devices without a majority. */
 import { lateReturns } from './carrying/late-returns.ts'
 import { CarryingWorld } from './carrying/world.ts'
 import { firstSeed } from './group.ts'
-import { hasPausesInLongRun } from './wall-clock.ts'
+import { pausesOf } from './wall-clock.ts'
 
 export interface CarryingTotals {
   readonly counts: Record<string, number>
@@ -46,7 +46,7 @@ export async function carrying(options: ReadonlyMap<string, string>): Promise<nu
     runs,
     first,
     options.has('trace') ? trace : null,
-    hasPausesInLongRun,
+    pausesOf(options),
   )
   for (const line of failed.slice(0, 20)) console.log(line.slice(0, 1_500))
   console.log(JSON.stringify({ runs, failed: failed.length, ...counts }))

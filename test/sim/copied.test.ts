@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest'
-import { runCopied } from './joining/copied.ts'
+import { newSeeds, scaledList } from '../support/volume.ts'
+import { runWorld } from './seeds.ts'
 
-/** `npm run sim -- copied` tries new seeds. */
-test.each([1, 3, 4, 21, 22])(
+test.each(scaledList([1, 3, 4, 21, 22], 3))(
   'seed %i: both machines of a copied folder come back with every word',
   async (seed) => {
-    const { violations, acknowledged } = await runCopied(seed)
-    expect(violations).toEqual([])
+    const { acknowledged } = await runWorld('copied', seed)
     expect(acknowledged).toBeGreaterThan(3)
   },
 )
+
+test.each(newSeeds(60))('new seed %i: both machines of a copied folder come back', async (seed) => {
+  await runWorld('copied', seed)
+})

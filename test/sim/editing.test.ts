@@ -1,31 +1,45 @@
 import { expect, test } from 'vitest'
-import { runEditing } from './editing.ts'
+import { isScaledDown, newSeeds, scaled, scaledList } from '../support/volume.ts'
+import { runEditing, type Totals } from './editing.ts'
+import { assertNoFaults, withCommand } from './seeds.ts'
+import { hasPausesInLongRun } from './wall-clock.ts'
 
-// `npm run sim -- editing --runs N` runs as many as there is time for.
-test('20 worlds of two to five devices converge, with every word exactly once', () => {
-  const totals = runEditing(20)
-  expect(totals.failed).toEqual([])
+function play(seed: number, hasPauses = false): Promise<Totals> {
+  return withCommand(`editing --seed ${seed} --runs 1 --pauses ${hasPauses}`, () => {
+    const totals = runEditing(1, seed, () => hasPauses)
+    assertNoFaults(totals.failed)
+    return totals
+  })
+}
+
+test('worlds of two to five devices converge, with every word exactly once', async () => {
+  const worlds: Totals[] = []
+  for (let seed = 1; seed <= scaled(20); seed++) worlds.push(await play(seed))
+  const total = (name: Exclude<keyof Totals, 'failed'>) =>
+    worlds.reduce((sum, world) => sum + world[name], 0)
   // Guards against a vacuous pass: the simulation must really have had crashes, snapshots and many words.
-  expect(totals.tokens).toBeGreaterThan(1_500)
-  expect(totals.crashes).toBeGreaterThan(5)
-  expect(totals.installs).toBeGreaterThan(10)
-  expect(totals.receipts).toBeGreaterThan(15)
-  expect(totals.entries).toBeGreaterThan(100)
-  expect(totals.reviews).toBeGreaterThan(15)
+  expect(total('tokens')).toBeGreaterThan(scaled(1_500))
+  expect(total('crashes')).toBeGreaterThan(scaled(5))
+  expect(total('installs')).toBeGreaterThan(isScaledDown ? 0 : 10)
+  expect(total('receipts')).toBeGreaterThan(scaled(15))
+  expect(total('entries')).toBeGreaterThan(scaled(100))
+  expect(total('reviews')).toBeGreaterThan(scaled(15))
 })
 
-test('worlds with pauses, whose devices merge many versions, converge too', () => {
-  expect(runEditing(6, 1, () => true).failed).toEqual([])
+test('worlds with pauses, whose devices merge many versions, converge too', async () => {
+  for (let seed = 1; seed <= scaled(6); seed++) await play(seed, true)
 })
 
-test.each([
+const namedSeedsWithPauses: [number, string][] = [
   [808475664, 'both add an equal line, each within an entry that begins differently'],
   [808475770, 'a word is finished after a merge, and a further remote change conflicts with it'],
-])('seed %i with pauses: %s', (seed) => {
-  expect(runEditing(1, seed, () => true).failed).toEqual([])
+]
+
+test.each(scaledList(namedSeedsWithPauses))('seed %i with pauses: %s', async (seed) => {
+  await play(seed, true)
 })
 
-test.each([
+const namedSeeds: [number, string][] = [
   [124, 'three devices rewrite the same lines again and again'],
   [135, 'one writes a line into the one before it, which the other changes'],
   [311, 'one moves a word within its line, and the other writes beside it'],
@@ -73,6 +87,15 @@ test.each([
   [804501499, 'both tick the same task and put new days above it'],
   [804594585, 'one puts the first words of a line above it, and the other edits the line'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
-])('seed %i: %s', (seed) => {
-  expect(runEditing(1, seed).failed).toEqual([])
+]
+
+test.each(scaledList(namedSeeds))('seed %i: %s', async (seed) => {
+  await play(seed)
 })
+
+test.each(newSeeds(40))(
+  'new seed %i: the devices converge, with every word exactly once',
+  async (seed) => {
+    await play(seed, hasPausesInLongRun(seed))
+  },
+)

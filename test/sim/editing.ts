@@ -1,8 +1,8 @@
-/** `npm run sim -- editing --runs N [--seed N]`: devices that type into the same notes, under every kind of fault. */
+/** `npm run sim -- editing --runs N [--seed N] [--pauses true|false]`: devices that type into the same notes, under every kind of fault. */
 import { type DiaryOutcome, runDiary } from './editing/diary.ts'
 import { type Outcome, World } from './editing/world.ts'
 import { firstSeed } from './group.ts'
-import { hasPausesInLongRun } from './wall-clock.ts'
+import { pausesOf } from './wall-clock.ts'
 
 export interface Totals {
   readonly runs: number
@@ -82,7 +82,7 @@ export function editing(options: ReadonlyMap<string, string>): number {
   const started = performance.now()
   const first = firstSeed(options, Date.now())
   console.log(`first seed: ${first}`)
-  const totals = runEditing(runs, first, hasPausesInLongRun)
+  const totals = runEditing(runs, first, pausesOf(options))
   const seconds = ((performance.now() - started) / 1000).toFixed(1)
   for (const line of totals.failed.slice(0, 10)) console.log(line)
   const { tokens, commands, crashes, installs, receipts, reviews } = totals

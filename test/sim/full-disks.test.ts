@@ -1,17 +1,25 @@
-import { expect, test } from 'vitest'
+import { test } from 'vitest'
+import { newSeeds, scaled } from '../support/volume.ts'
 import { playFullDisk } from './full-disks/run.ts'
+import { expectKinds, withCommand } from './seeds.ts'
 
-/** Together they have every kind of ending. `npm run sim -- full-disks` tries new ones. */
+/** Together they have every kind of ending. */
 const seeds = [1, 2, 3, 4]
 
+function play(seed: number): Promise<Record<string, number>> {
+  return withCommand(`full-disks --seed ${seed} --runs 1`, () => playFullDisk(seed))
+}
+
 test('[P19] a small disk keeps its reserve and its contents through kills, and both devices say what it lacks', async () => {
-  const seen = new Set<string>()
-  for (const seed of seeds) {
-    const counts = await playFullDisk(seed).catch((cause) => {
-      throw new Error(`npm run sim -- full-disks --seed ${seed} --trace`, { cause })
-    })
-    for (const [name, count] of Object.entries(counts)) if (count > 0) seen.add(name)
-  }
+  const runs: Record<string, number>[] = []
+  for (const seed of seeds.slice(0, scaled(seeds.length, 2))) runs.push(await play(seed))
   const meant = ['added', 'refused', 'filled', 'removed', 'freed', 'crashes']
-  expect(meant.filter((name) => !seen.has(name))).toEqual([])
+  expectKinds(meant, runs)
 })
+
+test.each(newSeeds(60))(
+  'new seed %i: a small disk keeps its reserve and its contents',
+  async (seed) => {
+    await play(seed)
+  },
+)

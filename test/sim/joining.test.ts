@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
 import { logTruncated } from '../../src-main/core/cluster/failure.ts'
 import { membersOn } from '../app/support/operations.ts'
+import { newSeeds, scaledList } from '../support/volume.ts'
 import type { Machine } from './joining/machine.ts'
 import { rejoin, stepsNamed } from './joining/rejoin.ts'
 import { reunite } from './joining/reunion.ts'
-import { runJoining } from './joining/run.ts'
 import { JoiningWorld } from './joining/world.ts'
+import { runWorld } from './seeds.ts'
 
 async function twoMachines(log?: (line: string) => void) {
   const world = new JoiningWorld(1, log)
@@ -70,7 +71,7 @@ test('a learner whose leader is lost reports that nobody responds, and may recov
   expect(world.violations).toEqual([])
 })
 
-test.each([0, 3, 6, 9])(
+test.each(scaledList([0, 3, 6, 9]))(
   'a device that crashes %i changes into a membership switch completes it',
   async (changes) => {
     const { world, machines } = await twoMachines()
@@ -216,7 +217,9 @@ test('joining resumes after a power cut that lost all unsynced writes', async ()
 })
 
 test('the same seed gives the same run of whole devices', async () => {
-  const hashes = [await runJoining(6), await runJoining(6)].map(({ hash }) => hash)
+  const hashes = [await runWorld('joining', 6), await runWorld('joining', 6)].map(
+    ({ hash }) => hash,
+  )
   expect(hashes[0]).toBe(hashes[1])
 })
 
@@ -333,10 +336,10 @@ test.each([
 )
 
 test('seed 803100895: a rejected copy whose host dies while adding it gets in with a second code', async () => {
-  expect((await runJoining(803100895)).violations).toEqual([])
+  await runWorld('joining', 803100895)
 })
 
-test.each([
+const namedSeeds: [number, string][] = [
   [808900432, 'a copy that is let in while its original acknowledges more breaks nothing'],
   [809500178, 'a sole voter that has not met its copy yet is not at rest'],
   [809501037, 'a host that is still being added itself is waited for'],
@@ -344,6 +347,15 @@ test.each([
   [809600897, 'two devices that have both moved are told where the other is'],
   [809601021, 'where only rejected copies are left, one of them recovers'],
   [809611450, 'a device that is waited for may just become usable'],
-])('seed %i: %s', async (seed) => {
-  expect((await runJoining(seed)).violations).toEqual([])
+]
+
+test.each(scaledList(namedSeeds))('seed %i: %s', async (seed) => {
+  await runWorld('joining', seed)
 })
+
+test.each(newSeeds(40))(
+  'new seed %i: devices that join and leave groups lose no word',
+  async (seed) => {
+    await runWorld('joining', seed)
+  },
+)

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { scaledList } from '../support/volume.ts'
 import { mutants } from './mutants/list.ts'
 import { editsOf, type Mutant, mutated, plant } from './mutants/mutant.ts'
 import { type PrivateCopy, privateCopy } from './mutants/private-copy.ts'
@@ -50,11 +51,11 @@ test('the source is restored after a mutant is planted', () => {
   expect(readFileSync(file, 'utf8')).toBe(before)
 })
 
-for (const name of [
+for (const name of scaledList([
   'votes without a look at the log',
   'an entry is acknowledged before it is on disk',
   'a command that was applied is applied again',
-]) {
+])) {
   test(`the simulation detects the mutant: ${name}`, async () => {
     const restore = plant(copy.directory, named(name))
     const { killedBy } = await tryMutant(copy.directory, named(name), seedsMax)

@@ -7,10 +7,11 @@ import { expect, test } from 'vitest'
 import { asLoaded, isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { replacing } from '../../src-shared/notes/replicated/splice.ts'
+import { scaledList } from '../support/volume.ts'
 import { mayLose } from './copies.ts'
 import { History } from './history.ts'
 import type { Member } from './member.ts'
-import { rest, runSeed } from './run.ts'
+import { rest } from './run.ts'
 import {
   endWell,
   isolate,
@@ -20,6 +21,7 @@ import {
   others,
   writeThrough,
 } from './scenarios/story.ts'
+import { runWorld } from './seeds.ts'
 import { growingSegment, type World } from './world.ts'
 
 /** The only note, as this device has it. */
@@ -237,14 +239,15 @@ test('seed 808100840: a deleted word of a purged note may be rescued twice, thou
   expect(history.problems([character, character], () => false)).toEqual([])
 })
 
-test('seed 809016359: states are compared when settled, also if the group advances while a paused member reloads its texts', async () => {
-  expect((await runSeed(809016359)).violations).toEqual([])
-})
+const namedSeeds: [number, string][] = [
+  [809052485, 'the only founder is not removed while a joiner knows no other member'],
+  [
+    809016359,
+    'states are compared when settled, also if the group advances while a paused member reloads its texts',
+  ],
+  [809071586, 'a merged line is not joined to the next by a live deletion of what it replaced'],
+]
 
-test('seed 809052485: the only founder is not removed while a joiner knows no other member', async () => {
-  expect((await runSeed(809052485)).violations).toEqual([])
-})
-
-test('seed 809071586: a merged line is not joined to the next by a live deletion of what it replaced', async () => {
-  expect((await runSeed(809071586)).violations).toEqual([])
+test.each(scaledList(namedSeeds))('seed %i: %s', async (seed) => {
+  await runWorld('group', seed)
 })

@@ -1,14 +1,38 @@
+/** Runs seeds inside a test. A failure names the command that repeats just its seed. */
 import { expect } from 'vitest'
-import { add, noTotals, type Totals } from './group.ts'
-import { runSeed } from './run.ts'
+import { scaled } from '../support/volume.ts'
+import type { Report } from './run.ts'
+import { type WorldName, worlds } from './worlds.ts'
 
-/** The first seed that violates an invariant fails the test, with the command that reproduces it. */
-export async function runSeeds(seeds: readonly number[]): Promise<Totals> {
-  const totals = noTotals()
-  for (const seed of seeds) {
-    const report = await runSeed(seed)
-    expect(report.violations, `npm run sim -- --seed ${seed} --trace`).toEqual([])
-    add(totals, report)
+type Counts = Readonly<Record<string, number>>
+
+/** `args` make `npm run sim` do the same as `play`. */
+export async function withCommand<Result>(
+  args: string,
+  play: () => Result | Promise<Result>,
+): Promise<Result> {
+  try {
+    return await play()
+  } catch (cause) {
+    throw new Error(`npm run sim -- ${args}\n${cause.message}`, { cause })
   }
-  return totals
+}
+
+export function assertNoFaults(faults: readonly string[]): void {
+  if (faults.length > 0) throw new Error(faults.join('\n'))
+}
+
+export function runWorld(name: WorldName, seed: number): Promise<Report> {
+  return withCommand(`${name} --seed ${seed} --trace`, async () => {
+    const report = await worlds[name](seed)
+    assertNoFaults(report.violations)
+    return report
+  })
+}
+
+/** Guards against a vacuous pass: each kind of event has happened in some run. At a small scale, that share of the kinds has. */
+export function expectKinds(kinds: readonly string[], runs: readonly Counts[]): void {
+  const missing = kinds.filter((kind) => !runs.some((counts) => counts[kind] > 0))
+  const missingMax = Math.max(0, kinds.length - scaled(kinds.length))
+  expect(missing.length, `never happened: ${missing.join(', ')}`).toBeLessThanOrEqual(missingMax)
 }

@@ -8,9 +8,11 @@ import { dialQueuePeer } from '../../src-main/network/transport/pairing-link.ts'
 import { dayMs } from '../../src-shared/time/local-time.ts'
 import { membersOn } from '../app/support/operations.ts'
 import { seededRandom } from '../support/seeded-random.ts'
+import { newSeeds, scaledList } from '../support/volume.ts'
 import { statusOf } from './joining/rejoin.ts'
-import { runTraveling, Travels } from './joining/traveling.ts'
+import { Travels } from './joining/traveling.ts'
 import { JoiningWorld } from './joining/world.ts'
+import { runWorld } from './seeds.ts'
 import { virtualClock } from './virtual-clock.ts'
 
 /** The laptop is at home, in a group with what is at work. */
@@ -222,6 +224,9 @@ test('additions that wait count towards the size of a group', async () => {
   expect(queue.blocker()).toMatchObject({ code: 'group.full' })
 })
 
-test.each([4, 5, 6])('seed %i: an addition waits through kills and cancellations', async (seed) => {
-  expect((await runTraveling(seed)).violations).toEqual([])
-})
+test.each([...scaledList([4, 5, 6], 2), ...newSeeds(35)])(
+  'seed %i: an addition waits through kills and cancellations',
+  async (seed) => {
+    await runWorld('traveling', seed)
+  },
+)

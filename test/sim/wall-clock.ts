@@ -15,3 +15,8 @@ export function wallClockFrom(start: number, hasPauses: boolean): () => string {
 export function hasPausesInLongRun(seed: number): boolean {
   return seed % 2 === 0
 }
+
+/** `--pauses true` or `--pauses false` decides it for all seeds. */
+export function pausesOf(options: ReadonlyMap<string, string>): (seed: number) => boolean {
+  return options.has('pauses') ? () => options.get('pauses') === 'true' : hasPausesInLongRun
+}

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { Random } from '../../src-shared/basics/random.ts'
 import { judge, type Operation } from './linearizable.ts'
 import { seededRandom } from './seeded-random.ts'
+import { firstSeed, runCount, scaledList } from './volume.ts'
 
 const unknown = Number.POSITIVE_INFINITY
 
@@ -163,10 +164,11 @@ function bruteForce(history: readonly Operation[], initial: readonly string[] = 
   return goesOn(history, new Set(initial))
 }
 
-test('1,000 mutated histories of up to 8 operations are judged as by trying every order', () => {
-  const random = seededRandom(3)
+test('mutated histories of up to 8 operations are judged as by trying every order', () => {
+  const random = seededRandom(firstSeed(3))
+  const runs = runCount(1_000)
   const verdicts = { linearizable: 0, violated: 0 }
-  for (let n = 0; n < 1_000; n++) {
+  for (let n = 0; n < runs; n++) {
     const honest = honestHistory(random, {
       clients: 1 + random.below(4),
       operations: 2 + random.below(7),
@@ -180,7 +182,7 @@ test('1,000 mutated histories of up to 8 operations are judged as by trying ever
     expect(kind, JSON.stringify(history)).toBe(bruteForce(history) ? 'linearizable' : 'violated')
     if (kind !== 'undecided') verdicts[kind]++
   }
-  expect(Math.min(verdicts.linearizable, verdicts.violated)).toBeGreaterThan(200)
+  expect(Math.min(verdicts.linearizable, verdicts.violated)).toBeGreaterThan(runs / 8)
 })
 
 test.each([
@@ -190,7 +192,8 @@ test.each([
   { of: 'writes of few names', stepsMax: 1_500_000, writePercent: 100, names: 40 },
 ])('1,000 operations of 10 clients, 2 % unknown, take at most $stepsMax steps: $of', (given) => {
   const { stepsMax, writePercent, names } = given
-  for (let seed = 1; seed <= 3; seed++) {
+  // The limits are those of these histories: the search has no such bound for every history.
+  for (const seed of scaledList([1, 2, 3])) {
     const random = seededRandom(seed)
     const options = { clients: 10, operations: 1_000, unknownPercent: 2, writePercent, names }
     const history = honestHistory(random, options)

@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest'
+import { newSeeds } from '../support/volume.ts'
 import { tortureCrashImages } from './crash-images.ts'
+import { runShort } from './short-run.ts'
 
 test('[scenarios 26 to 30] every disk state that a power cut may leave holds all acknowledged writes', async () => {
-  const result = await tortureCrashImages({
-    seed: 7,
-    effort: 'short',
-    print: () => undefined,
-  })
-  expect(result.failures).toEqual([])
-  expect(result.counts.lost).toBe(0)
+  const counts = await runShort('crash-images', tortureCrashImages, 7)
+  expect(counts.lost).toBe(0)
 })
+
+test.each(newSeeds(10))(
+  'new seed %i: every disk state after a power cut holds all acknowledged writes',
+  async (seed) => {
+    await runShort('crash-images', tortureCrashImages, seed)
+  },
+)

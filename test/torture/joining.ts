@@ -5,11 +5,12 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { ZipFile } from 'yazl'
 import { HeadlessDevice, type StatusBody, until } from '../support/headless-device.ts'
 import { seededRandom } from '../support/seeded-random.ts'
+import { scaled } from '../support/volume.ts'
 import { Failures, type TortureOptions, type TortureResult } from './torture.ts'
 
 /** How often the joiner is killed, by the number of notes that it brings. */
 const momentsOf = {
-  short: { 0: 2, 300: 2 },
+  short: { 0: scaled(2), 300: scaled(2) },
   full: { 0: 200, 300: 200, 5000: 20 },
   long: { 0: 400, 300: 400, 5000: 40 },
 } as const

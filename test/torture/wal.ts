@@ -5,6 +5,7 @@ import { reserveName } from '../../src-main/storage/wal/reserve.ts'
 import { parseSegmentName, segmentHeaderBytes } from '../../src-main/storage/wal/segment.ts'
 import type { Random } from '../../src-shared/basics/random.ts'
 import { seededRandom } from '../support/seeded-random.ts'
+import { stride } from '../support/volume.ts'
 import { isCalledSound, makeSpecimen, responseOf, type Specimen } from './specimen.ts'
 import { Failures, type TortureOptions, type TortureResult } from './torture.ts'
 
@@ -71,7 +72,7 @@ async function tortureEnd(
   const [name, content] =
     [...specimen.disk.files()].findLast(([file]) => /^wal\/0/.test(file)) ?? []
   if (name === undefined || content === undefined) throw new Error('there is a log')
-  for (let at = 0; at < content.length; at++) {
+  for (let at = 0; at < content.length; at += stride) {
     const original = content[at] ?? 0
     const values = [
       original ^ (1 << random.below(8)),
@@ -119,7 +120,7 @@ async function tortureFiles(
 ): Promise<void> {
   for (const [name, content] of specimen.disk.files()) {
     const step = name === reserveName ? (isShort ? 1009 : 16) : 1
-    for (let at = 0; at < content.length; at += step) {
+    for (let at = 0; at < content.length; at += step * stride) {
       // The noise of the reserve and the zeros behind a mark are all alike: one bit of a byte is enough.
       const isDull = name === reserveName || (name === markName && at % markSlotBytes > 80)
       if (isDull && isShort && random.below(40) > 0) continue

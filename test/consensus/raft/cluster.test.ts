@@ -5,6 +5,7 @@ import { votersAlone } from '../../support/entries.ts'
 import { Group } from '../../support/group.ts'
 import { electionTick } from '../../support/member.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 
 const five = votersAlone(1n, 2n, 3n, 4n, 5n)
 const config = { checkQuorum: true, preVote: true }
@@ -84,7 +85,7 @@ test('[B91] members that were paused catch up, by the log or by a snapshot', () 
   expect(group.sent.some(({ type }) => type === 'MsgSnap')).toBe(true)
 })
 
-test.each([11, 12, 13, 14, 15, 16, 17, 18])(
+test.each(seedRange(8, 11))(
   '[B91] on a network that loses and delays, members agree in the end (seed %i)',
   (seed) => {
     const random = seededRandom(seed)

@@ -1,9 +1,11 @@
 /** `kill -9` at seeded moments of a start, with real keys typed as early as there is a window. `SEED=7 RUNS=5` tries more. */
+
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { expect } from '@playwright/test'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 import type { App } from './support/app.ts'
 import { test } from './support/fixture.ts'
 import type { Machine } from './support/machine.ts'
@@ -77,8 +79,7 @@ async function typeOnceShown({ display }: Machine, app: App, word: string): Prom
   if (app.isRunning) await display.type(word)
 }
 
-const firstSeed = Number(process.env.SEED ?? 1)
-for (let seed = firstSeed; seed < firstSeed + Number(process.env.RUNS ?? 1); seed++) {
+for (const seed of seedRange(1)) {
   test(`a kill during the start loses no acknowledged key, and the next start opens (seed ${seed})`, async ({
     machine,
   }) => {

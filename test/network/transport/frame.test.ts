@@ -12,6 +12,7 @@ import {
   snapshotChunkBytes,
   statusBytesMax,
 } from '../../../src-main/network/transport/limits.ts'
+import { cases } from '../../support/volume.ts'
 import { hello, member } from './examples.ts'
 
 const examples: readonly PeerFrame[] = [
@@ -77,7 +78,7 @@ test('decoding arbitrary bytes never throws or yields a wrong frame', () => {
         if (kind === 0 || kind > 12) expect(decoded.ok).toBe(false)
       },
     ),
-    { numRuns: 20_000 },
+    cases(20_000),
   )
   expect(decodeFrame(new Uint8Array(0))).toEqual({ ok: false, error: 'an empty frame' })
 })
@@ -97,7 +98,7 @@ test('a frame truncated anywhere is rejected, unless the remainder is a valid sh
 })
 
 test('JSON of the right frame with a wrong field is rejected', () => {
-  const cases: readonly [number, unknown][] = [
+  const rows: readonly [number, unknown][] = [
     [1, { ...hello('5'), id: 'x' }],
     [1, { ...hello('5'), id: '0' }],
     [1, { ...hello('5'), id: '9007199254740993' }],
@@ -120,7 +121,7 @@ test('JSON of the right frame with a wrong field is rejected', () => {
     [10, { reason: 'because', from: null, index: null, by: null }],
     [10, { reason: 'removed', from: 'x', index: null, by: null }],
   ]
-  for (const [kind, value] of cases) {
+  for (const [kind, value] of rows) {
     const json = new TextEncoder().encode(JSON.stringify(value) ?? '')
     expect(decodeFrame(Uint8Array.of(kind, ...json)).ok, JSON.stringify(value)).toBe(false)
   }

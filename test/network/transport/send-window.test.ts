@@ -9,6 +9,7 @@ import {
 } from '../../../src-main/network/transport/limits.ts'
 import { SendWindow } from '../../../src-main/network/transport/send-window.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 import { ManualClock } from './manual-clock.ts'
 
 /** Sends until there is no room; answers how much that was and what the way was asked with. */
@@ -83,7 +84,7 @@ test('the window resets after an idle second, except on a slow link', () => {
 })
 
 test('whatever the sizes and delays, a full window always has a ping to wait for', () => {
-  for (let seed = 1; seed <= 300; seed++) {
+  for (const seed of seedRange(300)) {
     const random = seededRandom(seed)
     const clock = new ManualClock()
     const pace = new SendWindow(clock)

@@ -1,7 +1,9 @@
 /** Permanently deleted text, in the bytes that a phone receives and stores. */
+
 import { expect, test } from 'vitest'
 import { logScrubEveryMs, logScrubRetryMs } from '../../../src-main/app/guest/log-scrubber.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
+import { scaledList, stride } from '../../support/volume.ts'
 import { blank, Home, id, now } from './home.ts'
 
 const secret = 'swordfish'
@@ -67,7 +69,7 @@ const deletions = [
   { what: 'an older version', note: {}, remove: forget },
 ].flatMap((each) => ['log', 'snapshot'].map((place) => ({ ...each, place })))
 
-test.each(deletions)(
+test.each(scaledList(deletions))(
   '$what in the $place leaves a phone, and never reaches a new one [V24] [V25]',
   async ({ note, remove, place }) => {
     const home = await withSecret(note)
@@ -126,7 +128,7 @@ test('a phone that is ended at any write of a scrub finishes it offline, and kee
   phone.crash(false)
   const stored = phone.disk
   expect(filesWithSecret(home).join()).toContain('wal/')
-  for (let writes = 0, isCut = true; isCut; writes++) {
+  for (let writes = 0, isCut = true; isCut; writes += stride) {
     phone.crash(false)
     phone.disk = stored.copy()
     phone.changesLeft = writes

@@ -1,7 +1,9 @@
 /** A phone whose storage takes no more bytes. */
+
 import { expect, test } from 'vitest'
 import { FullStorage, sendFirstMsMax } from '../../../src-main/app/guest/full-storage.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 import { blank, Home, id, now } from './home.ts'
 import { type Member, screensOf } from './writing.ts'
 
@@ -183,12 +185,7 @@ test('a restarted phone that has space but has lost its host takes edits again',
   expect(await app.append('- eggs')).toBe(true)
 })
 
-const seeds = Array.from(
-  { length: Number(process.env.RUNS ?? 6) },
-  (_, at) => Number(process.env.SEED ?? 1) + at,
-)
-
-test.each(seeds)(
+test.each(seedRange(6))(
   'whenever the storage fills or the app ends, each saved line arrives once (seed %i) [V26]',
   async (seed) => {
     const random = seededRandom(seed)

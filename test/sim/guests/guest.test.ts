@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { Guest } from '../../../src-main/app/guest/guest.ts'
+import { scaled, stride } from '../../support/volume.ts'
 import { blank, Home, id, now } from './home.ts'
 import { Phone } from './phone.ts'
 
@@ -148,20 +149,20 @@ test('a move that is cut off at any write loses nothing and doubles nothing [V17
   await home.join(await home.addComputer(), home.host)
   const { phone } = home
   const hasMoved = () => home.guest?.current.hostId === home.host.device.id
-  for (let changes = 0; !hasMoved(); changes++) {
+  for (let changes = 0; !hasMoved(); changes += stride) {
     phone.changesLeft = changes
     phone.connect()
     await home.waitFor(() => home.guest === null || hasMoved())
     await home.restartPhone()
     expect(await home.textOn(home.guest.current)).toBe('- tea\n- oat milk\n- tea\n')
   }
-  expect(phone.crashes).toBeGreaterThan(20)
+  expect(phone.crashes).toBeGreaterThan(scaled(20))
   await expectMoved(home)
 })
 
 test('a creation that is cut off at any write leaves an empty disk, or a guest that starts', async () => {
   const home = await Home.withNote('')
-  for (let changes = 0, isCreated = false; !isCreated; changes++) {
+  for (let changes = 0, isCreated = false; !isCreated; changes += stride) {
     const phone = new Phone(home, home.host, 'tablet')
     phone.changesLeft = changes
     void phone.pair()

@@ -1,8 +1,10 @@
 /** A phone whose host has lost what it had served, or can serve it no longer. */
+
 import { expect, test } from 'vitest'
 import { historyRoundsMax } from '../../../src-main/features/guests/fork/lost-log.ts'
 import { dataKindField } from '../../../src-shared/basics/data-kind.ts'
 import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { scaled, scaledList, stride } from '../../support/volume.ts'
 import { hasBadges } from './checks.ts'
 import { blank, Home, id, now } from './home.ts'
 import { backUp, loseHost, putBack } from './lost-host.ts'
@@ -100,7 +102,7 @@ test('a merge that is cut off at any write loses nothing, doubles nothing and cl
   phone.connect()
   await home.waitFor(() => phone.disk.files().has('standing.json'))
   await home.leave()
-  for (let changes = 0; home.guest.mergedAt === null; changes++) {
+  for (let changes = 0; home.guest.mergedAt === null; changes += stride) {
     expect(phone.badge(otherId)).toBe('only-here')
     phone.changesLeft = changes
     phone.connect()
@@ -108,7 +110,7 @@ test('a merge that is cut off at any write loses nothing, doubles nothing and cl
     await home.restartPhone()
     expect(await home.textOn(home.guest.current)).toContain('5 mg\n\n- tea\n- milk\n- tea\n')
   }
-  expect(phone.crashes).toBeGreaterThan(20)
+  expect(phone.crashes).toBeGreaterThan(scaled(20))
   await expectMerged(home)
 })
 
@@ -131,7 +133,7 @@ test('a host that was put back joins another group before it meets the phone', a
   await expectMerged(home)
 })
 
-test.each(['together', 'newer first', 'older first', 'older overtaken'])(
+test.each(scaledList(['together', 'newer first', 'older first', 'older overtaken']))(
   'two phones bring their common versions once: %s',
   async (order) => {
     const home = await Home.withNote(plan)

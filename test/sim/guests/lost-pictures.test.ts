@@ -1,5 +1,7 @@
 /** A picture is attached without a majority, so its name is in no log, and the phone has its bytes. */
+
 import { expect, test } from 'vitest'
+import { scaled, scaledList, stride } from '../../support/volume.ts'
 import { Home, id } from './home.ts'
 import { backUp, putBack, restore } from './lost-host.ts'
 import type { Member } from './writing.ts'
@@ -78,11 +80,13 @@ const majorities = {
 const ways = Object.keys(majorities)
 
 test.each(
-  ways.flatMap((way) => [
-    ['before the picture', way],
-    ['between the picture and its link', way],
-    ['after the link', way],
-  ]),
+  scaledList(
+    ways.flatMap((way) => [
+      ['before the picture', way],
+      ['between the picture and its link', way],
+      ['after the link', way],
+    ]),
+  ),
 )('the host is put back to %s, meets the phone, and %s: both are kept', async (time, way) => {
   const home = await withoutMajority()
   const backups = { 'before the picture': backUp(home) }
@@ -99,7 +103,7 @@ test.each(
   expect(await home.textOn(await home.computer())).toBe(plan.replace('Ann', `Ann ![](${path})`))
 })
 
-test.each(ways)(
+test.each(scaledList(ways))(
   'the host loses a picture that the phone has linked, and %s before they meet: it returns',
   async (way) => {
     const home = await withoutMajority()
@@ -145,10 +149,12 @@ test('a phone returns the picture of another phone, which is gone', async () => 
 })
 
 test.each(
-  ways.flatMap((way) => [
-    ['host', way],
-    ['phone', way],
-  ]),
+  scaledList(
+    ways.flatMap((way) => [
+      ['host', way],
+      ['phone', way],
+    ]),
+  ),
 )('a picture from the %s stays deleted if %s while the phone is away', async (author, way) => {
   const home = await withoutMajority()
   const member = author === 'host' ? await home.computer() : home.guest.current
@@ -192,7 +198,7 @@ test('a phone that is cut off at any write while it returns a picture returns it
   const path = await attach(home, await home.computer())
   await link(home, await home.computer(), path)
   await putBack(home, backup)
-  for (let changes = 0; !has(await home.computer(), path); changes++) {
+  for (let changes = 0; !has(await home.computer(), path); changes += stride) {
     phone.changesLeft = changes
     await home.waitFor(async () => {
       phone.connect()
@@ -201,7 +207,7 @@ test('a phone that is cut off at any write while it returns a picture returns it
     await home.restartPhone()
     expect(has(home.guest.current, path)).toBe(true)
   }
-  expect(phone.crashes).toBeGreaterThan(10)
+  expect(phone.crashes).toBeGreaterThan(scaled(10))
   home.wires.heal()
   expect(await settledFiles(home)).toEqual({ [path]: lake })
 })

@@ -1,5 +1,7 @@
 /** What a guest does while nothing happens, and that no edit depends on a message that may never come. */
+
 import { expect, test } from 'vitest'
+import { scaledList } from '../../support/volume.ts'
 import { blank, Home, id, now } from './home.ts'
 
 /** Counts what the guest does from now on. */
@@ -57,7 +59,7 @@ test('edits travel both ways when the host sends no news', async () => {
   await home.sync()
 })
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+test.each(scaledList([1, 2, 3, 4, 5, 6, 7, 8]))(
   'an edit and its picture arrive although message %i of each side is lost on an open connection',
   async (lost) => {
     const home = await Home.withNote('- tea\n')

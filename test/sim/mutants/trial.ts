@@ -79,6 +79,8 @@ function watched(
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, args, {
       cwd: directory,
+      // A mutant is caught by the fixed seeds at the full volume.
+      env: { ...process.env, QUIRE_SCALE: undefined, SEED: undefined, RUNS: undefined },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     let errors = ''

@@ -1,6 +1,8 @@
 /** Committed entries pass between any two members. Quire's own rules, so the titles have no numbers. */
+
 import { expect, test } from 'vitest'
 import { logRequest, snapshotRequest } from '../../../src-main/core/cluster/catch-up/log-server.ts'
+import { stride } from '../../support/volume.ts'
 import { appliedAt, meet } from '../meetings.ts'
 import type { Member } from '../member.ts'
 import { pasteAt } from '../people.ts'
@@ -109,7 +111,7 @@ test.each(paths)(
     world.network.censor = () => null
     // Each life gets one call further than the last, and starts from what that one left.
     let cuts = 0
-    for (; appliedAt(taker) < appliedAt(giver) && world.violations.length === 0; cuts++) {
+    for (; appliedAt(taker) < appliedAt(giver) && world.violations.length === 0; cuts += stride) {
       const usual = taker.disk.fault
       let callsLeft = cuts
       taker.disk.fault = (call) => {
@@ -128,7 +130,7 @@ test.each(paths)(
       expect(await world.until(() => taker.process?.isOpen === true, 5_000)).toBe(true)
       if (appliedAt(taker) > before) expect(taker.term).toBe(term)
     }
-    expect(cuts).toBeGreaterThan(1)
+    expect(cuts).toBeGreaterThan(stride)
     await endWell(world)
   },
 )

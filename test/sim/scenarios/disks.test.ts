@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { scaled } from '../../support/volume.ts'
 import { memberContext } from '../devices.ts'
 import { writeAt } from '../people.ts'
 import { endWell, leaderOf, onSync, openStory, others, writeThrough } from './story.ts'
@@ -21,7 +22,7 @@ test('26 (etcd#14370): in a group of one, nothing is acknowledged before the log
 
 test('27 (etcd#13766): after a crash at any moment, the data matches the applied index', async () => {
   const world = await openStory({ snapshotEntries: 5, trailingEntries: 2, segmentBytes: 2_048 })
-  for (let round = 0; round < 12; round++) {
+  for (let round = 0; round < scaled(12, 4); round++) {
     for (const member of world.running) writeAt(world, member)
     await world.run(200 + 37 * round)
     for (const member of world.all) world.crash(member, 1 + round)
@@ -33,7 +34,7 @@ test('27 (etcd#13766): after a crash at any moment, the data matches the applied
 
 test('29 (etcd#5230): a torn write is truncated, and nothing before it', async () => {
   const world = await openStory({ sectorBytes: 64, syncMsMax: 30, verbUsMax: 2_000 }, 3)
-  for (let round = 0; round < 25; round++) {
+  for (let round = 0; round < scaled(25); round++) {
     const member = world.dice.pick(world.all)
     for (let n = 0; n < 4; n++) writeAt(world, world.dice.pick(world.all))
     await world.run(20 + world.dice.below(200))

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Message } from '../../../src-main/consensus/raft/message.ts'
+import { scaled, stride } from '../../support/volume.ts'
 import type { Member } from '../member.ts'
 import { writeAt } from '../people.ts'
 import type { World } from '../world.ts'
@@ -55,7 +56,7 @@ test('22 (etcd#10254): a voter whose log tail is corrupt refuses to start, and n
 
 test('28 (etcd#10219): a follower restarts after a crash at any disk call of a snapshot installation', async () => {
   const world = await openStory({ snapshotEntries: 3, trailingEntries: 0 })
-  for (let verb = 1; verb <= 40; verb++) {
+  for (let verb = 1; verb <= 40; verb += stride) {
     const leader = await leaderOf(world)
     const behind = oneOf(others(world, leader))
     const { snapshot } = behind.durable
@@ -72,7 +73,7 @@ test('28 (etcd#10219): a follower restarts after a crash at any disk call of a s
 
 test('30 (etcd#6368): a power cut at any disk call around a new segment or snapshot keeps all acknowledged files', async () => {
   const world = await openStory({ segmentBytes: 2_048, snapshotEntries: 6, trailingEntries: 1 })
-  for (let verb = 1; verb <= 30; verb++) {
+  for (let verb = 1; verb <= 30; verb += stride) {
     const leader = await leaderOf(world)
     for (const member of world.all) dieAtVerb(world, member, verb)
     for (let n = 0; n < 4; n++) writeAt(world, leader)
@@ -105,7 +106,7 @@ test('37 (etcd-io/raft#54): a follower whose answers were lost again and again i
   const world = await openStory()
   const leader = await leaderOf(world)
   const behind = oneOf(others(world, leader))
-  for (let round = 0; round < 6; round++) {
+  for (let round = 0; round < scaled(6, 2); round++) {
     world.network.cut(behind.id, leader.id)
     // Two megabytes: with what was sent before, more than may be in flight.
     for (let n = 0; n < 40; n++) expect(propose(leader, 50_000)).toBe(true)

@@ -5,6 +5,7 @@ import { type Content, Contents } from '../../../src-main/storage/contents/conte
 import { syncStepBytes } from '../../../src-main/storage/contents/new-file.ts'
 import { LyingDisk, luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed } from '../../support/volume.ts'
 
 const text = (from: Uint8Array | null): string | null => from && new TextDecoder().decode(from)
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex')
@@ -59,7 +60,7 @@ test('[P1] content is whole or absent after a power cut at any disk call; [P2] i
     disk.fault = () => (--left <= 0 ? { kind: 'cut' } : null)
     const adding = await open(disk).contents.add('Отпуск.png', chunks('one ', 'two'))
     isDone = adding.ok
-    const { contents } = open(disk.crash(luck(seededRandom(verbs))))
+    const { contents } = open(disk.crash(luck(seededRandom(firstSeed(0) + verbs))))
     const cutOff = await contents.removeInterrupted()
     const found = text(await contents.read(hashOf('one two'), 0, 99))
     expect(isDone ? ['one two'] : ['one two', null]).toContain(found)

@@ -5,6 +5,7 @@ import { OverlayDisk } from '../../../src-main/storage/disk/overlay-disk.ts'
 import { diskContract } from '../../support/contracts/disk.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed } from '../../support/volume.ts'
 
 diskContract('an overlay', async () => new OverlayDisk(new LyingDisk()))
 
@@ -17,7 +18,7 @@ async function deferring() {
 }
 
 test('deferred changes read like stored ones, and are stored once there is space [V26]', async () => {
-  const random = seededRandom(Number(process.env.SEED ?? 1))
+  const random = seededRandom(firstSeed())
   const { base, disk } = await deferring()
   const model = (await deferring()).base
   const name = () => `group-a/${'abc'[random.below(3)]}`

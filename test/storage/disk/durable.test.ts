@@ -14,6 +14,7 @@ import {
 import { RewrittenFile } from '../../../src-main/storage/disk/rewritten-file.ts'
 import { LyingDisk, luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed } from '../../support/volume.ts'
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text)
 
@@ -88,7 +89,7 @@ test('a replaced file is the old or the new one after a power cut at any disk ca
       () => true,
       () => false,
     )
-    const after = disk.crash(luck(seededRandom(verbs)))
+    const after = disk.crash(luck(seededRandom(firstSeed(0) + verbs)))
     expect([isDone ? 'new' : 'old and longer', 'new']).toContain(await textOf(after, 'file'))
   }
 })

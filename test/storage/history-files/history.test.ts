@@ -24,6 +24,7 @@ import { checkpointChanges } from '../../../src-main/storage/history-files/waiti
 import { bodyBytesMax, recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { Dice } from '../../sim/editing/dice.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { firstSeed, stride } from '../../support/volume.ts'
 import { Author, completeName, createAll, noteId, openHistory, readHistory } from './support.ts'
 
 /** The texts of all revisions as the history gives them. */
@@ -205,7 +206,7 @@ test.each([
 ])(
   'a power cut at any moment of %s leaves a valid prefix, and replaying the log restores the rest',
   async (_, cuts, writeBytesMax) => {
-    for (let cut = 1; cut < cuts; cut++) {
+    for (let cut = 1; cut < cuts; cut += stride) {
       const disk = new LyingDisk()
       const { history, clock } = openHistory(disk)
       disk.fault = ({ verb, number }) => {
@@ -218,7 +219,7 @@ test.each([
         await history.flush()
         clock.advance(syncMs / 2)
       }
-      const dice = new Dice(cut)
+      const dice = new Dice(firstSeed(0) + cut)
       const again = openHistory(disk.crash(() => dice.chance(50)))
       // The log is applied once more, from its beginning.
       const replayed = new Author().begin('', again.history)

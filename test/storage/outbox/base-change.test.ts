@@ -4,6 +4,7 @@ import type { BaseChange } from '../../../src-main/logic/edits/pending.ts'
 import { wholeLengthMax } from '../../../src-main/storage/outbox/known-notes.ts'
 import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { cases } from '../../support/volume.ts'
 import { noteId, nothingOf, opened, pendingNote } from './examples.ts'
 
 const id = noteId(1)
@@ -39,5 +40,6 @@ test('the base text is restored whether changes were passed, repeated, skipped o
         if (put === 'awaited') expect((await opened(disk)).pending).toEqual([pending])
       }
     }),
+    cases(),
   )
 })

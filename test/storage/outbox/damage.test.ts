@@ -7,6 +7,7 @@ import {
 } from '../../../src-main/storage/outbox/frame.ts'
 import { tornFilesMax } from '../../../src-main/storage/outbox/outbox-files.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed, scaled, stride } from '../../support/volume.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { created, dir, noteId, nothingOf, opened, pendingNote, typed } from './examples.ts'
 
@@ -97,7 +98,11 @@ test('an intact log is read without warnings', async () => {
 
 test('every flipped bit is reported, and none yields a state that never existed', async () => {
   const ends = frames()
-  for (let at = 0; at < sound.length; at += at < 200 || at > sound.length - 200 ? 1 : 29) {
+  for (
+    let at = 0;
+    at < sound.length;
+    at += stride * (at < 200 || at > sound.length - 200 ? 1 : 29)
+  ) {
     for (const mask of [1 << (at % 8), 0xff]) {
       const bytes = sound.slice()
       bytes[at] = (bytes[at] as number) ^ mask
@@ -113,7 +118,7 @@ test('every flipped bit is reported, and none yields a state that never existed'
 
 test('a log truncated inside a frame is reported, and earlier frames are read', async () => {
   const ends = new Set([headerBytes, ...frames().map(({ end }) => end)])
-  for (let size = 0; size < sound.length; size += 11) {
+  for (let size = 0; size < sound.length; size += 11 * stride) {
     const { notices } = await read(sound.slice(0, size), `cut at ${size}`)
     const kinds = notices.map(({ kind }) => kind)
     expect(kinds, `cut at ${size}`).toEqual(
@@ -220,8 +225,8 @@ test('a damaged log is preserved through any power cut', async () => {
   // Two new files at least: the second says nothing of the damaged one any more.
   expect(whole.fileNames().at(-1)).toMatch(/000000000[3-9].log$/)
   for (let diesAt = 3; diesAt <= whole.calls.length; diesAt++) {
-    for (let luckOf = 0; luckOf < 5; luckOf++) {
-      const random = seededRandom(diesAt * 100 + luckOf)
+    for (let luckOf = 0; luckOf < scaled(5); luckOf++) {
+      const random = seededRandom(firstSeed(0) + diesAt * 100 + luckOf)
       const disk = await found()
       disk.diesAt = diesAt
       await work(disk).catch(() => undefined)

@@ -1,8 +1,10 @@
 /** [O5] Erased text leaves every file of the outbox, and nothing that is pending does. */
+
 import { expect, test } from 'vitest'
 import type { Outbox } from '../../../src-main/storage/outbox/outbox.ts'
 import { LyingDisk, luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { noteId, nothingOf, opened, pendingNote, reopened } from './examples.ts'
 
@@ -59,7 +61,8 @@ test('on a full disk the erasure waits, and edits go on', async () => {
 
 test('a power cut at any point of an erasure loses nothing, and the next start finishes it', async () => {
   let cuts = 0
-  for (let seed = 0; seed < 120; seed++) {
+  const seeds = seedRange(120, 0)
+  for (const seed of seeds) {
     const disk = new LyingDisk()
     const outbox = await withCommittedSecret(disk)
     await outbox.put(other)
@@ -77,6 +80,6 @@ test('a power cut at any point of an erasure loses nothing, and the next start f
     await again.outbox.close()
     expect(contentOf(after), `seed ${seed}`).not.toContain('4711')
   }
-  expect(cuts).toBeGreaterThan(50)
-  expect(cuts).toBeLessThan(120)
+  expect(cuts).toBeGreaterThan((seeds.length * 5) / 12)
+  expect(cuts).toBeLessThan(seeds.length)
 })

@@ -11,6 +11,7 @@ import { decodeUpdates, toStoredUpdate } from '../../../src-main/storage/outbox/
 import { writeJson } from '../../../src-shared/basics/json.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type Changes, replacing } from '../../../src-shared/notes/replicated/splice.ts'
+import { cases } from '../../support/volume.ts'
 import { created, noteId, pendingNote, typed } from './examples.ts'
 
 const id = noteId(1)
@@ -65,7 +66,7 @@ test('any sequence of puts is reproduced by reading the updates back', () => {
         before = pending
       }
     }),
-    { numRuns: 300 },
+    cases(300),
   )
 })
 

@@ -4,6 +4,7 @@ import { readSnapshotFile } from '../../../src-main/storage/snapshot/chain.ts'
 import { SnapshotDamaged } from '../../../src-main/storage/snapshot/frame-reader.ts'
 import { snapshotName } from '../../../src-main/storage/snapshot/snapshot-set.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { cases } from '../../support/volume.ts'
 import { entries, hardState, metadata, opened, state } from '../wal/support/opening.ts'
 
 test('a snapshot is verified in two buffers, with the same result as when its records are read', async () => {
@@ -25,5 +26,5 @@ test('a snapshot is verified in two buffers, with the same result as when its re
     await disk.write(name, at, Uint8Array.of(bytes.readUInt8(at) ^ 1))
     await expect(readSnapshotFile(disk, file)).rejects.toThrow(SnapshotDamaged)
   })
-  await fc.assert(property, { numRuns: 25 })
+  await fc.assert(property, cases(25))
 })

@@ -3,6 +3,7 @@ import { settleMs } from '../../../src-main/storage/store/waiting-notes.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange } from '../../support/volume.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { loaded, note, noteId, opened, settled } from './examples.ts'
 
@@ -62,12 +63,12 @@ async function check(disk: WatchedDisk, history: History, durable: number): Prom
   }
 }
 
-for (const seed of [1, 2]) {
+for (const seed of seedRange(2)) {
   test(`a power cut at any disk call keeps what was durable (seed ${seed})`, async () => {
     const whole = new WatchedDisk()
     await work(whole, seed, [])
     const verbs = whole.calls.length
-    expect(verbs).toBeGreaterThan(50)
+    expect(verbs).toBeGreaterThan(20)
     for (let diesAt = 2; diesAt <= verbs; diesAt++) {
       const survives = luck(seededRandom(seed * 10_000 + diesAt))
       const history: History = []

@@ -1,4 +1,5 @@
 /** [E22] Whatever the stored state holds or lacks, a start ends with the state that the log gives. */
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
@@ -13,6 +14,7 @@ import { originAt, setting } from '../../logic/replicated/commands.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
 import { luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { cases, firstSeed, seedRange, stride } from '../../support/volume.ts'
 import { noteId } from './examples.ts'
 
 const name = 'notes/state.db'
@@ -164,7 +166,7 @@ test('after a flipped byte or a cut at any place, a start has the right state', 
   const disk = bench.disk.copy()
   const bytes = stored(bench)
   const starts = new Set()
-  for (let offset = 0; offset < bytes.length; offset += 7) {
+  for (let offset = 0; offset < bytes.length; offset += 7 * stride) {
     const flipped = Buffer.from(bytes)
     flipped[offset] ^= 1 << (offset % 8)
     const damaged = disk.copy()
@@ -200,7 +202,7 @@ test.each(Object.keys(writes))(
         () => true,
         () => false,
       )
-      const crashes = [1, 2, 3, 4].map((seed) => disk.crash(luck(seededRandom(step * 10 + seed))))
+      const crashes = seedRange(4).map((seed) => disk.crash(luck(seededRandom(step * 10 + seed))))
       for (const after of [disk.copy(), ...crashes]) {
         await bench.startOn(after)
         if (isDone) expect(bench.startedAt).toBe(4)
@@ -241,12 +243,13 @@ test('under any edits, snapshots, writes and crashes, a start has the right stat
         if (kind === 'snapshot') await bench.snapshot()
         if (kind === 'save') await bench.machine.db.write()
         if (kind === 'files') await bench.files.store.flush()
-        if (kind === 'crash') await bench.startOn(bench.disk.crash(luck(seededRandom(number))))
+        if (kind === 'crash')
+          await bench.startOn(bench.disk.crash(luck(seededRandom(firstSeed(0) + number))))
         expect(digestHex(bench.machine.state.digest)).toBe(digestHex(bench.witness.digest))
       }
       await expectRight(bench)
     }),
-    { numRuns: 60 },
+    cases(60),
   )
 })
 

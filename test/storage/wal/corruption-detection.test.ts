@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { examineJournal } from '../../../src-main/storage/wal/examine.ts'
 import { readReserve, reserveName } from '../../../src-main/storage/wal/reserve.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { scaled, stride } from '../../support/volume.ts'
 import { makeSpecimen } from '../../torture/specimen.ts'
 
 test('any changed byte in wal/ or snap/ of a closed directory is detected', async () => {
@@ -15,7 +16,7 @@ test('any changed byte in wal/ or snap/ of a closed directory is detected', asyn
   let tried = 0
   for (const [name, content] of files) {
     if (name === reserveName) continue
-    for (let at = 0; at < content.length; at++) {
+    for (let at = 0; at < content.length; at += stride) {
       const changed = Buffer.from(content)
       changed[at] = (changed[at] ?? 0) ^ (1 << ((at * 5) % 8))
       copy.tamper(name, changed)
@@ -25,7 +26,7 @@ test('any changed byte in wal/ or snap/ of a closed directory is detected', asyn
     }
     copy.tamper(name, content)
   }
-  expect(tried).toBeGreaterThan(10_000)
+  expect(tried).toBeGreaterThan(scaled(10_000))
 })
 
 test('a changed byte in the reserve file is detected, in its header and in its filler', async () => {
@@ -33,7 +34,7 @@ test('a changed byte in the reserve file is detected, in its header and in its f
   const reserve = disk.files().get(reserveName) ?? Buffer.alloc(0)
   const only = new LyingDisk()
   await only.makeDir('wal')
-  for (let at = 0; at < reserve.length; at += at < 64 ? 1 : 31) {
+  for (let at = 0; at < reserve.length; at += at < 64 ? 1 : 31 * stride) {
     const changed = Buffer.from(reserve)
     changed[at] = (changed[at] ?? 0) ^ (1 << ((at * 5) % 8))
     only.tamper(reserveName, changed)

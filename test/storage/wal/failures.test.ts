@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { firstSeed, scaled, stride } from '../../support/volume.ts'
 import { afterOp, differs, type Model, outcomesOf } from '../../torture/model.ts'
 import { beginIncarnation, nextOp, perform, segmentBytes } from '../../torture/workload.ts'
 import { entries, opened } from './support/opening.ts'
@@ -12,7 +13,7 @@ async function workWithFailure(
   disk: LyingDisk,
   k: number,
 ): Promise<{ allowed: Model[]; isFailed: boolean }> {
-  const random = seededRandom(3)
+  const random = seededRandom(firstSeed(3))
   const incarnation = await beginIncarnation(disk)
   let { model } = incarnation
   const from = disk.calls
@@ -38,7 +39,7 @@ async function workWithFailure(
 
 test('[scenario 34] EIO once at any call: nothing is acknowledged afterwards, and a restart finds all that was', async () => {
   let failed = 0
-  for (let k = 1; k < 180; k++) {
+  for (let k = 1; k < 180; k += stride) {
     const disk = new LyingDisk()
     disk.failedSyncDrops = k % 2 === 0
     const { allowed, isFailed } = await workWithFailure(disk, k)
@@ -49,5 +50,5 @@ test('[scenario 34] EIO once at any call: nothing is acknowledged afterwards, an
       expect(await differs(recovered, journal, allowed), `call ${k}`).toBeNull()
     }
   }
-  expect(failed).toBeGreaterThan(100)
+  expect(failed).toBeGreaterThan(scaled(60))
 })

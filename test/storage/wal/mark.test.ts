@@ -7,6 +7,7 @@ import { segmentHeaderBytes } from '../../../src-main/storage/wal/segment.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { flipBit, LyingDisk, luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
+import { seedRange, stride } from '../../support/volume.ts'
 import { FrozenClock } from './support/frozen-clock.ts'
 import { entries, hardState, open, openError, opened } from './support/opening.ts'
 
@@ -148,7 +149,7 @@ test('[scenario 34] a mark that cannot be synced is fatal, and nothing is writte
 
 test('one copy of the mark is whole whatever a power cut leaves, at any call, however small the sectors', async () => {
   for (let k = 1; k <= 14; k++) {
-    for (let seed = 1; seed <= 12; seed++) {
+    for (const seed of seedRange(12)) {
       const disk = new LyingDisk(64)
       const clock = new FrozenClock()
       const { journal } = await opened(disk, { clock })
@@ -179,7 +180,7 @@ test.each([0, 1])(
     const counted = torn.copy()
     await opened(counted)
     for (let k = 1; k <= counted.calls; k++) {
-      for (let seed = 1; seed <= 12; seed++) {
+      for (const seed of seedRange(12)) {
         const cut = torn.copy()
         cut.fault = ({ number }) => (number === k ? { kind: 'cut' } : null)
         await open(cut)
@@ -191,7 +192,7 @@ test.each([0, 1])(
 )
 
 test('a batch that arrives while both copies of the mark are written leaves one intact', async () => {
-  for (let seed = 1; seed <= 80; seed++) {
+  for (const seed of seedRange(80)) {
     const disk = new LyingDisk(64)
     const clock = new FrozenClock()
     const { journal } = await opened(disk, { clock })
@@ -260,7 +261,7 @@ test('truncating an idle member’s log is detected at every length', async () =
   await settled()
   const whole = disk.files().get(segment) ?? Buffer.alloc(0)
   const kinds = new Set<string>()
-  for (let length = 0; length < whole.length; length++) {
+  for (let length = 0; length < whole.length; length += stride) {
     const cut = disk.crash(() => false)
     cut.tamper(segment, whole.subarray(0, length))
     const error = await openError(cut)

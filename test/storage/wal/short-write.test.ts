@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { logWriteTriesMax } from '../../../src-main/storage/framing/limits.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { scaled, stride } from '../../support/volume.ts'
 import { entries, entry, hardState, open, opened } from './support/opening.ts'
 
 const acknowledged = entries(1, 2)
@@ -50,7 +51,7 @@ test.each([64, 512, 4096])(
   '[scenario 33] [J9] a power cut at any moment of a short write is never reported as damage, with sectors of %d bytes',
   async (sectorBytes) => {
     let cuts = 0
-    for (let shortBytes = 1; shortBytes < 330; shortBytes += 7) {
+    for (let shortBytes = 1; shortBytes < 330; shortBytes += 7 * stride) {
       for (let cutAt = 1; ; cutAt++) {
         const disk = await cutInSave({ sectorBytes, shortBytes, cutAt })
         if (disk === null) break
@@ -65,7 +66,7 @@ test.each([64, 512, 4096])(
         }
       }
     }
-    expect(cuts).toBeGreaterThan(100)
+    expect(cuts).toBeGreaterThan(scaled(100))
   },
 )
 

@@ -3,6 +3,7 @@ import { tornSectorBytes } from '../../../src-main/storage/framing/limits.ts'
 import { examineJournal } from '../../../src-main/storage/wal/examine.ts'
 import { readHead, readPayload, recordTrailerBytes } from '../../../src-main/storage/wal/record.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { stride } from '../../support/volume.ts'
 import { entries, entry, hardState, open, openError, opened } from './support/opening.ts'
 
 const segment = 'wal/0000000001-0000000000000001'
@@ -32,7 +33,7 @@ function recordStarts(log: Buffer, from: number): number[] {
 
 test('a flipped bit in the last batch is never mistaken for a torn write', async () => {
   const { disk, log, lastBatchAt } = await killed()
-  for (let at = lastBatchAt; at < log.length; at++) {
+  for (let at = lastBatchAt; at < log.length; at += stride) {
     const patterns = [1 << (at % 8), 0xff, log[at] ?? 0].filter((pattern) => pattern !== 0)
     const rotten = Buffer.from(log)
     rotten[at] = (rotten[at] ?? 0) ^ (patterns[at % patterns.length] ?? 1)
@@ -42,7 +43,7 @@ test('a flipped bit in the last batch is never mistaken for a torn write', async
     expect(error, `byte ${at}`).toMatchObject({ kind: 'damaged', file: segment })
     expect(error.message).toContain('no piece of it is missing')
     expect(copy.files().get(segment)?.equals(rotten)).toBe(true) // nothing was cut
-    if (at % 50 === 0) expect((await examineJournal(copy)).verdict).toBe('damaged')
+    if (at % 50 < stride) expect((await examineJournal(copy)).verdict).toBe('damaged')
   }
 })
 
@@ -105,7 +106,7 @@ test('[scenario 29] whichever sectors of the last write are missing, it counts a
 test('[scenario 29] a last write that was cut at any length is torn', async () => {
   const { disk, log, lastBatchAt } = await killed()
   const starts = recordStarts(log, lastBatchAt)
-  for (let length = lastBatchAt; length < log.length; length++) {
+  for (let length = lastBatchAt; length < log.length; length += stride) {
     const copy = disk.copy()
     copy.tamper(segment, log.subarray(0, length))
     const { recovered, notices } = await opened(copy)
@@ -116,7 +117,7 @@ test('[scenario 29] a last write that was cut at any length is torn', async () =
 })
 
 test('[scenario 33] remains of a failed write never mix with the next write', async () => {
-  for (let seed = 0; seed < 64; seed++) {
+  for (let seed = 0; seed < 64; seed += stride) {
     const disk = new LyingDisk(tornSectorBytes)
     const { journal } = await opened(disk)
     await journal.save(hardState(1, 0), entries(1, 2))

@@ -22,6 +22,7 @@ import { describeConfiguration } from '../../../../src-main/consensus/raft/track
 import { newProgress, type Progress } from '../../../../src-main/consensus/raft/tracker/progress.ts'
 import { parseChanges } from '../../../support/conf-change-text.ts'
 import { describeProgressMap } from '../../../support/describe-status.ts'
+import { cases } from '../../../support/volume.ts'
 
 const limit = { messages: 8, bytes: Number.POSITIVE_INFINITY }
 
@@ -81,7 +82,7 @@ test('[B76] one by one or through a joint configuration, the same changes end in
       const left = must(leaveJoint(basis(joint)))
       expect(show(left)).toBe(show(simply))
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -108,7 +109,7 @@ test('a change never produces an invalid membership, and never mutates its input
         expect(membership.configuration.voters.incoming).not.toEqual([])
       }
     }),
-    { numRuns: 300 },
+    cases(300),
   )
 })
 

@@ -22,6 +22,7 @@ import {
 } from '../../../../src-main/consensus/raft/tracker/configuration.ts'
 import { describeConfiguration } from '../../../../src-main/consensus/raft/tracker/describe.ts'
 import { describeProgressMap } from '../../../support/describe-status.ts'
+import { cases } from '../../../support/volume.ts'
 
 const limit = { messages: 8, bytes: Number.POSITIVE_INFINITY }
 const nobodyYet = confStateOf(emptyMembership.configuration)
@@ -67,7 +68,7 @@ test('[B76] a restored configuration gives back the same ConfState', () => {
       const again = confStateOf(restored.value.configuration)
       expect(isSameConfState(again, state)).toBe(true)
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -78,7 +79,7 @@ test('restoring gives the same membership as applying the changes that lead to i
       if (!restored.ok) throw new Error(JSON.stringify(restored.error))
       expect(show(restored.value)).toBe(show(replayed(state)))
     }),
-    { numRuns: 300 },
+    cases(300),
   )
 })
 

@@ -6,6 +6,7 @@ import { RaftLog } from '../../../../src-main/consensus/raft/log/raft-log.ts'
 import { encodedEntrySize } from '../../../../src-main/consensus/raft/wire/entry.ts'
 import { entriesOf, entryOf, namesOf, snapshotOf } from '../../../support/entries.ts'
 import { RecordingLogger } from '../../../support/recording-logger.ts'
+import { cases } from '../../../support/volume.ts'
 
 const unlimited = Number.POSITIVE_INFINITY
 const compacted = { ok: false, error: 'compacted' }
@@ -135,7 +136,7 @@ test('[B50] slices, size limits and paged scans match those of a plain array', (
         expect(seen).toEqual(modelSlice(entries, low, high, unlimited))
       },
     ),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 

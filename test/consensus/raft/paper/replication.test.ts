@@ -4,6 +4,7 @@ import type { Entry } from '../../../../src-main/consensus/raft/entry.ts'
 import { entriesOf, namesOf, votersAlone } from '../../../support/entries.ts'
 import { Group } from '../../../support/group.ts'
 import { leaderOf, Member, message } from '../../../support/member.ts'
+import { cases } from '../../../support/volume.ts'
 
 const five = votersAlone(1n, 2n, 3n, 4n, 5n)
 
@@ -181,6 +182,6 @@ test('(§5.3) Log Matching: equal index and term means equal logs up to there, w
         }
       },
     ),
-    { numRuns: 100 },
+    cases(100),
   )
 })

@@ -12,6 +12,7 @@ import {
   committedByMajority,
   voteOfMajority,
 } from '../../../../src-main/consensus/raft/quorum/majority.ts'
+import { cases } from '../../../support/volume.ts'
 
 const half = fc.array(fc.bigInt({ min: 1n, max: 9n }), { maxLength: 5 }).map(ascending)
 const joint = fc.record({ incoming: half, outgoing: half })
@@ -35,7 +36,7 @@ test('a joint quorum commits the furthest index on a majority of either half', (
       const expected = isEmpty ? Number.POSITIVE_INFINITY : furthest
       expect(committedByJoint({ incoming, outgoing }, ackedBy)).toBe(expected)
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -56,7 +57,7 @@ test('a joint vote is decided exactly when no outstanding vote can change the re
       const isOpen = outcomes.some((won) => won) && !outcomes.every((won) => won)
       expect(voteOfJoint(voters, (id) => cast[Number(id)])).toBe(isOpen ? 'pending' : settled)
     }),
-    { numRuns: 300 },
+    cases(300),
   )
 })
 

@@ -7,6 +7,7 @@ import {
   type VoteResult,
   voteOfMajority,
 } from '../../../../src-main/consensus/raft/quorum/majority.ts'
+import { cases } from '../../../support/volume.ts'
 
 const members = fc.uniqueArray(fc.bigInt({ min: 1n, max: 30n }), { maxLength: 9 }).map(ascending)
 const indexes = fc.array(fc.option(fc.nat({ max: 12 }), { nil: undefined }), {
@@ -39,7 +40,7 @@ test('the committed index is the highest that some majority has reached', () => 
       const expected = voters.length === 0 ? Number.POSITIVE_INFINITY : Math.max(...reached)
       expect(committedByMajority(voters, ackedBy)).toBe(expected)
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 
@@ -69,7 +70,7 @@ test('a vote is won or lost as soon as the outstanding votes cannot change the r
           : 'lost'
       expect(voteOfMajority(voters, (id) => cast[Number(id)])).toBe(expected)
     }),
-    { numRuns: 500 },
+    cases(500),
   )
 })
 

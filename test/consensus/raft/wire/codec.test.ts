@@ -29,6 +29,7 @@ import {
   presenceSnapshot,
 } from '../../../support/presence-style.ts'
 import * as any from '../../../support/raft-arbitraries.ts'
+import { cases } from '../../../support/volume.ts'
 import {
   decodeConfChangeSingle,
   decodeConfState,
@@ -89,7 +90,7 @@ test.each(kinds)('encoding and decoding round-trips: $name', (kind) => {
     fc.property(kind.values, (value) => {
       expect(kind.decode(encodeAs(kind, value))).toEqual({ ok: true, value })
     }),
-    { numRuns: 300 },
+    cases(300),
   )
 })
 
@@ -98,7 +99,7 @@ test.each(kinds)('decoding arbitrary bytes never throws: $name', (kind) => {
     fc.property(fc.uint8Array({ maxLength: 120 }), (bytes) => {
       expect(typeof kind.decode(bytes).ok).toBe('boolean')
     }),
-    { numRuns: 1000 },
+    cases(1000),
   )
 })
 
@@ -114,7 +115,7 @@ test.each(kinds)('damaged bytes never throw, and decoded values round-trip: $nam
       if (!decoded.ok) return
       expect(kind.decode(encodeAs(kind, decoded.value))).toEqual(decoded)
     }),
-    { numRuns: 1000 },
+    cases(1000),
   )
 })
 
@@ -123,7 +124,7 @@ test('encodings that omit unset fields decode the same, with packed or unpacked 
     fc.property(any.messages, fc.boolean(), (message, packed) => {
       expect(decodeMessage(presenceMessage(message, packed))).toEqual({ ok: true, value: message })
     }),
-    { numRuns: 300 },
+    cases(300),
   )
   fc.assert(
     fc.property(any.snapshots, any.entries, fc.boolean(), (snapshot, entry, packed) => {
@@ -138,6 +139,7 @@ test('encodings that omit unset fields decode the same, with packed or unpacked 
       })
       expect(decodeEntry(presenceEntry(entry))).toEqual({ ok: true, value: entry })
     }),
+    cases(),
   )
 })
 
@@ -147,7 +149,7 @@ test('[B42] the size used for limits equals the encoded length', () => {
       expect(encodedEntrySize(entry)).toBe(encodeEntry(entry).length)
       expect(encodedMessageSize(message)).toBe(encodeMessage(message).length)
     }),
-    { numRuns: 300 },
+    cases(300),
   )
 })
 
