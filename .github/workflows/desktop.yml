@@ -20,19 +20,14 @@ env:
 
 jobs:
   linux:
-    name: Tests on Linux, shard ${{ matrix.shard }}
+    name: The gate on Linux
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # Debian and root, as .ci/run expects. The tests of the LAN and the phone make network namespaces.
     container:
       image: node:24-bookworm
       options: --privileged --init --shm-size 2g
-    strategy:
-      fail-fast: false
-      matrix:
-        shard: [1, 2, 3, 4]
     env:
-      QUIRE_SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
       QUIRE_TEST_DATA: /var/cache/quire-test-data
     steps:
       # The upgrade tests build earlier releases from the history.
@@ -46,7 +41,7 @@ jobs:
       - run: bash .ci/run
 
   macos:
-    name: Tests on macOS
+    name: The gate on macOS
     runs-on: macos-latest
     timeout-minutes: 90
     steps:
@@ -61,7 +56,8 @@ jobs:
       - name: Download Electron
         run: node node_modules/electron/install.js
       - run: npm run test:data
-      - run: npm run test:all
+      - run: npm test
+      - run: npm run test:gate
 
   windows:
     name: Tests on Windows
@@ -135,10 +131,15 @@ jobs:
             release/*.dmg
             release/*.exe
 
+  sweep:
+    name: The sweep
+    if: startsWith(github.ref, 'refs/tags/v')
+    uses: ./.github/workflows/sweep.yml
+
   release:
     name: Draft the release
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [linux, macos, windows, desktop]
+    needs: [linux, macos, windows, desktop, sweep]
     runs-on: ubuntu-latest
     timeout-minutes: 20
     permissions:

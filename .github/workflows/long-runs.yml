@@ -1,4 +1,4 @@
-# The suites try the same seeds every time. This tries new ones; a failed run prints its seed.
+# Far more new seeds than the sweep has time for. A failed run prints its seed.
 name: Long runs
 
 on:
@@ -27,7 +27,7 @@ jobs:
           - npm run sim -- editing --runs 500
           - npm run sim -- carrying --runs 500
           - npm run sim -- full-disks --runs 500
-          - SEED=${{ github.run_number }} npm run test:unit
+          - npm run sim -- alone --runs 500
     steps:
       - uses: actions/checkout@v4
         with:

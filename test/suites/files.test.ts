@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
 import { projectFiles } from '../support/project-files.ts'
 import { covers, filesOf, isBrowserTest, mayRunInBackground, suiteOf, testFiles } from './files.ts'
-import { background, foreground, quick, slow } from './table.ts'
+import { background, foreground, suites } from './table.ts'
 import { workersFor } from './workers.ts'
 
 test('every test file belongs to a suite: give its folder or its name a row in table.ts', () => {
   expect(testFiles().filter((file) => suiteOf(file) === null)).toEqual([])
-  expect([...filesOf('quick'), ...filesOf('slow')].sort()).toEqual(testFiles())
+  expect([...filesOf('quick'), ...filesOf('gate'), ...filesOf('sweep')].sort()).toEqual(testFiles())
 })
 
 test('every row of the table is unique, and covers a test file', () => {
-  const rows = [...quick, ...slow]
+  const rows = Object.values(suites).flat()
   const files = testFiles()
   expect(rows.filter((row, at) => rows.indexOf(row) !== at)).toEqual([])
   expect(rows.filter((row) => !files.some((file) => covers(row, file)))).toEqual([])
 })
 
-test('every row for the background covers a file of the slow suite, and none a browser test', () => {
+test('every row for the background covers a slow file, and none a browser test', () => {
   const files = filesOf('slow')
   const rows = [...background, ...foreground]
   expect(rows.filter((row) => !files.some((file) => covers(row, file)))).toEqual([])
@@ -25,9 +25,10 @@ test('every row for the background covers a file of the slow suite, and none a b
 
 test.each([
   ['test/shared/new.test.ts', 'quick'],
-  ['test/processes/new.test.ts', 'slow'],
+  ['test/processes/new.test.ts', 'sweep'],
   ['test/processes/serve-start.test.ts', 'quick'],
-  ['test/e2e/new.spec.ts', 'slow'],
+  ['test/e2e/new.spec.ts', 'sweep'],
+  ['test/processes/upgrade.test.ts', 'gate'],
   ['test/new/new.test.ts', null],
   ['test/new.test.ts', null],
   ['docs/new.test.ts', null],

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path'
 import { projectFiles } from '../support/project-files.ts'
-import { background, foreground, quick, slow } from './table.ts'
+import { background, foreground, suites } from './table.ts'
 
-export type Suite = 'quick' | 'slow'
+export type Suite = keyof typeof suites
 
 /** Every test file of the project, wherever it lies and however it ends. */
 export function testFiles(): string[] {
@@ -19,22 +19,32 @@ export function covers(row: string, file: string): boolean {
   return row.endsWith('/') ? file.startsWith(`test/${row}`) : file === `test/${row}`
 }
 
+const suiteOfRow = new Map(
+  Object.entries(suites).flatMap(([suite, rows]) =>
+    rows.map((row) => [`test/${row}`, suite as Suite] as const),
+  ),
+)
+
 /** The longest row that covers the file counts. Null: no suite would run it. */
 export function suiteOf(file: string): Suite | null {
   if (!/\.(test|spec)\.ts$/.test(file)) return null
-  const longest = (rows: readonly string[]) =>
-    Math.max(0, ...rows.filter((row) => covers(row, file)).map((row) => row.length))
-  if (longest(quick) === longest(slow)) return null
-  return longest(quick) > longest(slow) ? 'quick' : 'slow'
+  for (let row = file; row !== ''; row = row.replace(/[^/]*\/?$/, '')) {
+    const suite = suiteOfRow.get(row)
+    if (suite !== undefined) return suite
+  }
+  return null
 }
 
 export function mayRunInBackground(file: string): boolean {
   const isAmong = (rows: readonly string[]) => rows.some((row) => covers(row, file))
-  return suiteOf(file) === 'slow' && isAmong(background) && !isAmong(foreground)
+  return suiteOf(file) !== 'quick' && isAmong(background) && !isAmong(foreground)
 }
 
-export function filesOf(suite: Suite | 'all'): string[] {
-  return testFiles().filter((file) => suite === 'all' || suiteOf(file) === suite)
+/** `slow`: all that `npm test` leaves out. */
+export function filesOf(suite: Suite | 'slow' | 'all'): string[] {
+  if (suite === 'all') return testFiles()
+  if (suite === 'slow') return testFiles().filter((file) => suiteOf(file) !== 'quick')
+  return testFiles().filter((file) => suiteOf(file) === suite)
 }
 
 /** The files whose path contains one of the names, or matches it as a regular expression. */

@@ -1,8 +1,9 @@
-/** `npm test`, `npm run test:slow`, `npm run test:all`, `npm run test:failed`, and what `npm run test:windows` runs under Wine. */
+/** `npm test`, `npm run test:gate` and the other suites, and what `npm run test:windows` runs under Wine. */
 import { reportSkips } from '../support/expected-skips.ts'
 import { obtainBrowser } from './browser.ts'
+import { fullSeconds, gateSeconds } from './costs.ts'
 import { filesOf, filterByNames, isBrowserTest, splitArguments, testFiles } from './files.ts'
-import { filterFailed, saveResults } from './last-results.ts'
+import { failedRuns, saveResults } from './last-results.ts'
 import {
   build,
   check,
@@ -15,7 +16,9 @@ import {
 } from './programs.ts'
 import { runFiles } from './run-folder.ts'
 import { runSuite } from './run-suite.ts'
-import { filesOfShard, parseShard } from './schedule.ts'
+import { filesOfShard, parseShard, sweepFiles, sweepParts } from './schedule.ts'
+import { envWith, type Settings, settingsOf } from './settings.ts'
+import { gateScale } from './table.ts'
 
 const [suite, ...args] = process.argv.slice(2)
 const { names, passedOn } = splitArguments(args)
@@ -24,75 +27,119 @@ const isFiltered = passedOn.length > 0
 const vitestArgs = isFiltered ? [...passedOn, '--passWithNoTests'] : []
 const playwrightArgs = isFiltered ? [...passedOn, '--pass-with-no-tests'] : []
 
-function planRun(): { files: string[]; needsCheck: boolean } {
-  if (suite === 'failed') {
-    const files = filterFailed(filterByNames(testFiles(), names))
-    if (files.length === 0) console.info('No test file failed in its last run.')
-    return { files, needsCheck: false }
-  }
-  if (suite === 'wine') {
-    const usual = [...filesOf('quick'), 'test/entry/launch/package.test.ts']
-    const files = names.length > 0 ? filterByNames(testFiles(), names) : usual
-    return { files: files.filter((file) => !isBrowserTest(file)), needsCheck: false }
-  }
-  if (suite !== 'quick' && suite !== 'slow' && suite !== 'all')
-    throw new Error(`There is no suite ${suite}.`)
-  const shard = parseShard(process.env.QUIRE_SHARD)
-  const all = filterByNames(filesOf(suite), names)
-  for (const name of names)
-    if (filterByNames(all, [name]).length === 0)
-      console.warn(`No test file of this suite has “${name}” in its path.`)
-  const files = filesOfShard(all, shard)
-  if (shard.count > 1)
-    console.info(`Shard ${shard.index}/${shard.count}: ${files.length} of ${all.length} files`)
-  // `npm test` has checked types and lint before the slow suite.
-  return { files, needsCheck: suite !== 'slow' && shard.index === 1 }
+interface Plan {
+  readonly files: readonly string[]
+  readonly settings: Settings
+  readonly needsCheck?: boolean
 }
 
-let plan: ReturnType<typeof planRun>
+function planRuns(): Plan[] {
+  const settings = settingsOf(process.env)
+  switch (suite) {
+    case 'failed': {
+      const plans = failedRuns(filterByNames(testFiles(), names))
+      if (plans.length === 0) console.info('No test file failed in its last run.')
+      return plans.length === 0 ? [{ files: [], settings }] : plans
+    }
+    case 'wine': {
+      const usual = [...filesOf('quick'), 'test/entry/launch/package.test.ts']
+      const files = names.length > 0 ? filterByNames(testFiles(), names) : usual
+      return [{ files: files.filter((file) => !isBrowserTest(file)), settings }]
+    }
+    case 'quick':
+    case 'all':
+      // The other suites follow `npm test`, which has checked types and lint.
+      return [
+        {
+          files: select(filesOf(suite)),
+          settings,
+          needsCheck: parseShard(process.env.QUIRE_SHARD).index === 1,
+        },
+      ]
+    case 'slow':
+      return [{ files: select(filesOf(suite)), settings }]
+    case 'gate':
+      return [
+        {
+          files: select(filesOf(suite), gateSeconds),
+          settings: { QUIRE_SCALE: String(gateScale), ...settings },
+        },
+      ]
+    // sweep.ts starts this in its copy, with the part as the argument.
+    case 'sweep':
+      return [
+        {
+          files: takeShard(args[0] === 'all' ? sweepFiles() : sweepParts()[Number(args[0]) - 1]),
+          settings,
+        },
+      ]
+    default:
+      throw new Error(`There is no suite ${suite}.`)
+  }
+}
+
+function select(files: readonly string[], secondsOf = fullSeconds): string[] {
+  for (const name of names)
+    if (filterByNames(files, [name]).length === 0)
+      console.warn(`No test file of this suite has “${name}” in its path.`)
+  return takeShard(filterByNames(files, names), secondsOf)
+}
+
+function takeShard(all: readonly string[], secondsOf = fullSeconds): string[] {
+  const shard = parseShard(process.env.QUIRE_SHARD)
+  const files = filesOfShard(all, shard, secondsOf)
+  if (shard.count > 1)
+    console.info(`Shard ${shard.index}/${shard.count}: ${files.length} of ${all.length} files`)
+  return files
+}
+
+function runPlan({ files, settings, needsCheck }: Plan): Promise<boolean> {
+  const env = { ...testEnv, ...envWith(settings) }
+  return runSuite(files, {
+    check: needsCheck ? () => run(check) : null,
+    build: () => run(build),
+    vitest: (files, workers, isBackground) =>
+      runFiles(
+        [
+          ...vitest,
+          ...vitestReporters,
+          '--allowOnly=false',
+          `--maxWorkers=${workers}`,
+          ...vitestArgs,
+        ],
+        files,
+        {
+          ...env,
+          QUIRE_WINE: suite === 'wine' ? '1' : undefined,
+          QUIRE_BACKGROUND: isBackground ? '1' : undefined,
+        },
+      ),
+    obtainBrowser,
+    playwright: (files, workers, browser) =>
+      runFiles(
+        [
+          ...playwrightTest,
+          ...playwrightReporters,
+          '--forbid-only',
+          `--workers=${workers}`,
+          ...playwrightArgs,
+        ],
+        files,
+        { ...env, QUIRE_CHROMIUM: browser },
+      ),
+    reportSkips,
+    saveResults: (results) => saveResults(results.map((result) => ({ ...result, settings }))),
+    isFiltered,
+    env: { ...process.env, ...env },
+    print: console.info,
+  })
+}
+
+let plans: Plan[]
 try {
-  plan = planRun()
+  plans = planRuns()
 } catch (error) {
   console.error((error as Error).message)
   process.exit(2)
 }
-
-const isGreen = await runSuite(plan.files, {
-  check: plan.needsCheck ? () => run(check) : null,
-  build: () => run(build),
-  vitest: (files, workers, isBackground) =>
-    runFiles(
-      [
-        ...vitest,
-        ...vitestReporters,
-        '--allowOnly=false',
-        `--maxWorkers=${workers}`,
-        ...vitestArgs,
-      ],
-      files,
-      {
-        ...testEnv,
-        QUIRE_WINE: suite === 'wine' ? '1' : undefined,
-        QUIRE_BACKGROUND: isBackground ? '1' : undefined,
-      },
-    ),
-  obtainBrowser,
-  playwright: (files, workers, browser) =>
-    runFiles(
-      [
-        ...playwrightTest,
-        ...playwrightReporters,
-        '--forbid-only',
-        `--workers=${workers}`,
-        ...playwrightArgs,
-      ],
-      files,
-      { ...testEnv, QUIRE_CHROMIUM: browser },
-    ),
-  reportSkips,
-  saveResults,
-  isFiltered,
-  env: process.env,
-  print: console.info,
-})
-process.exitCode = isGreen ? 0 : 1
+for (const plan of plans) if (!(await runPlan(plan))) process.exitCode = 1

@@ -1,4 +1,5 @@
 import type { Reporter, Suite, TestCase, TestError } from '@playwright/test/reporter'
+import type { Span } from './processor-time.ts'
 import { type FileResult, failedResult } from './results.ts'
 import { projectPath, reportResult } from './run-folder.ts'
 
@@ -50,5 +51,9 @@ function resultOf(file: Suite): FileResult {
       failures.push({ title, message: errors.join('\n') || 'The test did not run.' })
     }
   }
-  return { file: projectPath(file.location?.file ?? ''), ms, passed, failures, skips }
+  const spans = file
+    .allTests()
+    .flatMap(({ results }) => results)
+    .map(({ startTime, duration }): Span => [startTime.getTime(), startTime.getTime() + duration])
+  return { file: projectPath(file.location?.file ?? ''), ms, spans, passed, failures, skips }
 }

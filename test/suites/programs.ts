@@ -30,12 +30,17 @@ export function npm(): string {
 }
 
 /** Runs a Node program in the project's folder, with its output on ours. True if it succeeded. */
-export async function run(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<boolean> {
+export async function run(
+  args: readonly string[],
+  env: NodeJS.ProcessEnv = {},
+  onStart?: (pid: number) => void,
+): Promise<boolean> {
   const child = spawn(process.execPath, args, {
     cwd: root,
     env: { ...process.env, ...env },
     stdio: 'inherit',
   })
+  if (child.pid !== undefined) onStart?.(child.pid)
   const [code] = await once(child, 'exit')
   return code === 0
 }

@@ -1,10 +1,15 @@
 /** What a run has found, and how it is printed. */
 import { stripVTControlCharacters } from 'node:util'
+import type { Span } from './processor-time.ts'
 
 export interface FileResult {
   /** A test file, or the name of a step that has failed outside any file. */
   readonly file: string
   readonly ms: number
+  /** When its tests ran. The runner turns these into `processorMs`. */
+  readonly spans?: readonly Span[]
+  /** Absent where it cannot be measured. */
+  readonly processorMs?: number
   readonly passed: number
   /** The title is empty for an error outside the tests. */
   readonly failures: readonly { readonly title: string; readonly message: string }[]
@@ -49,6 +54,7 @@ export function mergeByFile(results: readonly FileResult[]): FileResult[] {
 function sum(results: readonly FileResult[]): Omit<FileResult, 'file'> {
   return {
     ms: results.reduce((total, { ms }) => total + ms, 0),
+    processorMs: results.find(({ processorMs }) => processorMs !== undefined)?.processorMs,
     passed: results.reduce((total, { passed }) => total + passed, 0),
     failures: results.flatMap(({ failures }) => failures),
     skips: results.flatMap(({ skips }) => skips),

@@ -3,6 +3,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { testFiles } from './files.ts'
+import { type Reading, shareProcessorTime, watchProcessorTime } from './processor-time.ts'
 import { root, run } from './programs.ts'
 import { type FileResult, formatProgress } from './results.ts'
 
@@ -25,12 +26,34 @@ export async function runFiles(
   try {
     writeFileSync(join(folder, filesName), JSON.stringify(files))
     writeFileSync(join(folder, resultsName), '')
-    const hasSucceeded = await runProgram(program, { ...env, QUIRE_RUN: folder })
+    let stopWatching = (): Reading[] => []
+    const hasSucceeded = await runProgram(program, { ...env, QUIRE_RUN: folder }, (pid) => {
+      stopWatching = watchProcessorTime(pid)
+    })
+    const readings = stopWatching()
     const lines = readFileSync(join(folder, resultsName), 'utf8').split('\n').slice(0, -1)
-    return { hasSucceeded, results: lines.map((line) => JSON.parse(line)) }
+    return {
+      hasSucceeded,
+      results: withCosts(
+        lines.map((line) => JSON.parse(line)),
+        readings,
+      ),
+    }
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
+}
+
+function withCosts(results: readonly FileResult[], readings: readonly Reading[]): FileResult[] {
+  const shares = shareProcessorTime(
+    readings,
+    results.map(({ spans = [] }) => spans),
+  )
+  return results.map(({ spans, ...result }, at) =>
+    spans === undefined || readings.length === 0
+      ? result
+      : { ...result, processorMs: Math.round(shares[at]) },
+  )
 }
 
 /** The files that the runner has chosen. Started directly, Vitest and Playwright run any file. */

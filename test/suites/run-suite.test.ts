@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { missingData } from '../support/expected-skips.ts'
 import { downloadFolder } from '../support/third-party.ts'
-import { filterFailed, saveResults } from './last-results.ts'
+import { failedRuns, readLastResults, saveResults } from './last-results.ts'
 import { type FileResult, failedResult, messageCharactersMax } from './results.ts'
 import { runSuite, type SuitePorts } from './run-suite.ts'
 
@@ -183,15 +183,45 @@ test.each([
   },
 )
 
-test('a file counts as failed until it passes, whatever runs in between', () => {
+test('a failure prints the command that repeats it with the same seed and scale', async () => {
+  const { output } = await runWith({
+    vitest: reporting(failedResult('a.test.ts', 'wrong')),
+    playwright: reporting(failedResult('b.spec.ts', 'wrong')),
+    env: { SEED: '7', QUIRE_SCALE: '0.2', HOME: '/home' },
+  })
+  expect(output).toContain(
+    '\n  QUIRE_SCALE=0.2 SEED=7 npx vitest run a.test.ts\n  QUIRE_SCALE=0.2 SEED=7 npm run test:window -- b.spec.ts\n',
+  )
+})
+
+function newResultsPath(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quire-results-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const path = join(folder, 'new/results.json')
-  const failed = () => filterFailed(['quick', 'slow', 'fine'], path)
+  return join(folder, 'new/results.json')
+}
+
+test('a file counts as failed until it passes, whatever runs in between', () => {
+  const path = newResultsPath()
+  const failed = () => failedRuns(['quick', 'slow', 'fine'], path).flatMap(({ files }) => files)
   expect(failed()).toEqual([])
   saveResults([failedResult('quick', ''), failedResult('deleted', ''), resultOf('fine')], path)
   saveResults([failedResult('slow', '')], path)
   expect(failed()).toEqual(['quick', 'slow'])
   saveResults([resultOf('quick')], path)
   expect(failed()).toEqual(['slow'])
+})
+
+test('a failure is repeated with its seed, and a pass with another seed does not clear it', () => {
+  const path = newResultsPath()
+  const settings = { SEED: '7' }
+  saveResults([{ ...failedResult('model', ''), settings }, failedResult('plain', '')], path)
+  saveResults([resultOf('model')], path)
+  saveResults([{ ...resultOf('model'), settings: { SEED: '8' } }], path)
+  expect(failedRuns(['model', 'plain'], path)).toEqual([
+    { files: ['model'], settings },
+    { files: ['plain'], settings: {} },
+  ])
+  saveResults([{ ...resultOf('model'), settings }], path)
+  expect(failedRuns(['model'], path)).toEqual([])
+  expect(readLastResults(path).map(({ file }) => file)).toEqual(['plain', 'model'])
 })

@@ -12,6 +12,7 @@ import {
   remedyFor,
 } from './results.ts'
 import type { ProgramRun } from './run-folder.ts'
+import { repeatCommand, settingsOf } from './settings.ts'
 import { shareWorkers, takesTurns, workersFor } from './workers.ts'
 
 type Step = () => Promise<boolean>
@@ -50,8 +51,13 @@ export async function runSuite(files: readonly string[], ports: SuitePorts): Pro
   if (failures.length > 0) ports.print(`\nFailures:\n${failures.join('\n')}`)
   const fileResults = results.filter(({ file }) => files.includes(file))
   ports.saveResults(fileResults)
-  if (hasFailure(fileResults))
-    ports.print('\nRun “npm run test:failed” to repeat the failed files.')
+  const commands = fileResults
+    .filter((result) => hasFailure([result]))
+    .map(({ file }) => `  ${repeatCommand(file, settingsOf(ports.env))}`)
+  if (commands.length > 0)
+    ports.print(
+      `\nRun “npm run test:failed” to repeat the failed files, or:\n${commands.join('\n')}`,
+    )
   const tests = formatCount(countTests(fileResults), 'test')
   ports.print(`\n${steps.times.join(', ')}`)
   ports.print(

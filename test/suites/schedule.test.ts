@@ -1,6 +1,16 @@
 import { expect, test } from 'vitest'
-import { filterByNames, isBrowserTest, splitArguments, testFiles } from './files.ts'
-import { expectedSeconds, filesOfShard, parseShard, splitLongFromShort } from './schedule.ts'
+import { fullSeconds, totalSeconds } from './costs.ts'
+import { filesOf, filterByNames, isBrowserTest, splitArguments, testFiles } from './files.ts'
+import {
+  choosePart,
+  expectedSeconds,
+  filesOfShard,
+  parseShard,
+  splitLongFromShort,
+  sweepFiles,
+  sweepParts,
+} from './schedule.ts'
+import { sweepPartSecondsMax } from './table.ts'
 import { shareWorkers, takesTurns } from './workers.ts'
 
 const files = testFiles()
@@ -30,6 +40,48 @@ test('without a shard, all files run', () => {
 
 test.each(['0/4', '5/4', '1/0', '2', '2/4/6', '1.5/4'])('the shard %s is an error', (text) => {
   expect(() => parseShard(text)).toThrow(`not “${text}”`)
+})
+
+test('the sweep has all that the gate leaves out, and repeats only its generated tests', () => {
+  const swept = sweepFiles()
+  const gate = [...filesOf('quick'), ...filesOf('gate')]
+  expect([...new Set([...gate, ...swept])].sort()).toEqual(files)
+  // By fast-check, by volume.ts, and through a file beside it.
+  for (const file of ['shared/notes/title', 'sim/editing', 'shared/merging/repeating/generated'])
+    expect(swept).toContain(`test/${file}.test.ts`)
+  expect(swept).not.toContain('test/tidy.test.ts')
+})
+
+test('the parts of the sweep have each file once, and about the same work', () => {
+  const parts = sweepParts()
+  expect(parts.flat().sort()).toEqual(sweepFiles())
+  for (const part of parts) {
+    expect(totalSeconds(part, fullSeconds)).toBeLessThan(sweepPartSecondsMax * 1.2)
+    expect(totalSeconds(part, fullSeconds)).toBeGreaterThan(sweepPartSecondsMax / 2)
+  }
+})
+
+test('a new file leaves nearly all others in their part', () => {
+  const swept = sweepFiles()
+  const before = sweepParts(swept, 4)
+  const after = sweepParts([...swept, 'test/e2e/a-new.spec.ts'], 4)
+  const moved = before.flatMap((part, at) => part.filter((file) => !after[at].includes(file)))
+  expect(moved.length).toBeLessThan(10)
+})
+
+test.each([
+  [[], '1\n', { part: 1, next: 2 }],
+  [[], '4\r\n', { part: 4, next: 1 }],
+  [[], '5\n', { part: 1, next: 2 }],
+  [[], '<<<<<<< ours', { part: 1, next: 2 }],
+  [['4'], '2\n', { part: 4, next: null }],
+  [['all'], '2\n', { part: 'all', next: null }],
+])('with the arguments %j and %j stored, a sweep of four parts runs %o', (args, stored, choice) => {
+  expect(choosePart(args, stored, 4)).toEqual(choice)
+})
+
+test.each(['0', '5', '1.5', 'mirror', '1 2'])('the part %s of four is an error', (text) => {
+  expect(() => choosePart(text.split(' '), '1', 4)).toThrow(`from 1 to 4, not “${text}”`)
 })
 
 test('the longer browser files come first, and none is left out', () => {

@@ -1,11 +1,23 @@
 /**
  * Which suite a test file belongs to. A row is a folder (with a slash at its end) or a file below `test/`, and the longest row
- * that fits counts. A file of a quick folder gets a row in `slow` once it takes about a second alone, which is four in
- * durations.json, unless nothing quicker catches what it does.
+ * that fits counts. A file of a quick folder gets a row in `sweep` once it takes about a second alone, unless nothing quicker catches
+ * what it does. It moves to `gate` only if the budget has room.
  */
 
+/**
+ * The gate's budget: eight times `npm test` of 0.7.0. Like the costs in durations.json, it is in processor seconds of a machine on
+ * which that took 117 s on two cores. There, the two cores give the gate about 1.9 processor seconds in a second.
+ */
+export const gateSecondsMax = 1_780
+/** What the gate costs besides its files. */
+export const checkAndBuildSeconds = 60
+/** The share of its full volume at which the gate runs a file after the quick suite: see ../support/volume.ts. */
+export const gateScale = 0.2
+/** Three fifths of the gate's budget. */
+export const sweepPartSecondsMax = 1_070
+
 /** `npm test` */
-export const quick = [
+const quick = [
   'app/',
   'consensus/',
   'core/',
@@ -53,20 +65,15 @@ export const quick = [
   'e2e/main-job.spec.ts',
 ]
 
-/** `npm run test:slow` */
-export const slow = [
-  'e2e/',
-  'entry/shell/',
-  'lan/',
-  'processes/',
-  'sim/',
-  'torture/',
-  // Groups of real devices, large inputs, and long property tests.
+/** `npm run test:gate`: single files only, so that a new one is here only by choice. */
+const gate = [
   'app/carried-notes.test.ts',
   'app/doctor/inspect.test.ts',
   'app/failure.test.ts',
   'app/guest/phone.test.ts',
-  'app/guest/saved/',
+  'app/guest/saved/any-order.test.ts',
+  'app/guest/saved/lost-host.test.ts',
+  'app/guest/saved/repeating.test.ts',
   'app/guest/storage.test.ts',
   'app/known-storage-bugs.test.ts',
   'app/known-sync-bugs.test.ts',
@@ -143,6 +150,47 @@ export const slow = [
   'core/search/ranking.test.ts',
   'core/search/search-index.test.ts',
   'core/search/search.test.ts',
+  'e2e/activity.spec.ts',
+  'e2e/assistants.spec.ts',
+  'e2e/backup.spec.ts',
+  'e2e/calendar.spec.ts',
+  'e2e/canvas.spec.ts',
+  'e2e/clip.spec.ts',
+  'e2e/clipboard.spec.ts',
+  'e2e/drawings.spec.ts',
+  'e2e/edited-in-trash.spec.ts',
+  'e2e/fields/drafts.spec.ts',
+  'e2e/files.spec.ts',
+  'e2e/history-choices.spec.ts',
+  'e2e/history-questions.spec.ts',
+  'e2e/import.spec.ts',
+  'e2e/kept-notes.spec.ts',
+  'e2e/key-budget.spec.ts',
+  'e2e/layouts.spec.ts',
+  'e2e/links.spec.ts',
+  'e2e/list.spec.ts',
+  'e2e/members.spec.ts',
+  'e2e/mirror.spec.ts',
+  'e2e/notebooks.spec.ts',
+  'e2e/organize-undo.spec.ts',
+  'e2e/pdf-search.spec.ts',
+  'e2e/phone/drafts.spec.ts',
+  'e2e/phone/save-all.spec.ts',
+  'e2e/pictures.spec.ts',
+  'e2e/presence.spec.ts',
+  'e2e/print.spec.ts',
+  'e2e/real-copies.spec.ts',
+  'e2e/recover.spec.ts',
+  'e2e/rename-progress.spec.ts',
+  'e2e/repeating-tasks.spec.ts',
+  'e2e/same-words.spec.ts',
+  'e2e/saved.spec.ts',
+  'e2e/screen-reader.spec.ts',
+  'e2e/script-budget.spec.ts',
+  'e2e/starting.spec.ts',
+  'e2e/transfer.spec.ts',
+  'e2e/typing.spec.ts',
+  'e2e/view-cells.spec.ts',
   'entry/cli/alone.test.ts',
   'entry/cli/backup.test.ts',
   'entry/cli/collections.test.ts',
@@ -165,6 +213,16 @@ export const slow = [
   'entry/phone/worker.test.ts',
   'entry/serve/api-file.test.ts',
   'entry/serve/openapi.test.ts',
+  'entry/shell/desktop.spec.ts',
+  'entry/shell/electron.test.ts',
+  'entry/shell/files.spec.ts',
+  'entry/shell/killed-start.spec.ts',
+  'entry/shell/menu-rules.test.ts',
+  'entry/shell/pack.spec.ts',
+  'entry/shell/packaged.spec.ts',
+  'entry/shell/saving.spec.ts',
+  'entry/shell/start-budget.spec.ts',
+  'entry/shell/typing.spec.ts',
   'features/activity/devices.test.ts',
   'features/activity/storage.test.ts',
   'features/assistants/any-calls.test.ts',
@@ -209,7 +267,6 @@ export const slow = [
   'features/import/apply/twin-links.test.ts',
   'features/import/apply/twins.test.ts',
   'features/import/changed-canvases.test.ts',
-  'features/import/changed-conversion.test.ts',
   'features/import/clip/article.test.ts',
   'features/import/clip/clip.test.ts',
   'features/import/clip/wholeness.test.ts',
@@ -281,6 +338,9 @@ export const slow = [
   'features/views/catalog.test.ts',
   'features/views/dataview.test.ts',
   'features/views/kept-results.test.ts',
+  'lan/discovery.test.ts',
+  'lan/lan.test.ts',
+  'lan/phone-name.test.ts',
   'logic/edits/known-sync-bugs.test.ts',
   'logic/edits/rewrites.test.ts',
   'logic/edits/text.test.ts',
@@ -301,6 +361,42 @@ export const slow = [
   'network/transport/peer-network.test.ts',
   'network/transport/request-numbers.test.ts',
   'network/transport/snapshot.test.ts',
+  'processes/any-two.test.ts',
+  'processes/backup.test.ts',
+  'processes/busy-files.test.ts',
+  'processes/dataview.test.ts',
+  'processes/desktop-notes.test.ts',
+  'processes/early-exit.test.ts',
+  'processes/every-pair.test.ts',
+  'processes/files.test.ts',
+  'processes/history.test.ts',
+  'processes/hostile-neighbors.test.ts',
+  'processes/hostile-sockets.test.ts',
+  'processes/import-kills.test.ts',
+  'processes/import.test.ts',
+  'processes/intervals.test.ts',
+  'processes/joining.test.ts',
+  'processes/links.test.ts',
+  'processes/local-api.test.ts',
+  'processes/lone-device.test.ts',
+  'processes/long-texts.test.ts',
+  'processes/many-requests.test.ts',
+  'processes/mirror.test.ts',
+  'processes/mixed-group.test.ts',
+  'processes/one-merge.test.ts',
+  'processes/one-owner.test.ts',
+  'processes/pdf-search.test.ts',
+  'processes/phones.test.ts',
+  'processes/portable-pair.test.ts',
+  'processes/quitting.test.ts',
+  'processes/recover.test.ts',
+  'processes/released-folders.test.ts',
+  'processes/restart-alone.test.ts',
+  'processes/restored-backup.test.ts',
+  'processes/three-devices.test.ts',
+  'processes/upgrade.test.ts',
+  'processes/vault.test.ts',
+  'processes/views.test.ts',
   'renderer/editor/block-builder.test.ts',
   'renderer/editor/bounded-markdown.test.ts',
   'renderer/editor/commands-in-tables.test.ts',
@@ -332,6 +428,47 @@ export const slow = [
   'shared/tasks/due.test.ts',
   'shared/tasks/edits.test.ts',
   'shared/views/editing/rewrite.test.ts',
+  'sim/alone.test.ts',
+  'sim/carrying.test.ts',
+  'sim/copied.test.ts',
+  'sim/editing.test.ts',
+  'sim/full-disks.test.ts',
+  'sim/group.test.ts',
+  'sim/guests.test.ts',
+  'sim/guests/covered-log.test.ts',
+  'sim/guests/deleted-text.test.ts',
+  'sim/guests/files.test.ts',
+  'sim/guests/first-sync.test.ts',
+  'sim/guests/full-storage.test.ts',
+  'sim/guests/guest.test.ts',
+  'sim/guests/host.test.ts',
+  'sim/guests/lost-host.test.ts',
+  'sim/guests/lost-pictures.test.ts',
+  'sim/guests/passing-on.test.ts',
+  'sim/guests/resting.test.ts',
+  'sim/histories.test.ts',
+  'sim/joining.test.ts',
+  'sim/minimize.test.ts',
+  'sim/mutants.test.ts',
+  'sim/regressions.test.ts',
+  'sim/returning.test.ts',
+  'sim/scenarios/catching-up.test.ts',
+  'sim/scenarios/clients.test.ts',
+  'sim/scenarios/cloned-devices.test.ts',
+  'sim/scenarios/disks.test.ts',
+  'sim/scenarios/elections.test.ts',
+  'sim/scenarios/figure-8.test.ts',
+  'sim/scenarios/idle-group.test.ts',
+  'sim/scenarios/isolated-member.test.ts',
+  'sim/scenarios/joint.test.ts',
+  'sim/scenarios/logs.test.ts',
+  'sim/scenarios/membership.test.ts',
+  'sim/scenarios/reads.test.ts',
+  'sim/scenarios/single-device.test.ts',
+  'sim/scenarios/unknown-leader.test.ts',
+  'sim/scenarios/voters.test.ts',
+  'sim/sim.test.ts',
+  'sim/traveling.test.ts',
   'storage/history-files/history.test.ts',
   'storage/host/directory-lock.test.ts',
   'storage/outbox/base-change.test.ts',
@@ -348,10 +485,30 @@ export const slow = [
   'storage/wal/torn-tail.test.ts',
   'suites/reporters.test.ts',
   'support/linearizable.test.ts',
+  'torture/crash-images.test.ts',
+  'torture/enospc.test.ts',
+  'torture/joining.test.ts',
+  'torture/kill-points.test.ts',
+  'torture/processes.test.ts',
+  'torture/wal.test.ts',
 ]
 
+/** `npm run test:sweep`, which also repeats the generated tests of the other two. */
+const sweep = [
+  'e2e/',
+  'entry/shell/',
+  'lan/',
+  'processes/',
+  'sim/',
+  'torture/',
+  // Groups of real devices, large inputs, and long property tests.
+  'features/import/changed-conversion.test.ts',
+]
+
+export const suites = { quick, gate, sweep }
+
 /**
- * The slow suite's files that only compute, in memory or in virtual time. They can run at a low priority, in the time that the others
+ * The slow files that only compute, in memory or in virtual time. They can run at a low priority, in the time that the others
  * spend waiting. A file that has any limit in real time must not be among them.
  */
 export const background = [

@@ -11,12 +11,14 @@ export default class VitestReporter implements Reporter {
   #fileCount = 0
   #endedCount = 0
   readonly #timers = new Map<string, NodeJS.Timeout>()
+  readonly #starts = new Map<string, number>()
 
   onTestRunStart(files: readonly unknown[]): void {
     this.#fileCount = files.length
   }
 
   onTestModuleQueued({ moduleId }: TestModule): void {
+    this.#starts.set(moduleId, Date.now())
     const warn = (): void => console.info(`Still running: ${projectPath(moduleId)}`)
     this.#timers.set(moduleId, setInterval(warn, unnamedRunMsMax).unref())
   }
@@ -44,7 +46,8 @@ export default class VitestReporter implements Reporter {
     const { duration, collectDuration } = module.diagnostic()
     const step = process.env.QUIRE_BACKGROUND ? 'background' : 'Vitest'
     const progress = `${step} ${++this.#endedCount}/${this.#fileCount}`
-    reportResult({ file, ms: duration + collectDuration, passed, failures, skips }, progress)
+    const spans = [[this.#starts.get(module.moduleId) ?? Date.now(), Date.now()] as const]
+    reportResult({ file, ms: duration + collectDuration, spans, passed, failures, skips }, progress)
   }
 
   onTestRunEnd(_modules: unknown, unhandled: readonly SerializedError[]): void {

@@ -1,0 +1,63 @@
+/** `npm run test:sweep -- [PART | all]`: runs a part of the sweep with a new seed, in a copy of the checkout. */
+import { spawn } from 'node:child_process'
+import { randomInt } from 'node:crypto'
+import { once } from 'node:events'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import { projectFiles } from '../support/project-files.ts'
+import { copyCheckout } from './checkout-copy.ts'
+import { readLastResults, resultsPath, saveResults } from './last-results.ts'
+import { root } from './programs.ts'
+import { choosePart, sweepParts } from './schedule.ts'
+
+/** A test counts up from the seed, and the generators take 32 bits. */
+const seedMax = 2_000_000_000
+const nextPartFile = join(import.meta.dirname, 'next-part.txt')
+
+const partCount = sweepParts().length
+let choice: ReturnType<typeof choosePart>
+try {
+  choice = choosePart(process.argv.slice(2), readFileSync(nextPartFile, 'utf8'), partCount)
+} catch (error) {
+  console.error((error as Error).message)
+  process.exit(2)
+}
+const seed = process.env.SEED || String(randomInt(seedMax))
+const what =
+  choice.part === 'all' ? `all ${partCount} parts` : `part ${choice.part} of ${partCount}`
+console.info(`Sweep: ${what}, with SEED=${seed}`)
+
+mkdirSync(join(root, '.data'), { recursive: true })
+const parent = mkdtempSync(join(root, '.data/sweep-'))
+try {
+  const copy = copyCheckout(root, projectFiles(), parent)
+  const args = ['--import', 'tsx', 'test/suites/main.ts', 'sweep', String(choice.part)]
+  const child = spawn(process.execPath, args, {
+    cwd: copy,
+    env: { ...process.env, SEED: seed },
+    stdio: 'inherit',
+  })
+  // The copy is removed after an interruption too.
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => child.kill(signal))
+  const [code] = await once(child, 'exit')
+  process.exitCode = code ?? 1
+
+  const results = readLastResults(resultsPath(copy))
+  saveResults(results)
+  const pictures = join(copy, 'test-results')
+  if (existsSync(pictures)) cpSync(pictures, join(root, 'test-results'), { recursive: true })
+  if (results.length > 0 && choice.next !== null) {
+    writeFileSync(nextPartFile, `${choice.next}\n`)
+    console.info(`Part ${choice.next} is next. Commit test/suites/next-part.txt.`)
+  }
+} finally {
+  rmSync(parent, { recursive: true, force: true, maxRetries: 3 })
+}
