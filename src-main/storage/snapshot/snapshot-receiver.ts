@@ -36,7 +36,12 @@ export class FileReceiver implements SnapshotReceiver {
   #state: 'open' | 'staged' | 'discarded' = 'open'
   #writing: Promise<void> = Promise.resolve()
 
-  constructor(disk: Disk, incoming: Incoming) {
+  static async open(disk: Disk, incoming: Incoming): Promise<FileReceiver> {
+    await guard(incoming, removeIfThere(disk, incoming.file))
+    return new FileReceiver(disk, incoming)
+  }
+
+  private constructor(disk: Disk, incoming: Incoming) {
     this.#disk = disk
     this.#incoming = incoming
   }
@@ -52,7 +57,7 @@ export class FileReceiver implements SnapshotReceiver {
     const before = this.#writing
     this.#writing = before.then(() => writeAll(this.#disk, this.#incoming.file, offset, bytes))
     try {
-      await this.#guard(this.#writing)
+      await guard(this.#incoming, this.#writing)
     } catch (cause) {
       // The partial file is useless now, and may be what fills the disk.
       await this.discard()
@@ -65,9 +70,10 @@ export class FileReceiver implements SnapshotReceiver {
     this.#state = 'staged'
     try {
       if (this.#size === 0) throw new SnapshotUnusable('nothing of the snapshot arrived')
-      await this.#guard(this.#writing)
-      await this.#guard(syncOrFail(this.#disk, this.#incoming.file))
-      return new StagedFile(this.#disk, this.#incoming, await this.#check())
+      await guard(this.#incoming, this.#writing)
+      await guard(this.#incoming, syncOrFail(this.#disk, this.#incoming.file))
+      const chain = await guard(this.#incoming, this.#check())
+      return new StagedFile(this.#disk, this.#incoming, chain)
     } catch (cause) {
       await this.discard()
       throw cause
@@ -78,7 +84,7 @@ export class FileReceiver implements SnapshotReceiver {
     if (this.#state === 'discarded') return
     this.#state = 'discarded'
     await this.#writing.catch(() => undefined) // `write` reported the error
-    await discardFile(this.#disk, this.#incoming.file)
+    await discardFile(this.#disk, this.#incoming)
   }
 
   /** Every byte is read back from the disk and checked. */
@@ -96,15 +102,6 @@ export class FileReceiver implements SnapshotReceiver {
     const name = snapshotName(metadata)
     const parts = found.parts.map((part) => ({ ...part, file: name }))
     return [{ ...found, name, parts }]
-  }
-
-  async #guard(work: Promise<void>): Promise<void> {
-    try {
-      await work
-    } catch (cause) {
-      if (cause instanceof DiskFailed && !isTransient(cause)) this.#incoming.failed(cause)
-      throw cause
-    }
   }
 }
 
@@ -142,11 +139,21 @@ export class StagedFile implements StagedSnapshot {
     this.#state = 'discarded'
     // The log may reference a renamed file even if the append failed, so the journal decides when to remove it.
     if (before === 'named') await this.#incoming.abandoned(this.chain)
-    else await discardFile(this.#disk, this.#incoming.file)
+    else await discardFile(this.#disk, this.#incoming)
   }
 }
 
 /** On a full or read-only disk the file may stay; the next start removes it. */
-async function discardFile(disk: Disk, file: string): Promise<void> {
-  await unlessTransient(removeIfThere(disk, file))
+async function discardFile(disk: Disk, incoming: Incoming): Promise<void> {
+  await guard(incoming, unlessTransient(removeIfThere(disk, incoming.file)))
+}
+
+/** [J5] A disk failure that is not transient stops the journal. */
+async function guard<T>(incoming: Incoming, work: Promise<T>): Promise<T> {
+  try {
+    return await work
+  } catch (cause) {
+    if (cause instanceof DiskFailed && !isTransient(cause)) incoming.failed(cause)
+    throw cause
+  }
 }

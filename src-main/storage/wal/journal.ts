@@ -150,8 +150,7 @@ export class DiskJournal implements Journal {
     this.#received += 1
     const { disk, log } = this.#parts
     const file = `${snapshotName(metadata)}-${this.#received}${temporarySuffix}`
-    await removeIfThere(disk, file)
-    return new FileReceiver(disk, {
+    return FileReceiver.open(disk, {
       metadata,
       file,
       failed: (cause) => log.fail(cause),

@@ -36,7 +36,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'a snapshot that arrived is not synced',
     file: 'src-main/storage/snapshot/snapshot-receiver.ts',
-    from: '      await this.#guard(syncOrFail(this.#disk, this.#incoming.file))\n',
+    from: '      await guard(this.#incoming, syncOrFail(this.#disk, this.#incoming.file))\n',
     to: '',
   },
   {

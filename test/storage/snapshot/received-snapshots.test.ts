@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { Journal } from '../../../src-main/consensus/replica/ports.ts'
 import { flipBit, LyingDisk } from '../../support/lying-disk.ts'
 import { contentOf, entries, hardState, metadata, opened, state } from '../wal/support/opening.ts'
 import { bytesOf, contentIn, donated, receive, small } from './snapshot-scene.ts'
@@ -358,6 +359,37 @@ test('[scenario 34] a disk that fails while a snapshot arrives stops the journal
   disk.fault = () => null
   await expect(journal.save(null, entries(1, 1))).rejects.toThrow('write fails')
 })
+
+test.each(['installed', 'discarded when it is whole', 'discarded before its end'])(
+  '[scenario 34] [J5] EIO at any call for a snapshot that arrives and is %s stops the journal for good',
+  async (fate) => {
+    const bytes = await donated(9, { a: 'one' })
+    const take = async (journal: Journal): Promise<void> => {
+      if (fate === 'installed') return receive(journal, 9, bytes)
+      const receiver = await journal.receiveSnapshot(metadata(9))
+      await receiver.write(0, bytes)
+      await (fate === 'discarded before its end' ? receiver : await receiver.finish()).discard()
+    }
+    const failedVerbs = new Set<string>()
+    for (let call = 1; ; call++) {
+      const disk = new LyingDisk()
+      const { journal } = await opened(disk)
+      const failsAt = disk.calls + call
+      let failedVerb = ''
+      disk.fault = ({ number, verb }) => {
+        if (number !== failsAt) return null
+        failedVerb = verb
+        return { kind: 'fail', failure: 'broken' }
+      }
+      await take(journal).catch(() => undefined)
+      if (failedVerb === '') break
+      failedVerbs.add(failedVerb)
+      const saving = journal.save(hardState(2, 0), [])
+      await expect(saving, `call ${call}, ${failedVerb}`).rejects.toThrow(`${failedVerb} fails`)
+    }
+    expect([...failedVerbs]).toEqual(expect.arrayContaining(['remove', 'write']))
+  },
+)
 
 test('[scenario 34] a failed sync of a snapshot stops the journal for good', async () => {
   const disk = new LyingDisk()
