@@ -24,6 +24,10 @@ test('a story gives the same notes, files, searches and deleted text alone as on
   expectKinds(meant, runs)
 })
 
+test('seed 7047: versions that a killed run wrote outlast a later power cut', async () => {
+  await play(7047)
+})
+
 test.each(newSeeds(25))(
   'new seed %i: a story gives the same alone as on a single device',
   async (seed) => {
