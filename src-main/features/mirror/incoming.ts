@@ -39,8 +39,8 @@ export class Incoming {
   readonly #clock: Clock
   readonly #late: LateWrites
   readonly scanner: Scanner
-  /** The missing files that may have moved to an unread one. */
-  #moved = new Set<string>()
+  /** For each missing file that may have moved to an unread one, the paths of those. */
+  #moved = new Map<string, readonly string[]>()
   /** The runaway that waits for the user: its number of notes, and the differences that it consists of. */
   held: { readonly notes: number; readonly differences: string } | null = null
 
@@ -68,7 +68,8 @@ export class Incoming {
     const { files, attachments, postponed } = await this.#read(differences, missing)
     const isUnread = (path: string) => skipped.isUnreadable(path) || postponed.has(path)
     const found = await this.#identify(files, differences, isUnread)
-    const mayHaveMoved = this.#movedToUnread(differences, isUnread)
+    const unreadPlacesOf = this.#movedToUnread(differences, isUnread)
+    const mayHaveMoved = (path: string): boolean => unreadPlacesOf(path).length > 0
     const identified = this.#dropUndecided(found, differences).filter(
       ({ file, isRewritten }) => !(isRewritten && mayHaveMoved(file.path)),
     )
@@ -88,7 +89,7 @@ export class Incoming {
       else
         await this.#take(path, file.stamp, () => takeAttachment(this.#session, path, file, missing))
     }
-    this.#moved = new Set(missing.filter(mayHaveMoved))
+    this.#moved = new Map(missing.filter(mayHaveMoved).map((path) => [path, unreadPlacesOf(path)]))
     const mayBeMoving = differences.some(
       ({ path, file }) => file !== null && this.scanner.doubts.has(path) && !skipped.has(path),
     )
@@ -162,13 +163,13 @@ export class Incoming {
   }
 
   /**
-   * [I15] Returns a test of whether a recorded file may be one that is unread at another path: that has its inode, its size and
-   * time, or its name.
+   * [I15] Returns a search for the unread files at other paths that a recorded file may be: those that have its inode, its size and
+   * time, or its name. One that had them at the last scan still counts, because a save may have replaced it since.
    */
   #movedToUnread(
     differences: readonly Difference[],
     isUnread: (path: string) => boolean,
-  ): (path: string) => boolean {
+  ): (path: string) => readonly string[] {
     const { contents } = this.#session.records
     const signs = new Map<string, string[]>()
     const signsOf = (path: string, file?: Pick<Content, 'inode' | 'stamp'> | null) =>
@@ -177,10 +178,13 @@ export class Incoming {
       if (file !== null) for (const sign of signsOf(path, file)) pushTo(signs, sign, path)
     for (const path of this.scanner.leftOut.keys())
       if (!contents.has(path)) for (const sign of signsOf(path)) pushTo(signs, sign, path)
-    return (from) =>
-      signsOf(from, contents.get(from))
-        .flatMap((sign) => signs.get(sign) ?? [])
-        .some((to) => to !== from && (isUnread(to) || this.scanner.isUnreadable(to)))
+    return (from) => {
+      const alike = signsOf(from, contents.get(from)).flatMap((sign) => signs.get(sign) ?? [])
+      const places = new Set([...alike, ...(this.#moved.get(from) ?? [])])
+      return [...places].filter(
+        (to) => to !== from && (isUnread(to) || this.scanner.isUnreadable(to)),
+      )
+    }
   }
 
   /** Without the files whose meaning depends on others that are still arriving. */

@@ -25,6 +25,6 @@ const found = JSON.parse(readFileSync(new URL('support/found-cases.json', import
 test.for(Object.entries(found))('%s', ([, { kind, steps }]) =>
   Model.run(
     kind,
-    steps.map(([op, a, b, ms, race]) => ({ op, a, b, ms, race })),
+    steps.map(([op, a, b, ms, race, cloud]) => ({ op, a, b, ms, race, cloud })),
   ),
 )

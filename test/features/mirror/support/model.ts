@@ -55,6 +55,8 @@ export class Model {
   #leaving: { reads: number; readonly inode: Inode; readonly code: string } | null = null
   /** A file that moves to where Quire cannot even look at it counts as deleted. */
   #hasBlindSpot = false
+  /** Nothing tells that an unreadable file was moved and then replaced, unless the running mirror saw it in between. */
+  #hasReplacedMove = false
   #crashIn = 0
   #race: { calls: number; run(): void } | null = null
 
@@ -132,7 +134,7 @@ export class Model {
     expect(device.files.harmed, 'the unreadable files that were touched').toEqual([])
   }
 
-  #inCloud({ cloud, a, b }: Step): void {
+  #inCloud({ op, cloud, a, b }: Step): void {
     const { files } = this.#device
     const path = this.#touched || (pick(files.paths(root), a) ?? '')
     this.#touched = ''
@@ -142,6 +144,11 @@ export class Model {
     const inode = files.inode(`${root}/${target}`)
     const isBlind = cloud === 'all' || cloud === 'folder'
     if (target === '' || inode === undefined || (isBlind && this.#unseen.size > 0)) return
+    if (op.endsWith('by rename') && this.#unseen.has(idIn(this.#text(path)))) {
+      const isListed = this.#device.mirror.status?.skipped.some((file) => file.path === path)
+      if (!isListed || this.#crashIn > 0) return
+      this.#hasReplacedMove = true
+    }
     const code = pick(cloudCodes, b)
     this.trace.push(`  unreadable (${cloud}): ${target}`)
     this.#hasBlindSpot ||= isBlind
@@ -154,6 +161,7 @@ export class Model {
     this.#device.files.download()
     this.#leaving = null
     this.#hasBlindSpot = false
+    this.#hasReplacedMove = false
   }
 
   /** Null: it is no step in Quire. */
@@ -169,6 +177,7 @@ export class Model {
       return device.put(id, edited)
     }
     this.trace.push(...(['rename', 'trash', 'notebook'].includes(op) ? [`  ${idIn(text)}`] : []))
+    if (this.#hasReplacedMove && (op === 'stop' || op === 'crash')) this.#download()
     switch (op) {
       case 'create':
         return device.create(this.#newText(b))
