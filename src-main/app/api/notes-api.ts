@@ -135,6 +135,10 @@ export class NotesApi {
     if (request.linearizable) {
       const read = await member.replica.read(readTicks)
       if (!read.ok) return fail(noMajority)
+      const isCaughtUp = await new Promise<boolean>((resolve) =>
+        member.documents.log.whenCaughtUp(id, resolve),
+      )
+      if (!isCaughtUp) return fail(noMajority)
     }
     const unread = await loadText(member, id)
     if (unread !== null) return fail(unread)

@@ -27,6 +27,7 @@ export const backlogPauseMs = 400
 export const backlogWaitMsMax = 10_000
 
 type AppliedToNote = Extract<Applied, { kind: 'note' }>
+type AfterCatchUp = (isCaughtUp: boolean) => void
 
 /**
  * Brings the open notes up to date with the entries that the state machine has applied. Own commands that are committed leave the
@@ -42,7 +43,7 @@ export class LogFollower {
   readonly #carried: CarriedNotes
   /** Changes applied in the current batch of entries. */
   #appliedInBatch = new Map<NoteId, AppliedChange[]>()
-  readonly #afterCatchUp = new WeakMap<OpenNote, readonly (() => void)[]>()
+  readonly #afterCatchUp = new WeakMap<OpenNote, readonly AfterCatchUp[]>()
 
   constructor(ports: DocumentsPorts, notes: OpenNotes, carried: CarriedNotes) {
     this.#carried = carried
@@ -149,18 +150,26 @@ export class LogFollower {
     this.#carried.onRejected(open, command, result.reason).catch(this.#ports.failed)
   }
 
-  /** Calls `action` once the note's document has what is applied: at once, unless a merge or a wait for more versions holds it back. */
-  whenCaughtUp(id: NoteId, action: () => void): void {
+  /**
+   * Calls `action` once the note's document has what is applied: at once, unless a merge or a wait for more versions holds it back.
+   * It gets false if the device stops first.
+   */
+  whenCaughtUp(id: NoteId, action: AfterCatchUp): void {
     const open = this.#notes.byId.get(id)
-    if (open === undefined || open.deferredChanges === null) action()
+    if (open === undefined || open.deferredChanges === null) action(true)
     else this.#afterCatchUp.set(open, [...(this.#afterCatchUp.get(open) ?? []), action])
   }
 
   /** Advances the document to the note's applied state. `received` are the text changes that led there, as far as they are known. */
   #catchUp(open: OpenNote, received: readonly AppliedChange[]): void {
     this.#advance(open, received)
-    if (open.deferredChanges !== null) return
-    for (const action of this.#afterCatchUp.get(open) ?? []) queueMicrotask(action)
+    const isPurged = this.#ports.state().purged.has(open.document.noteId)
+    if (open.deferredChanges === null || isPurged) this.#endWaits(open, true)
+  }
+
+  #endWaits(open: OpenNote, isCaughtUp: boolean): void {
+    for (const action of this.#afterCatchUp.get(open) ?? [])
+      queueMicrotask(() => action(isCaughtUp))
     this.#afterCatchUp.delete(open)
   }
 
@@ -268,7 +277,8 @@ export class LogFollower {
     const until = clock.now() + backlogWaitMsMax
     const wait = (seen: readonly AppliedChange[]) =>
       clock.after(backlogPauseMs, () => {
-        if (proposer.isStopped || this.#notes.byId.get(open.document.noteId) !== open) return
+        if (proposer.isStopped || this.#notes.byId.get(open.document.noteId) !== open)
+          return this.#endWaits(open, false)
         const arrived = open.deferredChanges ?? []
         if (arrived.length > seen.length && clock.now() < until) return void wait(arrived)
         open.deferredChanges = null

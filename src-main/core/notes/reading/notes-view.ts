@@ -242,9 +242,15 @@ export class NotesView {
   detail(id: NoteId): Omit<NoteDetail, 'files'> | null {
     const summary = this.summary(id)
     if (summary === null) return null
-    const body = loadedNote(this.#ports.state(), id)?.body ?? ''
-    const pendingText = this.#ports.documents.pending(id)?.text ?? null
-    return { summary, body, draft: pendingText, pending: summary.pending }
+    // While a merge waits or runs, the document is behind the applied state. The text must be that of the summary's revision.
+    const document = this.#ports.documents.pending(id)
+    const note = document === null ? loadedNote(this.#ports.state(), id) : document.note
+    return {
+      summary,
+      body: note?.body ?? '',
+      draft: document?.text ?? null,
+      pending: summary.pending,
+    }
   }
 
   async search(request: SearchRequest): Promise<SearchResult> {

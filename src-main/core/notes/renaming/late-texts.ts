@@ -132,7 +132,9 @@ export class LateTexts {
   /** The edit must see what the other devices wrote before the rename. */
   #write(id: NoteId, edit: Edit): void {
     const { documents, writes } = this.#ports
-    documents.log.whenCaughtUp(id, () => void writes.change(id, edit, { ms: 0 }))
+    documents.log.whenCaughtUp(id, (isCaughtUp) => {
+      if (isCaughtUp) void writes.change(id, edit, { ms: 0 })
+    })
   }
 }
 

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest'
+import { NotesApi } from '../../../../src-main/app/api/notes-api.ts'
 import {
   backlogPauseMs,
   backlogWaitMsMax,
 } from '../../../../src-main/core/notes/documents/log-follower.ts'
+import { NotesView } from '../../../../src-main/core/notes/reading/notes-view.ts'
 import { advance } from '../../../../src-main/logic/edits/advance.ts'
 import { versionPauseMs } from '../../../../src-main/logic/edits/queue.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { Desk, deskWithNote, turns } from '../../../app/support/desk.ts'
 import { value } from '../../../app/support/devices.ts'
 
@@ -38,7 +41,7 @@ async function apart() {
     await pass(ms)
   }
   setHasLeader(false)
-  return { laptop, desktop, setHasLeader, write, round, textOf, committed }
+  return { laptop, desktop, id, setHasLeader, write, round, textOf, committed }
 }
 
 test('[D10] an offline edit is not merged with a slip that the other device took back', async () => {
@@ -90,4 +93,79 @@ test('typing on other lines does not restart the merge of many versions', async 
   for (let count = 0; count < 6; count++) await round(10)
   expect(finishers).toHaveLength(1)
   expect(committed()).toMatchObject({ body: `Today\n\n${typed}`, rev: 33 })
+})
+
+/** Reads a note as a script does. The group confirms every read at once. */
+function readerOn({ machine, documents, clock }: Desk) {
+  const view = new NotesView({
+    state: () => machine.state,
+    documents,
+    clock,
+    group: () => ({ members: [], applied: machine.index }),
+    derived: { subscribe: () => undefined },
+    hasFiles: () => null,
+    withFilesOf: (_shown, members) => members,
+    inlineTags: () => [],
+  })
+  const member = {
+    view,
+    documents,
+    replica: { read: async () => ok(machine.index) },
+    texts: { load: () => null },
+    links: { notes: { note: () => ({ text: '' }) } },
+  }
+  const api = new NotesApi({ clock, member: async () => member, files: { of: async () => [] } })
+  return async (id: string, linearizable: boolean) => value(await api.read(id, { linearizable }))
+}
+
+/** The laptop's edit is committed, and the desktop waits for more of them before it merges its own. */
+async function whileWaiting() {
+  const story = await apart()
+  await story.write(story.laptop, (text) => `Today\n\n${text}`)
+  await story.write(story.desktop, (text) => text.replace('six', 'ten'))
+  story.setHasLeader(true)
+  await story.round(backlogPauseMs / 4)
+  expect(story.committed().body).toBe(`Today\n\n${base}`)
+  expect(story.textOf(story.desktop)).not.toContain('Today')
+  return { ...story, read: readerOn(story.desktop) }
+}
+
+test('a script that reads and writes while a merge waits doubles nothing', async () => {
+  const { desktop, id, read, round, committed } = await whileWaiting()
+  const { body, summary } = await read(id, false)
+  const edit = { body: body.replace('water', 'soil'), baseRev: summary.rev }
+  value(await desktop.writes.putText(id, edit, { ms: 0 }))
+  for (let count = 0; count < 8; count++) await round(backlogPauseMs / 2)
+  expect([summary.rev, body]).toEqual([1, base])
+  expect(committed().body).toBe('Today\n\nRoses need soil.\n\nWe meet at ten.\n')
+})
+
+test('a linearizable read waits for that merge, and has the committed change', async () => {
+  const { id, read, round } = await whileWaiting()
+  const reading = read(id, true)
+  await turns()
+  await round(backlogPauseMs)
+  expect(await reading).toMatchObject({
+    summary: { rev: 2 },
+    body: `Today\n\n${base}`,
+    draft: `Today\n\n${base.replace('six', 'ten')}`,
+  })
+})
+
+test('such a read ends if the note is deleted permanently meanwhile', async () => {
+  const { laptop, id, read, round } = await whileWaiting()
+  const refused = expect(read(id, true)).rejects.toThrow('not-found')
+  await turns()
+  value(await laptop.writes.editMetadata(id, { kind: 'purge' }, { ms: 0 }))
+  for (let count = 0; count < 8; count++) await round(backlogPauseMs / 4)
+  await refused
+})
+
+test('such a read ends if the device stops meanwhile', async () => {
+  const { desktop, id, read, round } = await whileWaiting()
+  const reading = read(id, true).then(() => 'answered', String)
+  await turns()
+  desktop.proposer.stop()
+  await round(backlogPauseMs)
+  expect(await reading).toContain('unavailable')
 })
