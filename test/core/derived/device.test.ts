@@ -72,12 +72,17 @@ async function expectFullScan(
   ]) {
     const id = notes.get(title)?.id
     if (id === undefined) continue
-    const isExpected = ({ info, text }) =>
-      title === 'Alpha' ? info.links.includes('wAlpha') : text.includes('oat milk')
     const found = await run(device, query, { id, limit: 99 })
-    expect(idsOf(found.notes), query).toEqual(
-      idsOf(all.filter((note) => note.id !== id && isExpected(note))),
-    )
+    const using = (names: readonly string[]) =>
+      idsOf(all.filter((note) => note.id !== id && names.some((name) => uses(note, name))))
+    const uses = ({ info, text }, name: string) =>
+      title === 'Alpha' ? info.links.includes(`w${name}`) : text.includes(name.toLowerCase())
+    // A link to the alias opens Alpha if no other note has it, and may if one does.
+    const aliased = all.filter(({ text }) => text.includes('aliases: [Gamma]'))
+    const hasAlias = title === 'Alpha' && aliased.some((note) => note.id === id)
+    const allowed = hasAlias ? [using([title, 'Gamma'])] : []
+    if (!hasAlias || aliased.length > 1) allowed.push(using([title]))
+    expect(allowed, query).toContainEqual(idsOf(found.notes))
   }
 }
 
