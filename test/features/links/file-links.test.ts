@@ -34,6 +34,11 @@ test.each([
   expect(repaired(text, 'Work', ['Docs/a.pdf', 'Docs/other.pdf'], to)).toBe(expected)
 })
 
+test('[E31] a bare name that would find its moved file only by the former path gets the new one', () => {
+  const paths = ['scan.png', 'Work/2026/scan.png']
+  expect(repaired('![x](scan.png)', 'Work', paths, 'Pics/scan.png')).toBe('![x](Pics/scan.png)')
+})
+
 test('[E31] every link finds its file without a former path, and all other text stays', () => {
   const folder = fc.constantFrom('', 'Work', 'Work/2026', 'My pics')
   const name = fc.constantFrom(

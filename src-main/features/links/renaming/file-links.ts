@@ -103,8 +103,12 @@ export class FileMoves {
     return before.folder === after.folder && !this.concerns(file)
   }
 
+  /** [E31] Not by a former path, which other apps do not know. */
   #reaches(link: string, { after, origin = after }: Homes, file: FileRecord): boolean {
-    return [after, origin].every((home) => this.#after.find(link, home) === file)
+    return [after, origin].every((home) => {
+      const match = this.#after.match(link, home)
+      return match?.file === file && match.isFormer !== true
+    })
   }
 
   #replacementsOf(link: MarkdownLink, homes: Homes): readonly Replacement[] {
