@@ -193,11 +193,20 @@ export class Incoming {
     const arriving = all.filter(({ path, isSettled }) => !isSettled && !records.contents.has(path))
     // A file with a wholly new text may stand where its note's file was moved away from.
     const isNoteArriving = arriving.some(({ path }) => this.#session.isNotePath(path))
+    // That file may also have taken the place of a third one.
+    const waitingPaths = new Map(
+      all.flatMap(({ path, file, isSettled }) =>
+        !isSettled && file?.inode ? [[file.inode, path]] : [],
+      ),
+    )
+    const isWaitingElsewhere = (path: string): boolean =>
+      (waitingPaths.get(records.contents.get(path)?.inode ?? '') ?? path) !== path
     // A move of many files is one change, also if they are moved one by one.
     const isStillMoving =
       arriving.length > 0 && all.some(({ file, isSettled }) => file === null && !isSettled)
     return files.filter(({ file, isRewritten, movedFrom }) => {
-      const waits = (isRewritten && isNoteArriving) || (movedFrom !== null && isStillMoving)
+      const mayBeSuccessor = isRewritten && (isNoteArriving || isWaitingElsewhere(file.path))
+      const waits = mayBeSuccessor || (movedFrom !== null && isStillMoving)
       return !(waits && this.#isRecent(file.path))
     })
   }

@@ -196,6 +196,21 @@ test('two devices that are apart give their new, empty canvases two ids', async 
   expect([device.ids().length, device.ids().includes(next)]).toEqual([1, false])
 })
 
+test.for(newFiles)(
+  'a new %s takes the name of a file that has replaced a longer one, and each stays its own note',
+  async ([, ending, textWith]) => {
+    for (const pick of [0, 1]) {
+      const steps = [
+        { op: 'new', name: 'Plan', pick: 1 },
+        { op: 'new', name: 'Untitled', pick: 0, isSeen: true },
+        { op: 'move', name: 'Books', pick: 0 },
+        { op: 'new', name: 'Untitled', pick },
+      ]
+      await NamesModel.run(ending, textWith, steps)
+    }
+  },
+)
+
 test(
   'with three names and default contents, each file stays its own note',
   { timeout: 3_600_000 },
