@@ -190,7 +190,7 @@ test('a card’s text is stored as a draft until a canvas that is an attachment 
   await device.attach('Ideas.canvas', JSON.stringify({ nodes: [card], edges: [] }))
   await device.add({ body: 'Trip\n\n[[Ideas.canvas]]\n\nThe end.' })
   await page.goto(device.open)
-  await page.locator('.cm-content').getByText('Ideas.canvas').click()
+  await page.getByRole('button', { name: 'Open Ideas.canvas' }).click()
   await page.locator('.react-flow__node').dblclick()
   await field(page, 'Card text').fill('Tent and pegs')
   await expect.poll(() => storedDrafts(device.dataDir).join()).toContain('Tent and pegs')
