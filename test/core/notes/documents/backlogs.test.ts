@@ -5,9 +5,11 @@ import {
   backlogWaitMsMax,
 } from '../../../../src-main/core/notes/documents/log-follower.ts'
 import { NotesView } from '../../../../src-main/core/notes/reading/notes-view.ts'
+import { LateTexts } from '../../../../src-main/core/notes/renaming/late-texts.ts'
 import { advance } from '../../../../src-main/logic/edits/advance.ts'
 import { versionPauseMs } from '../../../../src-main/logic/edits/queue.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
+import type { Rename } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { Desk, deskWithNote, turns } from '../../../app/support/desk.ts'
 import { value } from '../../../app/support/devices.ts'
 
@@ -168,4 +170,31 @@ test('such a read ends if the device stops meanwhile', async () => {
   desktop.proposer.stop()
   await round(backlogPauseMs)
   expect(await reading).toContain('unavailable')
+})
+
+test('a tag rename reaches the other device’s words that still wait to be merged', async () => {
+  const { laptop, desktop, setHasLeader, write, round, textOf, committed } = await apart()
+  await write(laptop, (text) => `Paint the door #home\n\n${text}`)
+  await write(desktop, (text) => text.replace('six', 'ten'))
+  const { machine, documents, writes } = desktop
+  const renames: Rename[] = []
+  const state = () => ({ ...machine.state, renames })
+  const lateTexts = new LateTexts({ selfId: '2', documents, writes, state })
+  lateTexts.recordRename('a', machine.index)
+  setHasLeader(true)
+  await round(backlogPauseMs / 4)
+  expect(committed().body).toContain('#home')
+  expect(textOf(desktop)).not.toContain('#home')
+
+  renames.push({
+    id: 'a',
+    client: '2',
+    index: machine.index,
+    what: 'tag',
+    from: 'home',
+    to: 'house',
+  })
+  lateTexts.check()
+  for (let count = 0; count < 16; count++) await round(backlogPauseMs / 4)
+  expect(committed().body).toBe(`Paint the door #house\n\n${base.replace('six', 'ten')}`)
 })
