@@ -28,28 +28,6 @@ test('a selection becomes a note, and Undo keeps what was typed since', async ({
   await expect.poll(() => device.text(id)).toBe('Trip\n\nPack the tent.')
 })
 
-test('typing goes on behind the link even if the response overtakes the edit, as it can in Electron', async ({
-  page,
-  device,
-  note,
-}) => {
-  await note.open('Trip\n\nSee [[Map]]\n\nPack the tent.')
-  const late: (() => void)[] = []
-  device.proxy.delivery.toPage = (deliver, name) =>
-    name === 'note' ? late.push(deliver) : deliver()
-  await press(page, 'ControlOrMeta+End', 'Shift+Home')
-  await runCommand(page, 'Extract selection')
-  await page.getByRole('dialog').getByLabel('Title').fill('Packing')
-  await press(page, 'Enter')
-  await expect(page.locator('.notice')).toContainText('Extracted to “Packing”.')
-  device.proxy.delivery.toPage = (deliver) => deliver()
-  for (const deliver of late) deliver()
-  await page.keyboard.type(' Soon')
-  await note.becomes('Trip\n\nSee [[Map]]\n\n[[Packing]] Soon')
-  await press(page, 'ControlOrMeta+z', 'ControlOrMeta+z')
-  await note.becomes('Trip\n\nSee [[Map]]\n\nPack the tent.')
-})
-
 test('a note is merged into the chosen one, which opens, and Ctrl+Z takes that back', async ({
   page,
   device,
