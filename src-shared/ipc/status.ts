@@ -51,6 +51,8 @@ export const memberStatus = namedObject('Member', () => ({
   isSharing: boolean.optional(),
   /** Its id is retired, or about to be, because a computer came with an older copy of its data. */
   isCopied: boolean.optional(),
+  /** The member has been away since before this device was added. Unless it meets another member first, connecting them takes a code. */
+  isUnmet: boolean.optional(),
   /** Absent: the member has room, is offline, or runs a release that does not tell. */
   lacksRoom: roomShortage.optional(),
   addresses: strings,

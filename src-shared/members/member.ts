@@ -13,6 +13,8 @@ export interface MemberRecord {
   /** Log index of the change that removed it, and who asked; null while it is a member. */
   readonly removedAt: number | null
   readonly removedBy: DeviceId | null
+  /** Only in an address book: the record rests on the device's own word and a code, and is passed on to nobody. */
+  readonly isUnconfirmed?: true
 }
 
 /** Stands in `removedBy` for an id that was retired because a copy of its files turned up. Every release takes it for an unknown device. */

@@ -489,6 +489,8 @@ test.each(rowsWith('kept'))('a newer $name is kept', async ({ name, next }) => {
 const caches: Record<string, Planter> = {
   'identity/confirmed.json': plant,
   'identity/addresses.json': plant,
+  'identity/unconfirmed.json': plant,
+  'identity/informed.json': plant,
   'identity/hours.json': plant,
   'history/mark.json': plant,
   'notes/state.db': plantWith(newerState),

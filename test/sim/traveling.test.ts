@@ -40,6 +40,7 @@ test('an addition waits, outlasts the leader’s patience, and finishes without 
   await world.run(roundMs)
   expect(await travels.bodiesOn(home)).toEqual(['word 2.', 'word 4.'])
   expect(await travels.memberIdsOn(laptop)).not.toContain(id)
+  expect((await statusOf(world, laptop.device)).sentence).not.toContain('unknown device')
 
   await travels.go('work', 130_000)
   expect(await travels.memberIdsOn(work)).toContain(id)

@@ -316,6 +316,7 @@ export class DeviceParts {
       ...this.notices.visible(),
       isUnreachable: this.discovery.isUnreachable,
       isJoining: this.pairing.isJoining,
+      isQueuedKey: (pin) => this.pairing.queue.hasKey(pin),
     })
     const renaming = this.memberships.current.links.progress()
     const phoneNames = this.phones.names()

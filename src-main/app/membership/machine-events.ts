@@ -28,6 +28,7 @@ export function machineEvents(
       member.documents.log.finishBatch()
       member.renames.lateArrivals.tick()
       member.saver.scheduleSave()
+      member.unconfirmed.check()
       member.conditions.check()
     },
     members: (change, confState) => {

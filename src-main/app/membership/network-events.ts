@@ -46,7 +46,10 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     },
     onRequest: (from, name, body) => member.peers.handleFromPeer(from, name, body),
     onHello: (from, hello) => {
-      const { addresses, members } = hello
+      const { addresses } = hello
+      // Its table would outlast a record that the log does not confirm [E35].
+      const isUnconfirmed = member.roster.listUnconfirmed().some(({ id }) => id === from)
+      const members = isUnconfirmed ? [] : hello.members
       member.roster.onHello(from, hello)
       if (hello.lastIndex !== null && member.replication.disprove(from, hello.lastIndex))
         member.options.events.notes(member.machine.state.notes.keys())
@@ -66,6 +69,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       if (online) member.comparison.onConnected(id)
       if (online) member.chosenVoters.onConnected(id)
       if (online) member.absences.onConnected(id)
+      if (online) void member.unmet.onConnected(id)
       if (online) member.progress.hurry()
       if (!online) member.confirmed.save()
       member.carrier.onConnectionChange(id)
@@ -80,6 +84,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       if (bye.reason === 'clone' || bye.reason === 'forgetful')
         lifecycle.fencePermanently(bye.reason)
     },
+    onRefusedKey: (pin) => member.unmet.onRefusedKey(pin),
     onFenced: (id) => {
       member.options.log.warn(`app: ${id} connected with an outdated copy of its data directory`)
       void member.outdatedMembers.add(id)

@@ -6,6 +6,8 @@ import { ProgressReports } from '../../core/cluster/replication/progress-reports
 import { RoomReports } from '../../core/cluster/room-reports.ts'
 import { Roster } from '../../core/cluster/roster.ts'
 import { Ticker, type TickerPorts } from '../../core/cluster/timing/ticker.ts'
+import { UnconfirmedMembers } from '../../core/cluster/unconfirmed-members.ts'
+import { UnmetMembers } from '../../core/cluster/unmet-members.ts'
 import type { NetworkEvents } from '../../network/transport/network.ts'
 import { Peers } from '../../network/transport/peer-requests.ts'
 import type { Core } from './core.ts'
@@ -97,6 +99,26 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     online: () => roster.memberIds().filter((id) => id !== selfId && network.isOnline(id)),
     request: (to, name, body, ms) => network.request(to, name, body, ms),
   })
+  const unconfirmed = new UnconfirmedMembers({
+    disk: options.disk,
+    stored: files.unconfirmed,
+    roster,
+    changed: () => network.membersChanged(),
+  })
+  const unmet = new UnmetMembers({
+    selfId,
+    disk: options.disk,
+    clock,
+    log,
+    peers,
+    stored: files.informed,
+    table: () => machine.state.members,
+    isOnline: (id) => roster.isOnline(id),
+    hasMet: (id) => peerRecords.get(id) !== undefined,
+    heldIndex: (id) => replication.confirmedIndex(id),
+    isKnownKey: (pin) => roster.addressBook().some((record) => record.pin === pin),
+    changed: () => events.status(),
+  })
   const chosenVoters: ChosenVoters = new ChosenVoters({
     disk: options.disk,
     clock,
@@ -126,6 +148,8 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     ...core,
     ticker,
     roster,
+    unconfirmed,
+    unmet,
     progress,
     roomReports,
     network,

@@ -55,6 +55,7 @@ export function createTicks(member: Parts): Ticks {
     member.debounced.tick()
     member.confirmed.tick()
     member.arrivals.tick()
+    member.unmet.tick()
     member.comparison.tick(member.ticker.slowdown)
     member.repair.tick()
   }
@@ -92,6 +93,7 @@ function tickIsolated(member: Parts, pace: ElectionPace): void {
   countHours(member)
   member.confirmed.tick()
   member.arrivals.tick()
+  member.unmet.tick()
 }
 
 function hasNothingWaiting({ self, proposer, attachments, renames }: Parts): boolean {

@@ -45,6 +45,8 @@ export class Roster {
   readonly #ports: RosterPorts
   /** Records from peers' hellos and from the invitation. */
   #reported: readonly MemberRecord[]
+  /** Records that rest on a code [E35], including those on which the log has decided since. */
+  #unconfirmed: readonly MemberRecord[] = []
   /** Members that have not taken over their new membership yet. */
   readonly #joining = new Set<DeviceId>()
   /** The app version in each member's last hello. */
@@ -95,9 +97,21 @@ export class Roster {
     return JSON.stringify(this.addressBook()) !== JSON.stringify(before)
   }
 
+  setUnconfirmed(records: readonly MemberRecord[]): void {
+    this.#unconfirmed = records.map((record) => ({ ...record, isUnconfirmed: true }))
+  }
+
+  /** Those of which neither the log nor a member knows, while the log has not reached the index of their addition. */
+  listUnconfirmed(): readonly MemberRecord[] {
+    const { table, index } = this.#ports
+    const isKnown = (id: DeviceId): boolean =>
+      table().has(id) || this.#reported.some((record) => record.id === id)
+    return this.#unconfirmed.filter(({ id, addedAt }) => addedAt > index() && !isKnown(id))
+  }
+
   /** All members, including removed ones and this device. The network layer relies on this list. */
   addressBook(): readonly MemberRecord[] {
-    return this.#listKnown().map((known) => {
+    return [...this.#listKnown(), ...this.listUnconfirmed()].map((known) => {
       const { id, removedAt } = known
       if (removedAt !== null && !this.#isNeeded(id)) return known
       const addresses = [...new Set([...this.#ports.hints(id), ...known.addresses])]

@@ -27,6 +27,8 @@ export interface MemberView {
   readonly lacksRoom?: RoomShortage | null
   /** Whole hours without contact. */
   readonly awayHours?: number
+  /** The member has not heard of this device, and may never do so without a code. */
+  readonly needsCode?: boolean
 }
 
 export interface GroupView {
@@ -44,6 +46,8 @@ export interface GroupView {
   readonly fileBlocker?: Text | null
   /** It is not known of some device which files it has. */
   readonly isFileInDoubt?: boolean
+  /** A device that this one does not know keeps asking for a link. */
+  readonly isCalledByUnknown?: boolean
   readonly failure: Text | null
   /** Set once this device is removed. `by`: name of the device that removed it, if known. `hasLeft`: it removed itself. */
   readonly removed: {
@@ -62,7 +66,28 @@ export function sentence(group: GroupView): Text {
   const shortages = group.members.flatMap((member) =>
     member.lacksRoom && group.removed === null ? [roomSentence(member, member.lacksRoom)] : [],
   )
-  return shortages.length === 0 ? first : sentences(first, ...shortages)
+  const advice = codeAdvice(group)
+  const rest = advice === null ? shortages : [advice, ...shortages]
+  return rest.length === 0 ? first : sentences(first, ...rest)
+}
+
+/** Both of two members that do not know each other say what to do [E35]. */
+function codeAdvice(group: GroupView): Message | null {
+  const { members, leaderId, failure, removed, isCalledByUnknown } = group
+  if (failure !== null || removed !== null) return null
+  const unmet = members.filter(({ needsCode }) => needsCode)
+  if (unmet.length > 0) {
+    return message(
+      'status.unmet',
+      '{names} {count, plural, one {hasn’t} other {haven’t}} met this device yet. If they don’t connect, show a code there under Devices, Advanced, and enter it here.',
+      subjectParameters(unmet),
+    )
+  }
+  if (!isCalledByUnknown || leaderId !== null || members.length <= 1) return null
+  return message(
+    'status.unknown-caller',
+    'An unknown device is trying to connect. If you have added it to your group, show a code here under Devices, Advanced, and enter it there.',
+  )
 }
 
 function syncSentence(group: GroupView): Text {

@@ -1,9 +1,11 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
 import { type Text, type Translatable, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { ConfState } from '../../consensus/raft/entry.ts'
 import { copyEntries } from '../../consensus/raft/log/copy-entries.ts'
 import { emptyConfState, MemoryStorage } from '../../consensus/raft/log/memory-storage.ts'
@@ -24,6 +26,8 @@ import { type Choices, readChosenVoters } from '../cluster/chosen-voters.ts'
 import { AddressHints } from '../cluster/discovery/address-hints.ts'
 import { PeerRecords, peerRecordsFile } from '../cluster/peer-records.ts'
 import { ConfirmedFile } from '../cluster/replication/confirmed-file.ts'
+import { readUnconfirmed } from '../cluster/unconfirmed-members.ts'
+import { readInformed } from '../cluster/unmet-members.ts'
 import { hourMs, Uptime } from '../cluster/uptime.ts'
 import { SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
 import { closedJournal, loadReadOnly } from '../state/read-only-log.ts'
@@ -46,6 +50,8 @@ export interface Recovery {
   readonly hours: Uptime
   readonly confirmedFile: ConfirmedFile
   readonly chosenVoters: Choices
+  readonly unconfirmed: readonly MemberRecord[]
+  readonly informed: readonly DeviceId[]
   /** Index and configuration of the restored state; 0 and empty if the whole log is to be replayed. */
   readonly applied: number
   readonly confState: ConfState
@@ -201,6 +207,8 @@ async function openFiles(
     hours: await Uptime.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
     confirmedFile: await ConfirmedFile.open({ disk, clock, log }),
     chosenVoters: await readChosenVoters(disk),
+    unconfirmed: await readUnconfirmed(disk),
+    informed: await readInformed(disk),
     applied,
     confState,
     isLogTruncated,

@@ -131,6 +131,7 @@ function invitationFor(
   // Our own addresses in the log may be from another network.
   const members = member.roster
     .addressBook()
+    .filter(({ isUnconfirmed }) => !isUnconfirmed)
     .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
   const all = ancestorsOf(ports.parent)
   const parent = all.find((each) => each.clusterId === present?.clusterId) ?? all[0] ?? null

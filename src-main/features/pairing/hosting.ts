@@ -19,9 +19,17 @@ import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import { chooseAdmission } from './admission.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
 import { collectionsText, mismatchWarning } from './collection-names.ts'
-import { historyWarning, type InvitingPorts, isDisconnectedMember } from './inviting.ts'
+import { historyWarning, type InvitingPorts } from './inviting.ts'
 import { burntMessage } from './join-messages.ts'
 import { checkJoinerFormat } from './joiner-format.ts'
+import {
+  admitRelink,
+  claimOf,
+  isRelink,
+  type Relink,
+  relationTo,
+  relinkUpdateMessage,
+} from './relinking.ts'
 
 export interface HostingPorts extends CodePorts {
   invitingPorts(): InvitingPorts
@@ -114,43 +122,39 @@ export class Hosting {
     this.#ports.onChange()
   }
 
-  /** Describes only this device, not the group, because the user has not approved the joiner yet. */
+  /** Describes only this device, not the other members, because the user has not approved the joiner yet. */
   #describeSelf(): JoinerInfo {
     const { side, addresses, member } = this.#ports
     const { selfId, identity } = member()
     const { pin } = identity.credential
-    return { id: selfId, ...side(), addresses: addresses(), pin, hasNotes: false, isHost: true }
+    const claim = claimOf(member())
+    const info = { id: selfId, ...side(), addresses: addresses(), pin, hasNotes: false }
+    return { ...info, isHost: true, ...(claim && { member: claim }) }
   }
 
   async #onJoinRequest(request: PendingJoin, mayQueue: boolean): Promise<void> {
     const { name, member, invitingPorts, runAddition } = this.#ports
     const { joiner, bring } = request
-    const { present } = joiner
     const params = { name: joiner.name }
-    const host = { id: member().selfId, name: name(), bring: false }
-    // `present` is the joiner's current group. If that is ours, at most a reconnection is needed. A device of another group is added
-    // like a new one: it asks only if it has no leader there, as after a recovery that left it out.
-    if (present?.clusterId === member().identity.clusterId) {
-      if (!isDisconnectedMember(member(), present)) {
-        request.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
-        return this.#setState('closed')
-      }
-      request.linked(host)
-      void member().memberAddresses.link(present.id, joiner.addresses)
-      return this.#setState(
-        'joined',
-        message('pairing.reconnected', '{name} is connected again.', params),
-      )
+    const relation = relationTo(member(), joiner)
+    if (isRelink(relation)) return this.#relink(request, relation)
+    if (relation.kind === 'needs-update') {
+      const text = relinkUpdateMessage(joiner.name)
+      request.reject(text.text)
+      return this.#setState('failed', text)
+    }
+    // A former member is added like a new device. So is one of another group: it asks only if it has no leader there, as after a
+    // recovery that left it out.
+    if (relation.kind === 'duplicate' || relation.kind === 'stranger') {
+      request.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
+      return this.#setState('closed')
     }
     const outdated = checkJoinerFormat(member(), joiner)
     if (outdated !== null) {
       request.reject(outdated.message)
       return this.#setState('failed', causeOf(outdated))
     }
-    if (!(await this.#requestApproval(joiner))) {
-      request.reject(`${name()} declined to add this device.`)
-      return this.#setState('closed')
-    }
+    if (!(await this.#approveAddition(joiner))) return this.#decline(request)
     const sides = { joiner, host: this.#ports.side() }
     const adding = message('pairing.adding', 'Adding {name}…', params)
     this.#setState('joining', adding, collectionsText(sides))
@@ -169,8 +173,49 @@ export class Hosting {
     this.#setState('failed', causeOf(admitted.error))
   }
 
+  /** A device that this one has never heard of gets its notes, so the user must approve as for an addition. */
+  async #relink(request: PendingJoin, relink: Relink): Promise<void> {
+    const { name, addresses } = request.joiner
+    if (relink.kind === 'unconfirmed') {
+      const question = message(
+        'relink.confirm',
+        'Connect {name}? It says that it was added to your group while this device was away.',
+        { name },
+      )
+      if (!(await this.#requestApproval(question))) return this.#decline(request)
+    }
+    const member = this.#ports.member()
+    const admitted = await admitRelink(member, relink)
+    if (!admitted.ok) {
+      request.reject(admitted.error.text)
+      return this.#setState('failed', admitted.error)
+    }
+    request.linked({ id: member.selfId, name: this.#ports.name(), bring: false })
+    void member.memberAddresses.link(relink.id, addresses)
+    this.#setState('joined', message('pairing.reconnected', '{name} is connected again.', { name }))
+  }
+
+  #decline(request: PendingJoin): void {
+    request.reject(`${this.#ports.name()} declined to add this device.`)
+    this.#setState('closed')
+  }
+
+  #approveAddition(joiner: JoinerInfo): Promise<boolean> {
+    const question = sentences(
+      message('pairing.confirm', 'Add {name} to your devices?', { name: joiner.name }),
+      historyWarning(joiner),
+    )
+    const host = this.#ports.side()
+    const mismatch = mismatchWarning(joiner, host)
+    const collections =
+      mismatch === null
+        ? collectionsText({ joiner, host })
+        : { ...textField('collections', mismatch), collectionsDiffer: true as const }
+    return this.#requestApproval(question, collections)
+  }
+
   /** Asks the user. A timeout counts as a no. */
-  #requestApproval(joiner: JoinerInfo): Promise<boolean> {
+  #requestApproval(question: Text, more?: Partial<PairingState>): Promise<boolean> {
     return new Promise((settle) => {
       const stopTimer = this.#ports.clock.after(windowMs, () => this.#resolveDecision(false))
       this.#resolveDecision = (isApproved) => {
@@ -178,17 +223,7 @@ export class Hosting {
         stopTimer()
         settle(isApproved)
       }
-      const question = sentences(
-        message('pairing.confirm', 'Add {name} to your devices?', { name: joiner.name }),
-        historyWarning(joiner),
-      )
-      const host = this.#ports.side()
-      const mismatch = mismatchWarning(joiner, host)
-      const collections =
-        mismatch === null
-          ? collectionsText({ joiner, host })
-          : { ...textField('collections', mismatch), collectionsDiffer: true as const }
-      this.#setState('asking', question, collections)
+      this.#setState('asking', question, more)
     })
   }
 

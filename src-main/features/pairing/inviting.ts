@@ -5,12 +5,7 @@ import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { type Credential, newCredential } from '../../network/identity/credential.ts'
 import { pairWith } from '../../network/identity/pair-with.ts'
-import type {
-  JoinerInfo,
-  PairedJoiner,
-  PresentGroup,
-  Side,
-} from '../../network/identity/pairing.ts'
+import type { JoinerInfo, PairedJoiner, Side } from '../../network/identity/pairing.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
 import { dialFirstAvailable, pairingDialer } from '../../network/transport/pairing-link.ts'
 import { type AddResult, type AdmissionPorts, chooseAdmission } from './admission.ts'
@@ -19,6 +14,14 @@ import { collectionsText, describeJoin, mismatchWarning } from './collection-nam
 import { checkJoinerFormat } from './joiner-format.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
+import {
+  claimOf,
+  finishRelink,
+  isRelink,
+  type Relink,
+  relationTo,
+  relinkUpdateMessage,
+} from './relinking.ts'
 
 export interface InvitingPorts extends AdmissionPorts, Pick<CodePorts, 'clock'> {
   readonly channel: ChannelOf
@@ -80,7 +83,6 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
     return fail(isBlocked ? firewallError(request.discoveredName) : toApiError(paired.error))
   }
   const { joiner } = paired.value
-  const { present } = joiner
   if (joiner.isHost) {
     const choices = { bring, queue, checkCollections, checkLeaving }
     return ports.joinByCode({ paired: paired.value, credential, addresses, ...choices })
@@ -90,18 +92,12 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
     paired.value.abandon()
     return fail(blocker)
   }
-  if (present !== undefined && isDisconnectedMember(member, present)) {
-    paired.value.linked({ id: member.selfId, name: side.name, bring: false })
-    if (await member.memberAddresses.link(present.id, addresses))
-      return ok({ deviceId: present.id })
-    return failWith(
-      'not-now',
-      message(
-        'pairing.already-member',
-        '{name} is already in your group, but couldn’t be reached. Keep both devices online for a moment.',
-        { name: joiner.name },
-      ),
-    )
+  const relation = relationTo(member, joiner)
+  if (isRelink(relation)) return relink(ports, paired.value, relation, addresses)
+  // With a majority it is added like a copy of a member, from which its release cannot tell it apart.
+  if (relation.kind === 'needs-update' && !(await member.group.canChange()).ok) {
+    paired.value.abandon()
+    return failWith('not-now', relinkUpdateMessage(joiner.name))
   }
   const mismatch = checkCollections ? mismatchWarning(joiner, side) : null
   if (mismatch !== null) {
@@ -113,7 +109,10 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
     return ports.recoverAndInvite(request)
   }
   const error = invitationBlocker(ports, paired.value, bring)
-  const admit = error === null ? await chooseAdmission(ports, joiner, queue) : fail(error)
+  // A former member has no group whose majority could return, though it may not know that.
+  const isFormer = relation.kind === 'former' && joiner.member !== undefined
+  const candidate: JoinerInfo = isFormer ? { ...joiner, mayQueue: true } : joiner
+  const admit = error === null ? await chooseAdmission(ports, candidate, queue) : fail(error)
   if (!admit.ok) {
     if (error?.kind === 'newcomer-has-notes') paired.value.postpone(side)
     else paired.value.abandon()
@@ -126,6 +125,22 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   const added = await admit.value(ports, { ...paired.value, reject: abandon }, bring)
   if (!added.ok) return added
   return ok({ ...added.value, ...collectionsText({ joiner, host: side }, !added.value.queued) })
+}
+
+/** The device that shows the code is a member already. `addresses`: those that were dialed for the code. */
+async function relink(
+  ports: InvitingPorts,
+  paired: PairedJoiner,
+  relation: Relink,
+  addresses: readonly string[],
+): Promise<AddResult> {
+  const { member, side } = ports
+  const claim = claimOf(member)
+  const from = claim === null ? undefined : { member: claim, addresses: ports.addresses }
+  const agreed = await paired.linked({ id: member.selfId, name: side.name, bring: false }, from)
+  if (!agreed.ok) return fail(toApiError(agreed.error))
+  const linked = await finishRelink(member, relation, { name: paired.joiner.name, addresses })
+  return linked.ok ? ok({ deviceId: relation.id }) : linked
 }
 
 /** Whether only the vote of a retired id is missing to add the joiner. */
@@ -149,19 +164,6 @@ function firewallError(name: string): ApiError {
       { name },
     ),
   )
-}
-
-/**
- * True if the device is a current member that only lost contact. It must keep its id, or the group would lose its vote. It is a
- * clone instead if that member is online, or if it does not know this device.
- */
-export function isDisconnectedMember(
-  member: PairingMember,
-  { clusterId, id, others }: PresentGroup,
-): boolean {
-  const { identity, selfId, roster, network, outdatedMembers } = member
-  if (clusterId !== identity.clusterId || !others.includes(selfId)) return false
-  return roster.memberIds().includes(id) && !network.isOnline(id) && !outdatedMembers.has(id)
 }
 
 /**

@@ -41,6 +41,17 @@ import * as messages from './join-messages.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { ActiveJoin, JoinRequest } from './pairing-member.ts'
 import type { AdditionQueue } from './queue/addition-queue.ts'
+import {
+  admitRelink,
+  claimOf,
+  finishRelink,
+  isRelink,
+  notMemberMessage,
+  type OtherDevice,
+  type Relation,
+  type Relink,
+  relationTo,
+} from './relinking.ts'
 
 export interface JoinerPorts extends CodePorts {
   /** The shell command that opens this machine's firewall for Quire; null if no firewall is known to be on. */
@@ -130,6 +141,7 @@ export class Joiner {
         if (!joined.ok || invitation.queueToken !== undefined) void this.#showJoinResult()
         return joined
       },
+      relink: (host, from) => this.#relink({ name: host.name, ...from }),
       changed: (state) => {
         if (this.#window === window) this.#onWindowChange(state)
       },
@@ -150,9 +162,11 @@ export class Joiner {
     const { paired, credential, addresses, bring, queue } = entry
     // The protocol calls the device that shows the code `joiner`. Here that is the host.
     const { id: hostId, name: host } = paired.joiner
-    const error = this.#ports.hasSecondAddition() ? messages.alsoAdding : this.#pairingBlocker()
+    const member = this.#ports.member()
     const info = this.#describeSelf(newDeviceId(this.#ports.random), credential.pin, queue)
-    const isRelinking = info.present?.others.includes(hostId) ?? false
+    const relation = relationTo(member, paired.joiner)
+    const isRelinking = isRelink(relation) || (info.present?.others.includes(hostId) ?? false)
+    const error = this.#typedCodeBlocker(relation, host)
     if (error !== null) {
       paired.abandon()
       return failWith('not-now', error)
@@ -177,11 +191,20 @@ export class Joiner {
     }
     if (response.value.kind === 'linked') {
       this.#sides = null
-      await this.#ports.member().memberAddresses.link(hostId, addresses)
-      this.#setState(pairingState('joined', messages.reconnectedMessage(host)))
-      return ok({ deviceId: this.#ports.member().selfId })
+      const relink: Relink = isRelink(relation) ? relation : { kind: 'member', id: hostId }
+      const linked = await finishRelink(member, relink, { name: host, addresses })
+      if (linked.ok) this.#setState(pairingState('joined', messages.reconnectedMessage(host)))
+      else this.#setState(pairingState('failed', causeOf(linked.error)))
+      return linked.ok ? ok({ deviceId: member.selfId }) : linked
     }
     const { invitation } = response.value
+    // A device with a leader came only to relink, and has no new key.
+    if (credential.pin === member.identity.credential.pin) {
+      const text = this.#leaveFirst()
+      paired.joined(text.text)
+      this.#setState(pairingState('failed', text))
+      return failWith('not-now', text)
+    }
     const joined = await this.#join(invitation, paired.joiner, credential)
     paired.joined(joined.ok ? null : englishOf(joined.error))
     if (joined.ok && invitation.queueToken !== undefined) {
@@ -195,6 +218,26 @@ export class Joiner {
     this.#setState(pairingState('failed', joined.error))
     void this.#showJoinResult()
     return failWith('not-now', joined.error)
+  }
+
+  /** Another member has typed this device's code. */
+  async #relink(other: OtherDevice): Promise<Outcome<null, Text>> {
+    const member = this.#ports.member()
+    const relation = relationTo(member, other)
+    // This device has not noticed yet that its link is dead, or the hello will show a copy.
+    if (relation.kind === 'duplicate') return ok(null)
+    if (!isRelink(relation)) return fail(notMemberMessage(other.name, this.#ports.name()))
+    const admitted = await admitRelink(member, relation)
+    if (admitted.ok) void member.memberAddresses.link(relation.id, other.addresses)
+    return admitted
+  }
+
+  /** Why this device may not go on with the code that a host shows, or null. */
+  #typedCodeBlocker(relation: Relation, host: string): Message | null {
+    if (this.#ports.hasSecondAddition()) return messages.alsoAdding
+    if (relation.kind === 'former' || relation.kind === 'stranger')
+      return notMemberMessage(host, this.#ports.name())
+    return isRelink(relation) ? this.#busyBlocker() : this.#pairingBlocker()
   }
 
   #join(
@@ -268,11 +311,17 @@ export class Joiner {
 
   /** Why this device may not start to join a group, or null. */
   #pairingBlocker(): Message | null {
+    return this.#busyBlocker() ?? (mayJoin(this.#ports.member()) ? null : this.#leaveFirst())
+  }
+
+  #busyBlocker(): Message | null {
     if (this.#state.state === 'joining')
       return message('joining.in-progress', 'This device is already being added.')
     const { awaitedHost } = this.#ports.queue
-    if (awaitedHost !== null) return messages.stillQueuedMessage(awaitedHost)
-    if (mayJoin(this.#ports.member())) return null
+    return awaitedHost === null ? null : messages.stillQueuedMessage(awaitedHost)
+  }
+
+  #leaveFirst(): Message {
     return message(
       'joining.leave-first',
       'This device is in a group with {names}. Leave that group before you join another.',
@@ -304,7 +353,7 @@ export class Joiner {
     if (member.self.isRemoved || others.length === 0) return null
     return message(
       'joining.will-leave',
-      'If you use this code, this device leaves its group with {names} and brings its notes to the new one.',
+      'If you enter this code in another group, this device leaves its group with {names} and brings its notes to the new one.',
       { names: nameList(others) },
     )
   }
@@ -321,9 +370,11 @@ export class Joiner {
     const info = { id, ...side(), addresses: listener.addresses, pin, ...notes }
     const { selfId, identity, roster, self } = this.#ports.member()
     const { isRemoved, isFenced } = self
+    const claim = claimOf(this.#ports.member())
     const others = roster.memberIds().filter((each) => each !== selfId)
     if (others.length === 0 || isRemoved || isFenced) return mayQueue ? { ...info, mayQueue } : info
-    return { ...info, present: { clusterId: identity.clusterId, id: selfId, others } }
+    const present = { clusterId: identity.clusterId, id: selfId, others }
+    return { ...info, present, ...(claim && { member: claim }) }
   }
 
   #onWindowChange(state: PairingWindowState): void {

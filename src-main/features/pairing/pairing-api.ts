@@ -360,6 +360,8 @@ export class PairingApi {
   #listenCredential(): Credential | null {
     if (this.#joiner.credential !== null) return this.#joiner.credential
     const { current, entering } = this.#ports.memberships
+    if (entering !== null && this.queue.awaitedHost !== null)
+      return entering.member.identity.credential
     const { identity, roster } = current
     const { isRemoved, isSilent } = current.self
     const isAlone = roster.memberIds().length <= 1 && !isRemoved

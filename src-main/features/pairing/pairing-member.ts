@@ -10,6 +10,8 @@ import type { Group } from '../../core/cluster/group.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
 import type { Roster } from '../../core/cluster/roster.ts'
+import type { UnconfirmedMembers } from '../../core/cluster/unconfirmed-members.ts'
+import type { Recovery } from '../../core/data-dir/recover.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Credential } from '../../network/identity/credential.ts'
@@ -25,7 +27,9 @@ export interface PairingMember {
     LocalMember,
     'leaderId' | 'isRemoved' | 'isFenced' | 'isLeaving' | 'groupBlocker'
   >
-  readonly machine: Pick<StateMachine, 'state'>
+  readonly machine: Pick<StateMachine, 'state' | 'index'>
+  readonly files: Pick<Recovery, 'storage' | 'peerRecords'>
+  readonly unconfirmed: Pick<UnconfirmedMembers, 'add'>
   readonly roster: Pick<
     Roster,
     'members' | 'memberIds' | 'addressBook' | 'joinStageOf' | 'versionOf'

@@ -14,6 +14,7 @@ import {
   type PairedJoiner,
   type PairingError,
   type PairingErrorKind,
+  provenMs,
   stepMs,
 } from './pairing.ts'
 import type { PairingMessage } from './pairing-message.ts'
@@ -92,9 +93,13 @@ async function prove(
       session.send({ kind: 'abandon', from })
       session.close()
     },
-    linked: (host) => {
-      session.send({ kind: 'linked', host })
+    linked: async (host, from) => {
+      session.send({ kind: 'linked', host, ...(from && { from }) })
+      // An earlier release does not answer.
+      const isAnswered = from !== undefined && joiner.member !== undefined
+      const reply = isAnswered ? await expectReply(session, ['confirmed'], provenMs) : ok(null)
       session.close()
+      return reply.ok ? ok(null) : reply
     },
     requestJoin: async (request) => {
       session.send({ kind: 'join-request', ...request })

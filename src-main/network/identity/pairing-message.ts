@@ -7,6 +7,7 @@ import {
   joinerSchema,
   messageBytesMax,
   pairingErrorKinds,
+  relinkerSchema,
   sideSchema,
 } from './pairing.ts'
 import { lenient, queueTokenSchema, textSchema } from './schemas.ts'
@@ -29,7 +30,7 @@ const messageSchema = z.discriminatedUnion('kind', [
     .object({ kind: z.literal('welcome'), proof: bytesSchema, newcomer: joinerSchema })
     .transform(({ kind, proof, newcomer }) => ({ kind, proof, joiner: newcomer })),
   z.object({ kind: z.literal('confirm'), host: hostSchema }),
-  z.object({ kind: z.literal('linked'), host: hostSchema }),
+  z.object({ kind: z.literal('linked'), host: hostSchema, from: lenient(relinkerSchema) }),
   z
     .object({ kind: z.literal('ask-in'), newcomer: joinerSchema, bring: z.boolean() })
     .transform(({ newcomer, bring }) => ({

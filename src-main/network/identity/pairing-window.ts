@@ -25,6 +25,7 @@ import {
   type PairingWindowState,
   type PendingJoin,
   provenMs,
+  type Relinker,
   type Side,
   stepMs,
   triesMax,
@@ -46,6 +47,8 @@ export interface OpenPairing {
   readonly describe: () => JoinerInfo
   /** Our addition is committed or queued: start the new membership. The error is for the person at the member. */
   readonly join: (invitation: Invitation, host: Host) => Promise<Outcome<null, Text>>
+  /** Another member of this device's group has typed the code. After an error, which is for its user, the code stays valid. */
+  readonly relink?: (host: Host, from: Relinker) => Promise<Outcome<null, Text>>
   readonly changed: (state: PairingWindowState) => void
   /** Set only on a member that admits others: handles a join request after a correct code. Resolves when the exchange ends. */
   readonly admit?: (request: PendingJoin) => Promise<void>
@@ -172,9 +175,7 @@ export class PairingWindow {
       return this.#onJoinRequest(session, response.value, admit)
     }
     if (admit !== undefined) return
-    if (response.value.kind === 'linked') {
-      return this.#become({ kind: 'linked', host: response.value.host })
-    }
+    if (response.value.kind === 'linked') return this.#onLinked(session, response.value)
     if (response.value.kind !== 'confirm') return
     const { host } = response.value
     this.#become({ kind: 'joining', host })
@@ -184,6 +185,21 @@ export class PairingWindow {
       return this.#become({ kind: 'failed', reason: describeUnfinishedJoin(host.name) })
     }
     await this.#join(session, { host, joiner, invitation: invited.value.invitation })
+  }
+
+  async #onLinked(
+    session: PairingSession,
+    { host, from }: { readonly host: Host; readonly from?: Relinker | undefined },
+  ): Promise<void> {
+    const { relink } = this.#options
+    if (from !== undefined && relink !== undefined) {
+      const relinked = await relink(host, from)
+      if (!relinked.ok) return this.#reject(session, 'not-allowed', englishOf(relinked.error))
+      session.send({ kind: 'confirmed' })
+      // The state change may close the port, so first wait until the peer has read that and disconnects.
+      await session.next(stepMs)
+    }
+    if (this.#state.kind === 'waiting') this.#become({ kind: 'linked', host })
   }
 
   async #onJoinRequest(

@@ -20,7 +20,8 @@
  * `welcome` and all later messages may name a collection; nothing before them does. To ask its user first, the member sends
  * `abandon {from}`, so that the other side can show the names too.
  *
- * A device that is already in the member's group and only lost contact gets `linked {host}` instead of `confirm`.
+ * A device that is already in the member's group gets `linked {host, from}` instead of `confirm`. If its `welcome` had a member's
+ * claim, it checks the one in `from`, and answers with `confirmed` or `refused`.
  *
  * Where a firewall keeps the member out, the member shows the code and the joiner types it. Up to `welcome` all is the same;
  * then the member sends no invitation until its user has agreed:
@@ -141,7 +142,27 @@ const presentGroupSchema = z.object({
   /** The other members that the device knows. */
   others: z.array(deviceIdSchema).max(membersMax).readonly(),
 })
-export type PresentGroup = Readonly<z.infer<typeof presentGroupSchema>>
+
+/** What a member says about its place in its group. The key is proven only by a link: the code may have been proven with another. */
+const memberClaimSchema = z.object({
+  clusterId: clusterIdSchema,
+  id: deviceIdSchema,
+  pin: pinSchema,
+  /** The index of its addition, and the last one that it has applied. */
+  addedAt: countSchema,
+  applied: countSchema,
+  /** As in its hello. */
+  boot: countSchema,
+  lastIndex: countSchema,
+})
+export type MemberClaim = Readonly<z.infer<typeof memberClaimSchema>>
+
+/** A member that has typed the code of another member. */
+export const relinkerSchema = z.object({
+  member: memberClaimSchema,
+  addresses: addressesSchema.readonly(),
+})
+export type Relinker = Readonly<z.infer<typeof relinkerSchema>>
 
 /** The device that wants to join. The id is new: no identity is used twice. */
 export const joinerSchema = z
@@ -164,6 +185,8 @@ export const joinerSchema = z
     mayQueue: lenient(z.literal(true)),
     /** The group that it is in now; absent: none, or an older version that does not say. */
     present: lenient(presentGroupSchema),
+    /** Absent: it is in no group, or runs a release up to 0.7.0. */
+    member: lenient(memberClaimSchema),
   })
   .transform(withoutAbsent)
 export type JoinerInfo = Readonly<z.infer<typeof joinerSchema>>
@@ -224,8 +247,8 @@ export interface PairedJoiner {
   abandon(): void
   /** Abandons to ask the user, and tells the other side who is asking. */
   postpone(from: Side): void
-  /** Tells the device that it is already in our group. The code is spent, and the device keeps its old identity. */
-  linked(host: Host): void
+  /** Tells the device that it is already in our group. Unless it refuses, the code is spent, and it keeps its old identity. */
+  linked(host: Host, from?: Relinker): Promise<Outcome<null, PairingError>>
   /** Asks a device with `isHost` to admit us. After an invitation, call `joined`. */
   requestJoin(request: JoinRequest): Promise<Outcome<JoinResult, PairingError>>
   /** Null reports success; a string is the reason for failure, shown to the other device's user. */
@@ -247,7 +270,7 @@ type JoinResult =
 /** A join request with the member's possible responses. */
 export interface PendingJoin extends JoinRequest {
   complete: PairedJoiner['complete']
-  linked: PairedJoiner['linked']
+  linked(host: Host): void
   reject(message: string): void
 }
 

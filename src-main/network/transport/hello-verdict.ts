@@ -93,6 +93,14 @@ function isLogTruncated({ lastIndex, session }: Hello, before: KnownIncarnation)
   return session !== before.session && lastIndex !== null && lastIndex < before.acknowledged
 }
 
+/** What can be told of a copy before its hello, which also names its run. */
+export function isOlderCopy(
+  { boot, lastIndex }: { readonly boot: number; readonly lastIndex: number },
+  before: KnownIncarnation | undefined,
+): boolean {
+  return before !== undefined && (boot < before.boot || lastIndex < before.acknowledged)
+}
+
 function reject(reason: ByeReason, from: DeviceId | null = null): HelloVerdict {
   return { kind: 'reject', bye: plainBye(reason, from) }
 }

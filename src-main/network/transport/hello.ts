@@ -96,9 +96,9 @@ export function decodeBye(bytes: Uint8Array): Bye | null {
   return bytes.length > byeBytesMax ? null : parseJson(bytes, byeSchema)
 }
 
-/** Current members first, then removed ones, newest first, so that truncation drops the oldest tombstones. */
+/** Current members first, then removed ones, newest first, so that truncation drops the oldest tombstones. Unconfirmed ones are left out. */
 export function selectForHello(members: readonly MemberRecord[]): readonly MemberRecord[] {
-  const living = members.filter((member) => member.removedAt === null)
+  const living = members.filter((member) => member.removedAt === null && !member.isUnconfirmed)
   const removed = members
     .filter((member) => member.removedAt !== null)
     .map((member) => ({ ...member, addresses: [] }))

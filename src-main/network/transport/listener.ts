@@ -51,6 +51,8 @@ type Acceptor = (link: PairingLink) => void
 export interface MemberGate {
   /** Whether the key is in the member table. Tombstones count, so that a removed device can learn of its removal. */
   knows(pin: string): boolean
+  /** A link was refused because of its key. */
+  refused?(pin: string): void
   accept(incoming: Incoming): void
   /** Receives a file transfer connection (pipes.ts). False refuses it. */
   acceptPipe(pin: string, stream: Duplex): boolean
@@ -198,6 +200,7 @@ export class PeerListener {
     const protocol = judged.value
     if (protocol === bytesProtocol) return this.#pipe(stream, proof.value.pin)
     if (protocol === memberProtocol && this.#gate?.knows(proof.value.pin) === false) {
+      this.#gate.refused?.(proof.value.pin)
       return this.#reject(stream, 403, 'its key does not belong to a member')
     }
     const error = this.#capacityError(protocol)

@@ -59,6 +59,8 @@ export interface NetworkEvents {
   onPresence(id: DeviceId, online: boolean): void
   /** A peer refused us: removed, foreign, clone, forgetful. Trust it only if `known`: sent by a member with its own key. */
   onRejected(bye: Bye, known: boolean): void
+  /** A device has asked for a link with a key that is not in the member table. */
+  onRefusedKey?(pin: string): void
   /** A peer with this member's identity was refused, because its files are a copy or have lost data. */
   onFenced(id: DeviceId): void
   /** Null: not wanted (old, or no space). `message` is the MsgSnap, its snapshot without data. */

@@ -85,6 +85,7 @@ export class PeerNetwork implements Transport {
     const { listener, clock } = this.#options
     listener.admitMembers({
       knows: (pin) => this.#options.members().some((member) => member.pin === pin),
+      refused: (pin) => this.#options.events.onRefusedKey?.(pin),
       accept: (incoming) => this.#introductions.accept(incoming),
       acceptPipe: (pin, stream) => {
         const member = this.#others().find((each) => each.pin === pin)

@@ -36,9 +36,9 @@ const invitations = {
     ),
   },
   stranded: {
-    title: t('Join a recovered group'),
+    title: t('Connect with a code'),
     label: t(
-      'If you recovered on another device, show a code here and enter it there. This device then joins the new group with its notes.',
+      'If you added or replaced a device while this one was away, or recovered on another device, show a code here and enter it there. This device keeps its notes.',
     ),
   },
 }

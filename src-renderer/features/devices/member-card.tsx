@@ -66,6 +66,13 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
           </p>
         )}
         <p className="member-card-state">{cardState(member, status, now)}</p>
+        {member.isUnmet ? (
+          <p className="member-card-state">
+            {t(
+              'It hasn’t met this device yet. If they don’t connect, show a code on it under Advanced, and enter it here.',
+            )}
+          </p>
+        ) : null}
         {member.version === undefined ? null : (
           <p className="member-card-state">{t('Version {version}', { version: member.version })}</p>
         )}

@@ -6,6 +6,8 @@ import { chosenFile } from '../../../src-main/core/cluster/chosen-voters.ts'
 import { hintsFile } from '../../../src-main/core/cluster/discovery/address-hints.ts'
 import { peerRecordsFile } from '../../../src-main/core/cluster/peer-records.ts'
 import { confirmedFile } from '../../../src-main/core/cluster/replication/confirmed-file.ts'
+import { unconfirmedFile } from '../../../src-main/core/cluster/unconfirmed-members.ts'
+import { informedFile } from '../../../src-main/core/cluster/unmet-members.ts'
 import { hoursFile } from '../../../src-main/core/cluster/uptime.ts'
 import { settingsFile } from '../../../src-main/core/data-dir/device-settings.ts'
 import { intentFile } from '../../../src-main/core/data-dir/layout.ts'
@@ -62,6 +64,11 @@ const hash = 'a'.repeat(64)
 test.each(
   [
     [chosenFile, '{"version":1,"chosen":{"2":4}}'],
+    [informedFile, '{"version":1,"informed":["2"]}'],
+    [
+      unconfirmedFile,
+      `{"version":1,"members":[{"id":"2","name":"Laptop","addresses":["10.0.0.2:4711"],"pin":"${hash}","addedAt":9,"removedAt":null,"removedBy":null}]}`,
+    ],
     [parentFile, `{"version":1,"clusterId":"c","index":7,"at":"${at}"}\n`],
     [
       upgradeNoticeFile,

@@ -12,6 +12,7 @@ import type { ProgressReports } from '../../../core/cluster/replication/progress
 import type { ReplicationStatus } from '../../../core/cluster/replication/replication-status.ts'
 import type { RoomReports } from '../../../core/cluster/room-reports.ts'
 import type { Roster } from '../../../core/cluster/roster.ts'
+import type { UnmetMembers } from '../../../core/cluster/unmet-members.ts'
 import type { Recovery } from '../../../core/data-dir/recover.ts'
 import type { DerivedCache } from '../../../core/derived/derived-cache.ts'
 import type { KeptNotes } from '../../../core/notes/documents/kept-notes.ts'
@@ -34,6 +35,7 @@ export interface StatusParts {
   readonly network: Pick<PeerNetwork, 'addressesOf'>
   readonly confirmed: Pick<ConfirmedMemory, 'lastSeen'>
   readonly roster: Roster
+  readonly unmet: Pick<UnmetMembers, 'has' | 'hasLostContact' | 'unknownCaller'>
   readonly roomReports: Pick<RoomReports, 'of'>
   readonly arrivals: Pick<Arrivals, 'joining'>
   readonly chosenVoters: Pick<ChosenVoters, 'chosenAt'>

@@ -43,6 +43,8 @@ export interface StatusInput {
   readonly upgrade?: UpgradeNotice | null
   /** This device is being added to another group. */
   readonly isJoining?: boolean
+  /** Whether the key is that of a queued addition, whose device dials before it is a member. */
+  isQueuedKey?(pin: string): boolean
   /** Whether the member is running but unreachable. */
   isUnreachable(id: DeviceId): boolean
 }
@@ -165,7 +167,7 @@ function votingStatus({ roster, machine, chosenVoters }: StatusParts): Status['v
   return votingOf(members, voterLimitOf(machine.state.members)?.maxVoters ?? null)
 }
 
-type GroupInput = Pick<StatusInput, 'member' | 'isUnreachable' | 'isJoining'>
+type GroupInput = Pick<StatusInput, 'member' | 'isUnreachable' | 'isJoining' | 'isQueuedKey'>
 
 function joiningOf({ member, isJoining }: GroupInput): readonly DeviceId[] {
   return [...member.arrivals.joining, ...(isJoining ? [member.selfId] : [])]
@@ -193,6 +195,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
   const sharing = sharingIds(member)
   const away = member.roster.memberIds().filter((id) => member.roster.isOnline(id) === false)
   const { isRemoved, removal, isRemovedForCopy } = member.self
+  const { unknownCaller } = member.unmet
   const by = removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
@@ -205,16 +208,23 @@ function groupView(input: GroupInput, pending: number): GroupView {
       lacksFiles: away.includes(each.id) && member.attachments.holders.isLacking(each.id),
       lacksRoom: member.roomReports.of(each.id),
       awayHours: member.roster.awayHours(each.id),
+      needsCode: needsCode(member, each.id),
     })),
     leaderId: member.self.leaderId,
     isFileReplicating: member.attachments.isReplicating(away),
     fileBlocker: member.attachments.naming.replacements.blocker,
+    isCalledByUnknown: unknownCaller !== null && input.isQueuedKey?.(unknownCaller) !== true,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
     carried: pending > 0 ? countCarried(member) : 0,
     failure: failureText(member.self.failure),
     removed: isRemoved ? { by: byName, hasLeft: by === member.selfId, isRemovedForCopy } : null,
   }
+}
+
+/** With a leader and no removal, the member hears of this device from whichever other it meets. */
+function needsCode({ unmet, self }: StatusParts, id: DeviceId): boolean {
+  return unmet.has(id) && (self.leaderId === null || unmet.hasLostContact(id))
 }
 
 function roleOf(member: StatusParts): DeviceRole {
@@ -263,6 +273,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       ...(isUnreachable(id) ? { isApart: true } : {}),
       ...(joining.includes(id) ? { isJoining: true } : {}),
       ...(sharing.includes(id) ? { isSharing: true } : {}),
+      ...(member.unmet.has(id) ? { isUnmet: true } : {}),
       ...(isCopied ? { isCopied } : {}),
       ...(lacksRoom === null ? {} : { lacksRoom }),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),

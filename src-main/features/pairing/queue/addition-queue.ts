@@ -70,6 +70,10 @@ export class AdditionQueue {
     return listQueued(this.#listUnlocked(), this.#ports.memberships.current)
   }
 
+  hasKey(pin: string): boolean {
+    return this.#entries.all.some(({ peer }) => peer.pin === pin)
+  }
+
   /** The name of the host that this device waits for; null if it does not wait. */
   get awaitedHost(): string | null {
     const id = this.#ports.memberships.entering?.member.selfId
