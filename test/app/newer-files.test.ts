@@ -164,6 +164,8 @@ const preventingStart: Record<string, Planter> = {
   'identity/identity.json': plant,
   'identity/met.json': plant,
   'identity/chosen-voters.json': plant,
+  'identity/unconfirmed.json': plant,
+  'identity/informed.json': plant,
   'identity/parent.json': plant,
   'identity/unsent.json': plant,
   'identity/upgraded.json': plant,
@@ -489,8 +491,6 @@ test.each(rowsWith('kept'))('a newer $name is kept', async ({ name, next }) => {
 const caches: Record<string, Planter> = {
   'identity/confirmed.json': plant,
   'identity/addresses.json': plant,
-  'identity/unconfirmed.json': plant,
-  'identity/informed.json': plant,
   'identity/hours.json': plant,
   'history/mark.json': plant,
   'notes/state.db': plantWith(newerState),

@@ -4,6 +4,8 @@ import { pendingTrashFile } from '../../core/attachments/pending-trash.ts'
 import { batchFiles, changeFiles, replacementFiles } from '../../core/attachments/queue-formats.ts'
 import { chosenFile } from '../../core/cluster/chosen-voters.ts'
 import { peerRecordsFile } from '../../core/cluster/peer-records.ts'
+import { unconfirmedFile } from '../../core/cluster/unconfirmed-members.ts'
+import { informedFile } from '../../core/cluster/unmet-members.ts'
 import { settingsFile } from '../../core/data-dir/device-settings.ts'
 import { intentFile, joiningDir } from '../../core/data-dir/layout.ts'
 import { parentFile } from '../../core/data-dir/parent-file.ts'
@@ -38,6 +40,8 @@ const required: readonly JsonFile<unknown, never>[] = [
   queueFile,
   peerRecordsFile,
   chosenFile,
+  unconfirmedFile,
+  informedFile,
   parentFile,
   unsentMarkFile,
   upgradeNoticeFile,

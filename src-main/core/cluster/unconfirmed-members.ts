@@ -8,14 +8,14 @@ import type { Roster } from './roster.ts'
 /** Newest first; more are forgotten. */
 export const unconfirmedMax = 8
 
-/** Stored with the identity, so that it ends with the membership. Losing it costs another code. */
+/** Stored with the identity, so that it ends with the membership. */
 export const unconfirmedFile: JsonFile<{ readonly members: readonly MemberRecord[] }> = {
   path: 'identity/unconfirmed.json',
   version: 1,
-  isCache: true,
   schema: z.object({ members: membersSchema }),
 }
 
+/** A damaged file counts as empty, which costs another code. */
 export async function readUnconfirmed(disk: Disk): Promise<readonly MemberRecord[]> {
   return (await readJsonFileOrNull(disk, unconfirmedFile))?.members ?? []
 }

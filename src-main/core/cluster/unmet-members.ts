@@ -22,7 +22,6 @@ const heldSchema = z.array(z.tuple([deviceIdSchema, countSchema])).max(membersMa
 export const informedFile: JsonFile<{ readonly informed: readonly DeviceId[] }> = {
   path: 'identity/informed.json',
   version: 1,
-  isCache: true,
   schema: z.object({ informed: z.array(deviceIdSchema) }),
 }
 
