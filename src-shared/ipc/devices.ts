@@ -83,6 +83,9 @@ export const pairingState = namedObject('Pairing', () => ({
   ...collectionsFields(),
   /** In state `asking`: the two collections have different names. */
   collectionsDiffer: z.literal(true).optional(),
+  /** In any state: a pairing whose code is proven has had no connection for ten seconds. Names the addresses that were tried. */
+  stall: string.optional(),
+  stallI18n: translation,
   /** Null if no transfer is running or nothing has arrived yet. */
   progress: progress.nullable(),
 }))

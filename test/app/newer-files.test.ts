@@ -163,6 +163,7 @@ const preventingStart: Record<string, Planter> = {
   'settings.json': plant,
   'identity/identity.json': plant,
   'identity/met.json': plant,
+  'identity/lasting-addresses.json': plant,
   'identity/chosen-voters.json': plant,
   'identity/unconfirmed.json': plant,
   'identity/informed.json': plant,

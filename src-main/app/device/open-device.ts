@@ -77,6 +77,8 @@ export interface DeviceOptions {
   readonly defaultName?: string | undefined
   /** The peer listener's address. */
   readonly listen: ListenAddress
+  /** "HOST:PORT" at which other networks reach this device. Absent: the stored one, if any. Null: none any more. */
+  readonly publicAddress?: string | null | undefined
   /** Multicast may be used to find others and be found. */
   readonly discovery: boolean
   /** Protects the device's private key. Default: a file that only its owner can read. */
@@ -231,7 +233,10 @@ export async function openLocked(parts: {
     random,
     log,
     offload: options.offload ?? noOffload,
-    listener: createListener({ ...options.listen, port: port.value }, { clock, log }),
+    listener: createListener(
+      { ...options.listen, port: port.value },
+      { clock, log, publicAddress: settings.value.publicAddress },
+    ),
     findFreePort,
     isPortAutomatic: options.listen.port === 0,
     channel,
@@ -306,11 +311,13 @@ async function settingsOf(
   }
   const requested = options.name ?? read.value?.name ?? options.defaultName ?? hostname()
   const name = cleanName(requested) || 'My device'
+  const { publicAddress = read.value?.publicAddress } = options
   const settings = {
     install: read.value?.install || newEpoch(options.random ?? systemRandom),
     name,
     removals: read.value?.removals ?? [],
     peerPort: read.value?.peerPort ?? 0,
+    publicAddress: publicAddress ?? undefined,
     apiPort: read.value?.apiPort ?? 0,
     presence: read.value?.presence ?? true,
     isCautionRead: read.value?.isCautionRead ?? false,

@@ -47,7 +47,7 @@ export async function choosePort(
 /** The device's listener, which is not listening yet. */
 export function createListener(
   listen: ListenAddress,
-  options: Pick<ListenerOptions, 'clock' | 'log'>,
+  options: Pick<ListenerOptions, 'clock' | 'log' | 'publicAddress'>,
 ): PeerListener {
   const hosts = () => localHosts()
   const zones = () => localInterfaces().flatMap(({ zone }) => (zone === '' ? [] : [zone]))

@@ -3,6 +3,7 @@
 import { pendingTrashFile } from '../../core/attachments/pending-trash.ts'
 import { batchFiles, changeFiles, replacementFiles } from '../../core/attachments/queue-formats.ts'
 import { chosenFile } from '../../core/cluster/chosen-voters.ts'
+import { lastingAddressesFile } from '../../core/cluster/discovery/lasting-addresses.ts'
 import { peerRecordsFile } from '../../core/cluster/peer-records.ts'
 import { unconfirmedFile } from '../../core/cluster/unconfirmed-members.ts'
 import { informedFile } from '../../core/cluster/unmet-members.ts'
@@ -42,6 +43,7 @@ const required: readonly JsonFile<unknown, never>[] = [
   chosenFile,
   unconfirmedFile,
   informedFile,
+  lastingAddressesFile,
   parentFile,
   unsentMarkFile,
   upgradeNoticeFile,

@@ -263,7 +263,7 @@ export class CurrentMembership {
       disk,
       version: appVersion,
       identity,
-      addresses: () => listener.addresses,
+      addresses: () => listener.advertised,
       beginning,
       isProvisional: disk !== this.ports.disk,
       guests,

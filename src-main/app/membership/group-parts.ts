@@ -4,6 +4,7 @@ import { Arrivals } from '../../core/cluster/arrivals.ts'
 import { createCatchUp } from '../../core/cluster/catch-up/catch-up.ts'
 import { CommitExchange } from '../../core/cluster/commit-exchange.ts'
 import { MemberAddresses } from '../../core/cluster/discovery/member-addresses.ts'
+import { UnreachedJoiners } from '../../core/cluster/discovery/unreached-joiners.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
 import { Group } from '../../core/cluster/group.ts'
 import { GroupChanges } from '../../core/cluster/group-changes.ts'
@@ -125,6 +126,13 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     hints: files.hints,
     addressBook: () => roster.addressBook(),
   })
+  const unreachedJoiners = new UnreachedJoiners({
+    ...shared,
+    isVoter: () => replica.confState.voters.includes(BigInt(selfId)),
+    isSilent: (id) =>
+      roster.joinStageOf(id) === 'silent' && replica.confState.learners.includes(BigInt(id)),
+    isOfflineAtLeader: (id) => replication.row(id)?.online === false,
+  })
   const comparison = new StateComparison({
     selfId,
     peers,
@@ -172,6 +180,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     logFetcher,
     memberExchange,
     memberAddresses,
+    unreachedJoiners,
     comparison,
     repair,
     recount,

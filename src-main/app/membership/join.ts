@@ -3,6 +3,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
+import { writeHostAddress } from '../../core/cluster/discovery/lasting-addresses.ts'
 import { forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
 import { ancestorsOf, readParent, writeParent } from '../../core/data-dir/parent-file.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
@@ -58,7 +59,7 @@ export async function joinGroup(
 
 async function begin(
   memberships: CurrentMembership,
-  { invitation, host, credential }: Omit<JoinRequest, 'idleMs' | 'onProgress'>,
+  { invitation, host, dialed, credential }: Omit<JoinRequest, 'idleMs' | 'onProgress'>,
 ): Promise<EnteringMembership> {
   const { disk, name, vault, clock } = memberships.ports
   const joiningDisk = await memberships.emptyJoiningDisk()
@@ -66,6 +67,7 @@ async function begin(
   const fields = { nodeId, clusterId, name: name(), credential }
   const identity = await createIdentity(joiningDisk, vault, fields)
   await writeParent(joiningDisk, ancestors ?? (parent === null ? [] : [parent]), clock.wall())
+  if (dialed !== null) await writeHostAddress(joiningDisk, dialed.hostId, dialed.address)
   const stored = { host, members, isCommitted: false }
   await saveInvitation(disk, stored)
   const opened = await memberships.openOn(joiningDisk, identity, { kind: 'join', members })

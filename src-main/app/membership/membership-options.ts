@@ -77,7 +77,7 @@ export interface MemberOptions {
 /** What the network needs to know about a member, and the callbacks by which it reports to that member. */
 export type NetworkWiring = Pick<
   PeerNetworkOptions,
-  'members' | 'incarnations' | 'lastIndex' | 'term' | 'slowdown' | 'events'
+  'members' | 'lastingAddresses' | 'incarnations' | 'lastIndex' | 'term' | 'slowdown' | 'events'
 >
 
 /** The public members of `PeerNetwork`, so that the simulator's network can stand in for it. */

@@ -46,7 +46,6 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     },
     onRequest: (from, name, body) => member.peers.handleFromPeer(from, name, body),
     onHello: (from, hello) => {
-      const { addresses } = hello
       // Its table would outlast a record that the log does not confirm [E35].
       const isUnconfirmed = member.roster.listUnconfirmed().some(({ id }) => id === from)
       const members = isUnconfirmed ? [] : hello.members
@@ -54,7 +53,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       if (hello.lastIndex !== null && member.replication.disprove(from, hello.lastIndex))
         member.options.events.notes(member.machine.state.notes.keys())
       member.conditions.check()
-      member.memberAddresses.record(from, addresses)
+      member.memberAddresses.onHello(from, hello)
       const others = members.filter(({ id }) => id !== from && id !== member.selfId)
       const isMoved = member.files.hints.recordReported(others)
       if (member.roster.learn(members) || isMoved) member.network.membersChanged()

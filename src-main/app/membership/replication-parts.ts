@@ -89,6 +89,7 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
   })
   const network: MemberNetwork = options.network({
     members: () => roster.addressBook(),
+    lastingAddresses: (id) => hints.lasting.of(id),
     incarnations: peerRecords,
     lastIndex: () => storage.lastIndex(),
     term: () => replica.basicStatus()?.hardState.term ?? 0,

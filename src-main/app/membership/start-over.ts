@@ -29,7 +29,7 @@ export function recoverGroup(
     if (!from.isWhole) throw new TextError(updateFirst)
     const isAfterCopy = before.outdatedMembers.isDeadlocked && !before.self.isFenced
     const prepare = async (disk: Disk, identity: Identity): Promise<void> => {
-      const { addresses } = listener
+      const addresses = listener.advertised
       const ancestors = ancestorsOf(memberships.parent)
       const group = { from, ancestors, identity, name: name(), addresses, at, isAfterCopy }
       await foundFrom(disk, { clock, random }, group)

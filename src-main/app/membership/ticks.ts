@@ -35,6 +35,7 @@ export function createTicks(member: Parts): Ticks {
     member.contact.tick()
     member.commitExchange.tick(member.self.leaderId !== null, () => member.others())
     member.memberExchange.tick(member.self.leaderId !== null)
+    member.unreachedJoiners.tick()
     member.logFetcher.tick()
     replica.setElectionTick(electionTick(member, pace))
     replica.tick()

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { deviceNameSchema } from '../../../src-shared/ipc/schemas.ts'
+import { addressLengthMax } from '../../../src-shared/members/member.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import {
   formatIndented,
@@ -25,6 +26,8 @@ const schema = z.object({
   removals: z.array(removalSchema).readonly().default([]),
   /** The last peer port. Reused if free, so that peers find this device again. 0: none yet. */
   peerPort: portSchema,
+  /** "HOST:PORT" at which other networks reach this device. Absent: the user has named none. */
+  publicAddress: z.string().max(addressLengthMax).optional(),
   /** The last port of the local API, to which open browser pages reconnect. 0: none yet. */
   apiPort: portSchema,
   /** Whether this device shares which notes it has open, and shows the same for other devices. */
@@ -43,12 +46,16 @@ export type StoredRemoval = Readonly<z.infer<typeof removalSchema>>
 
 export const settingsFile: JsonFile<DeviceSettings> = {
   path: 'settings.json',
-  version: 2,
+  version: 3,
   schema,
-  migrations: { 1: schema },
-  // Version 2 adds the languages, and is written only while there are some.
-  encode: ({ pictureLanguages = [], ...first }) =>
-    pictureLanguages.length === 0 ? { ...first, version: 1 } : { ...first, pictureLanguages },
+  migrations: { 1: schema, 2: schema },
+  // Version 2 adds the languages, and 3 the public address. The lowest version that holds the settings is written.
+  encode: ({ pictureLanguages = [], publicAddress, ...first }) => {
+    const hasLanguages = pictureLanguages.length > 0
+    const second = hasLanguages ? { ...first, pictureLanguages } : first
+    if (publicAddress !== undefined) return { ...second, publicAddress }
+    return { ...second, version: hasLanguages ? 2 : 1 }
+  },
   stringify: formatIndented,
 }
 

@@ -89,7 +89,7 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
         await confirmMismatch(context, error.message)
         return add(false)
       })
-  const added = await add(isGuided(context))
+  const added = await reportingStalls({ api, context }, add(isGuided(context)))
   if (added.collections !== undefined) context.out.notice(added.collections)
   // The device is added, also if its name cannot be had.
   const status = await api.call('GET /v1/status').catch(() => null)
@@ -100,6 +100,24 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
   const name = status?.members.find(({ id }) => id === added.deviceId)?.name
   const device = name === undefined ? 'the device' : `the device ${quoteTitle(name)}`
   context.out.result(added, [`Added ${device} as ${added.deviceId}.`])
+}
+
+const stallPollMs = 2_000
+
+/** The request stays open while a stalled pairing is retried, so the reason is read on the side. */
+async function reportingStalls<T>(
+  { api, context }: Pick<Request, 'api' | 'context'>,
+  adding: Promise<T>,
+): Promise<T> {
+  let printed: string | undefined
+  const timer = setInterval(async () => {
+    // The request itself reports a device that has stopped.
+    const pairing = await api.call('GET /v1/pairing').catch(() => null)
+    if (pairing?.stall === undefined || pairing.stall === printed) return
+    printed = pairing.stall
+    context.out.notice(printableField(printed))
+  }, stallPollMs)
+  return adding.finally(() => clearInterval(timer))
 }
 
 /** A script is never asked. */

@@ -74,7 +74,12 @@ export const mismatchAdvice =
   'To keep them apart, run quire collections new NAME on the device that should get the notes, and pair with --collection NAME there.'
 
 /** The progress of a join; empty if there is none. */
-export function joiningLines({
+export function joiningLines(pairing: ApiResult<'GET /v1/pairing'>): readonly string[] {
+  const { stall } = pairing
+  return [...progressLines(pairing), ...(stall === undefined ? [] : [printableField(stall)])]
+}
+
+function progressLines({
   state,
   detail,
   progress,

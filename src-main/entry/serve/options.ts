@@ -4,6 +4,7 @@ import { homedir, hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { DeviceOptions, RestoreOptions } from '../../app/device/open-device.ts'
+import { parseAddress } from '../../network/transport/address.ts'
 import { collectionOptions } from '../collections/device-options.ts'
 
 /** Options of `quire serve` and the desktop app. Port 0 means any free port. */
@@ -15,6 +16,8 @@ export interface ServeOptions {
   readonly peerPort: number
   /** Null: every address of this machine. */
   readonly peerHost: string | null
+  /** "HOST:PORT", or `none` to drop the one that the device remembers; absent: keep that. */
+  readonly publicAddress?: string
   readonly discovery: boolean
   /** The printed address carries no token: what is printed may end up in a log that others read. */
   readonly quietToken: boolean
@@ -53,6 +56,10 @@ export function serveOptionsOf(
   if (requestedHost !== null && isIP(requestedHost) === 0) {
     return fail('--peer-host needs an IP address of this machine.')
   }
+  const publicAddress = values['public-address']
+  if (publicAddress !== undefined && !isPublicAddress(publicAddress)) {
+    return fail('--public-address needs HOST:PORT, such as home.example.net:4711, or none.')
+  }
   const dataDir = values['data-dir']
   // An unset shell variable must not turn the working directory into a data directory.
   if (dataDir === '') return fail('--data-dir needs a folder.')
@@ -69,6 +76,7 @@ export function serveOptionsOf(
     apiPort,
     peerPort,
     peerHost: requestedHost === null || everywhere.has(requestedHost) ? null : requestedHost,
+    ...(publicAddress === undefined ? {} : { publicAddress }),
     discovery: !values['no-discovery'],
     quietToken: values['quiet-token'] ?? false,
     ...(values.restore === undefined ? {} : { restoreFrom: resolve(from, values.restore) }),
@@ -96,6 +104,7 @@ export function deviceOptionsOf(options: ServeOptions, assets: string): DeviceOp
     dataDir,
     ...names,
     listen,
+    publicAddress: options.publicAddress === noAddress ? null : options.publicAddress,
     discovery,
     restoreFrom,
     restore,
@@ -148,6 +157,7 @@ export const serveFlags = {
   'api-port': { type: 'string' },
   'peer-port': { type: 'string' },
   'peer-host': { type: 'string' },
+  'public-address': { type: 'string' },
   'no-discovery': { type: 'boolean', default: false },
   'quiet-token': { type: 'boolean', default: false },
 } as const
@@ -156,6 +166,13 @@ function port(text: string | undefined): number | null {
   if (text === undefined) return 0
   const number = Number(text)
   return /^[0-9]{1,5}$/.test(text) && number <= 65_535 ? number : null
+}
+
+const noAddress = 'none'
+
+function isPublicAddress(text: string): boolean {
+  const parsed = parseAddress(text)
+  return parsed.ok ? !everywhere.has(parsed.value.host) : text === noAddress
 }
 
 /** Wildcard addresses. */

@@ -48,7 +48,15 @@ export function argumentsFor(request: StartRequest, own: readonly string[]): str
 }
 
 /** Options that belong to one data folder. The others say how to run on this machine. */
-const folderOptions = ['data-dir', 'collection', 'name', 'mirror', 'api-port', 'peer-port']
+const folderOptions = [
+  'data-dir',
+  'collection',
+  'name',
+  'mirror',
+  'api-port',
+  'peer-port',
+  'public-address',
+]
 
 /** The arguments for another collection's process, from this one's. A folder of null is the default collection. */
 export function argumentsOfSibling(own: readonly string[], dataDir: string | null): string[] {

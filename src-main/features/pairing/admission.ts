@@ -21,6 +21,7 @@ import type { CodePorts } from './code-ports.ts'
 import { checkJoinerFormat } from './joiner-format.ts'
 import type { PairingMember } from './pairing-member.ts'
 import type { AdditionQueue } from './queue/addition-queue.ts'
+import { hostObstacle, type Stalls } from './stalls.ts'
 
 interface Added extends CollectionsText {
   readonly deviceId: DeviceId
@@ -35,6 +36,7 @@ export interface AdmissionPorts extends Pick<CodePorts, 'random' | 'log'> {
   readonly addresses: readonly string[]
   readonly member: PairingMember
   readonly queue: Pick<AdditionQueue, 'enqueue' | 'blocker'>
+  readonly stalls: Pick<Stalls, 'watch'>
   /** The group that ours was recovered from. */
   readonly parent: Parent | null
 }
@@ -113,8 +115,10 @@ async function admitJoiner(
     return added
   }
   const response = sendInvitation(ports, paired, bring)
-  const reply = await waitForJoiner(member, paired.joiner, response)
-  return reply.ok ? ok({ deviceId: id }) : reply
+  const waiting = waitForJoiner(member, paired.joiner, response)
+  const { result, stall } = await ports.stalls.watch(waiting, () => hostObstacle(member, id, name))
+  if (result.ok) return ok({ deviceId: id })
+  return failWith(result.error.kind, sentences(causeOf(result.error), stall))
 }
 
 /** The joiner's reply to its invitation. `error` is null unless it cannot join. */

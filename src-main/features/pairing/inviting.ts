@@ -1,6 +1,7 @@
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, sentences, textField, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { withProven } from '../../core/cluster/discovery/member-addresses.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { type Credential, newCredential } from '../../network/identity/credential.ts'
@@ -37,7 +38,6 @@ export interface JoinByCode {
   readonly paired: PairedJoiner
   /** The key used for pairing. It becomes this device's key as a member. */
   readonly credential: Credential
-  readonly addresses: readonly string[]
   /** The user has agreed to migrate this device's notes into the group. */
   readonly bring: boolean
   /** This device may be made to wait for a majority. */
@@ -85,7 +85,7 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   const { joiner } = paired.value
   if (joiner.isHost) {
     const choices = { bring, queue, checkCollections, checkLeaving }
-    return ports.joinByCode({ paired: paired.value, credential, addresses, ...choices })
+    return ports.joinByCode({ paired: paired.value, credential, ...choices })
   }
   const blocker = member.self.groupBlocker()
   if (blocker !== null) {
@@ -93,7 +93,7 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
     return fail(blocker)
   }
   const relation = relationTo(member, joiner)
-  if (isRelink(relation)) return relink(ports, paired.value, relation, addresses)
+  if (isRelink(relation)) return relink(ports, paired.value, relation)
   // With a majority it is added like a copy of a member, from which its release cannot tell it apart.
   if (relation.kind === 'needs-update' && !(await member.group.canChange()).ok) {
     paired.value.abandon()
@@ -119,27 +119,36 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
     const cause = member.outdatedMembers.isDeadlocked ? deadlocked : admit.error
     return fail(error ?? withValidCode(cause))
   }
+  const kept = await member.memberAddresses.keep(joiner.id, paired.value.address)
+  if (!kept.ok) {
+    paired.value.abandon()
+    return fail(withValidCode(kept.error))
+  }
   const confirmed = await paired.value.confirm({ id: member.selfId, ...side, bring })
   if (!confirmed.ok) return fail(toApiError(confirmed.error))
   const { abandon } = paired.value
-  const added = await admit.value(ports, { ...paired.value, reject: abandon }, bring)
+  const reached = { ...joiner, addresses: withProven(paired.value.address, joiner.addresses) }
+  const added = await admit.value(
+    ports,
+    { ...paired.value, joiner: reached, reject: abandon },
+    bring,
+  )
   if (!added.ok) return added
   return ok({ ...added.value, ...collectionsText({ joiner, host: side }, !added.value.queued) })
 }
 
-/** The device that shows the code is a member already. `addresses`: those that were dialed for the code. */
+/** The device that shows the code is a member already. */
 async function relink(
   ports: InvitingPorts,
   paired: PairedJoiner,
   relation: Relink,
-  addresses: readonly string[],
 ): Promise<AddResult> {
   const { member, side } = ports
   const claim = claimOf(member)
   const from = claim === null ? undefined : { member: claim, addresses: ports.addresses }
   const agreed = await paired.linked({ id: member.selfId, name: side.name, bring: false }, from)
   if (!agreed.ok) return fail(toApiError(agreed.error))
-  const linked = await finishRelink(member, relation, { name: paired.joiner.name, addresses })
+  const linked = await finishRelink(member, relation, paired)
   return linked.ok ? ok({ deviceId: relation.id }) : linked
 }
 

@@ -16,6 +16,7 @@ import {
 } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { JoiningProgress, PairingState } from '../../../src-shared/ipc/devices.ts'
+import { withFirst } from '../../core/cluster/discovery/member-addresses.ts'
 import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { nameList } from '../../core/cluster/status-sentence.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
@@ -57,6 +58,7 @@ export interface JoinerPorts extends CodePorts {
   /** The shell command that opens this machine's firewall for Quire; null if no firewall is known to be on. */
   firewallCommand(): string | null
   hasNotes(): boolean
+  isQuitting(): boolean
   /** True while this device is adding another device. */
   isAdding(): boolean
   /**
@@ -142,6 +144,7 @@ export class Joiner {
         return joined
       },
       relink: (host, from) => this.#relink({ name: host.name, ...from }),
+      isQuitting: this.#ports.isQuitting,
       changed: (state) => {
         if (this.#window === window) this.#onWindowChange(state)
       },
@@ -159,7 +162,7 @@ export class Joiner {
 
   /** Reverse pairing: the user typed a member's code on this device, which now asks to join. */
   async joinByCode(entry: JoinByCode): Promise<AddResult> {
-    const { paired, credential, addresses, bring, queue } = entry
+    const { paired, credential, bring, queue } = entry
     // The protocol calls the device that shows the code `joiner`. Here that is the host.
     const { id: hostId, name: host } = paired.joiner
     const member = this.#ports.member()
@@ -192,7 +195,7 @@ export class Joiner {
     if (response.value.kind === 'linked') {
       this.#sides = null
       const relink: Relink = isRelink(relation) ? relation : { kind: 'member', id: hostId }
-      const linked = await finishRelink(member, relink, { name: host, addresses })
+      const linked = await finishRelink(member, relink, paired)
       if (linked.ok) this.#setState(pairingState('joined', messages.reconnectedMessage(host)))
       else this.#setState(pairingState('failed', causeOf(linked.error)))
       return linked.ok ? ok({ deviceId: member.selfId }) : linked
@@ -205,8 +208,10 @@ export class Joiner {
       this.#setState(pairingState('failed', text))
       return failWith('not-now', text)
     }
-    const joined = await this.#join(invitation, paired.joiner, credential)
-    paired.joined(joined.ok ? null : englishOf(joined.error))
+    const joined = await this.#join(invitation, paired.joiner, credential, paired.address)
+    // The host would remove this device, whose join continues at the next start [N16].
+    if (!joined.ok && this.#ports.isQuitting()) paired.abandon()
+    else paired.joined(joined.ok ? null : englishOf(joined.error))
     if (joined.ok && invitation.queueToken !== undefined) {
       this.#showQueued(host)
       return ok({ deviceId: invitation.id, queued: true, ...collectionsText(sides) })
@@ -244,15 +249,18 @@ export class Joiner {
     invitation: JoinRequest['invitation'],
     { id: hostId, name: host }: Pick<Host, 'id' | 'name'>,
     credential: Credential,
+    dialedAt?: string,
   ): Promise<Outcome<null, Text>> {
+    const dialed = dialedAt === undefined ? null : { hostId, address: dialedAt }
     const onProgress = (progress: JoiningProgress) => this.#setState({ ...this.#state, progress })
     const join = () =>
-      this.#ports.join({ invitation, host, credential, idleMs: joiningMs, onProgress })
+      this.#ports.join({ invitation, host, dialed, credential, idleMs: joiningMs, onProgress })
     const { id, queueToken: token, members } = invitation
     if (token === undefined) return join()
     const record = members.find((member) => member.id === hostId)
     if (!record?.pin) return Promise.resolve(fail(wrongInvitation(host)))
-    const peer = { name: host, addresses: record.addresses, pin: record.pin }
+    const addresses = dialed ? withFirst(dialed.address, record.addresses) : record.addresses
+    const peer = { name: host, addresses, pin: record.pin }
     const reads = announcedFormat(this.#ports.member().outdatedGuests())
     return this.#ports.queue.enqueue({ id, hostId: null, token, peer, reads }, join)
   }
@@ -367,7 +375,7 @@ export class Joiner {
       reads: announcedFormat(guests),
       ...(guests[0] && { outdatedPhone: guests[0].name }),
     }
-    const info = { id, ...side(), addresses: listener.addresses, pin, ...notes }
+    const info = { id, ...side(), addresses: listener.advertised, pin, ...notes }
     const { selfId, identity, roster, self } = this.#ports.member()
     const { isRemoved, isFenced } = self
     const claim = claimOf(this.#ports.member())

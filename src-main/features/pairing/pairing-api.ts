@@ -1,7 +1,7 @@
 /** The calls for both sides of pairing, which share the peer port and must exclude each other. */
 
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
+import { sentences, type Text, textField, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/devices.ts'
 import type { DiscoveryState } from '../../core/cluster/discovery/discovery-state.ts'
@@ -23,6 +23,7 @@ import { hasNotes } from './migration/migrate-notes.ts'
 import type { NewGroup } from './migration/new-group.ts'
 import type { ActiveJoin, JoinRequest, PairingMember } from './pairing-member.ts'
 import { AdditionQueue, type AdditionQueuePorts } from './queue/addition-queue.ts'
+import { joinerObstacle, Stalls } from './stalls.ts'
 
 export interface AddDevice {
   /** Give either `ref` (from `nearby`) or `address` ("HOST:PORT"). */
@@ -50,6 +51,7 @@ interface Memberships extends Pick<InvitingPorts, 'parent'> {
   /** Resolves to the current membership, after any switch to another has finished. */
   settled(): Promise<Member>
   readonly isSwitching: boolean
+  readonly isClosed: boolean
   abandonJoin(): Promise<void>
 }
 
@@ -85,6 +87,7 @@ export class PairingApi {
   readonly #joiner: Joiner
   readonly #hosting: Hosting
   readonly #listening: Listening
+  readonly #stalls: Stalls
   /** The number of typed codes and admissions in progress. */
   #additionCount = 0
 
@@ -92,11 +95,13 @@ export class PairingApi {
     this.#ports = ports
     const { memberships, discovery } = ports
     const member = () => memberships.current
+    this.#stalls = new Stalls(ports.clock, () => ports.emit(this.#state()))
     const shared: CodePorts = {
       ...ports,
+      emit: (state) => ports.emit(this.#withStall(state)),
       member,
       side: () => this.#side(),
-      addresses: () => discovery.localAddresses(),
+      addresses: () => discovery.shownAddresses(),
       onChange: () => {
         this.refresh()
         discovery.announce()
@@ -114,9 +119,10 @@ export class PairingApi {
       queue: this.queue,
       firewallCommand: () => discovery.firewall()?.command ?? null,
       hasNotes: () => hasNotes(member()),
+      isQuitting: () => memberships.isClosed,
       isAdding: () => this.#additionCount > 0,
       hasSecondAddition: () => this.#additionCount > 1,
-      join: ports.join,
+      join: (request) => this.#join(request),
       activeJoin: () => memberships.entering,
     })
     this.#hosting = new Hosting({
@@ -208,7 +214,26 @@ export class PairingApi {
   }
 
   async state(): Promise<PairingState> {
-    return this.#hosting.state.state === 'closed' ? this.#joiner.state : this.#hosting.state
+    return this.#state()
+  }
+
+  #state(): PairingState {
+    const isHosting = this.#hosting.state.state !== 'closed'
+    return this.#withStall(isHosting ? this.#hosting.state : this.#joiner.state)
+  }
+
+  #withStall(state: PairingState): PairingState {
+    const stall = this.#stalls.current
+    return stall === null ? state : { ...state, ...textField('stall', stall) }
+  }
+
+  async #join(request: JoinRequest): Promise<Outcome<null, Text>> {
+    const { memberships, join } = this.#ports
+    const { result, stall } = await this.#stalls.watch(join(request), () => {
+      const { entering, isSwitching } = memberships
+      return entering === null || isSwitching ? null : joinerObstacle(entering.member, request.host)
+    })
+    return result.ok ? result : fail(sentences(result.error, stall))
   }
 
   /** Shows a code, with which a member adds this device. */
@@ -341,8 +366,9 @@ export class PairingApi {
       ...this.#ports,
       member,
       queue: this.queue,
+      stalls: this.#stalls,
       side: this.#side(),
-      addresses: listener.addresses,
+      addresses: listener.advertised,
       parent: memberships.parent,
       joinByCode: (entry) => {
         this.#hosting.close()

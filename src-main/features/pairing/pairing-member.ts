@@ -9,6 +9,7 @@ import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { Group } from '../../core/cluster/group.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
+import type { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
 import type { Roster } from '../../core/cluster/roster.ts'
 import type { UnconfirmedMembers } from '../../core/cluster/unconfirmed-members.ts'
 import type { Recovery } from '../../core/data-dir/recover.ts'
@@ -32,10 +33,17 @@ export interface PairingMember {
   readonly unconfirmed: Pick<UnconfirmedMembers, 'add'>
   readonly roster: Pick<
     Roster,
-    'members' | 'memberIds' | 'addressBook' | 'joinStageOf' | 'versionOf'
+    | 'members'
+    | 'otherRecords'
+    | 'isOnline'
+    | 'memberIds'
+    | 'addressBook'
+    | 'joinStageOf'
+    | 'versionOf'
   >
   readonly group: Pick<Group, 'add' | 'announceFor' | 'remove' | 'canChange'>
-  readonly memberAddresses: Pick<MemberAddresses, 'link'>
+  readonly memberAddresses: Pick<MemberAddresses, 'of' | 'keep' | 'link' | 'linkProven'>
+  readonly replication: Pick<ReplicationStatus, 'row'>
   readonly network: Pick<PeerNetwork, 'isOnline'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has' | 'isDeadlocked'>
   readonly conditions: ConditionWaiter
@@ -48,6 +56,8 @@ export interface JoinRequest {
   readonly invitation: Invitation
   /** Name of the device that adds this one. */
   readonly host: string
+  /** Where this device has proven the host's code; null if it showed the code itself. */
+  readonly dialed: { readonly hostId: DeviceId; readonly address: string } | null
   /** The new key, with which this device was paired. */
   readonly credential: Credential
   /** `join` returns after this long without progress; the join continues in the background. */

@@ -4,8 +4,9 @@ import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
+import { withProven } from '../../core/cluster/discovery/member-addresses.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
-import type { JoinerInfo, MemberClaim } from '../../network/identity/pairing.ts'
+import type { JoinerInfo, MemberClaim, PairedJoiner } from '../../network/identity/pairing.ts'
 import { isOlderCopy } from '../../network/transport/hello-verdict.ts'
 import type { PairingMember } from './pairing-member.ts'
 
@@ -106,13 +107,14 @@ export async function admitRelink(
 export async function finishRelink(
   member: PairingMember,
   relink: Relink,
-  { name, addresses }: Pick<OtherDevice, 'name' | 'addresses'>,
+  { address, joiner: { name, addresses: reported } }: Pick<PairedJoiner, 'address' | 'joiner'>,
 ): Promise<Outcome<null, ApiError>> {
+  const addresses = withProven(address, reported)
   const reachable =
     relink.kind === 'member' ? relink : { ...relink, record: { ...relink.record, addresses } }
   const admitted = await admitRelink(member, reachable)
   if (!admitted.ok) return failWith('not-now', admitted.error)
-  if (await member.memberAddresses.link(relink.id, addresses)) return ok(null)
+  if (await member.memberAddresses.linkProven(relink.id, address, reported)) return ok(null)
   return failWith(
     'not-now',
     message(

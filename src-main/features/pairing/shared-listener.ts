@@ -2,7 +2,10 @@
 import type { MemberGate, PeerListener } from '../../network/transport/listener.ts'
 
 /** The part of the listener through which a membership accepts connections from members. */
-export type MemberListener = Pick<PeerListener, 'addresses' | 'admitMembers' | 'zones'>
+export type MemberListener = Pick<
+  PeerListener,
+  'advertised' | 'publicAddress' | 'admitMembers' | 'zones'
+>
 
 /**
  * Returns a function that makes a listener for one membership. Incoming connections go to the membership that registered last; when it
@@ -13,9 +16,10 @@ export function shareListener(listener: PeerListener): () => MemberListener {
   const gates = new Map<MemberListener, MemberGate>()
   return () => {
     const share: MemberListener = {
-      get addresses() {
-        return listener.addresses
+      get advertised() {
+        return listener.advertised
       },
+      publicAddress: listener.publicAddress,
       get zones() {
         return listener.zones
       },

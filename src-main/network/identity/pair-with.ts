@@ -78,6 +78,7 @@ async function prove(
   }
   return ok({
     joiner,
+    address: link.address,
     confirm: async (host) => {
       session.send({ kind: 'confirm', host })
       const confirmed = await expectReply(session, ['confirmed'], stepMs)

@@ -49,6 +49,8 @@ export interface OpenPairing {
   readonly join: (invitation: Invitation, host: Host) => Promise<Outcome<null, Text>>
   /** Another member of this device's group has typed the code. After an error, which is for its user, the code stays valid. */
   readonly relink?: (host: Host, from: Relinker) => Promise<Outcome<null, Text>>
+  /** A join that fails because this device quits is not reported: the host would remove it, and it continues at the next start. */
+  isQuitting?(): boolean
   readonly changed: (state: PairingWindowState) => void
   /** Set only on a member that admits others: handles a join request after a correct code. Resolves when the exchange ends. */
   readonly admit?: (request: PendingJoin) => Promise<void>
@@ -234,6 +236,7 @@ export class PairingWindow {
       session.send({ kind: 'joined' })
       return
     }
+    if (this.#options.isQuitting?.()) return session.close()
     this.#reject(session, 'failed', englishOf(joined.error))
     // The state change may close the port, so first wait until the peer has read the error and disconnects.
     await session.next(stepMs)

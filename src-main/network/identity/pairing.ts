@@ -241,6 +241,8 @@ export interface PairingError extends Translatable<'message'> {
 /** The member's side once the code was right. Until `confirm` the code is unspent, and `abandon` leaves it so. */
 export interface PairedJoiner {
   readonly joiner: JoinerInfo
+  /** "HOST:PORT" as it was dialed. The code was proven over it [N16]. */
+  readonly address: string
   confirm(host: Host): Promise<Outcome<null, PairingError>>
   /** Fails if the joiner rejects it. Silence is a failure only if the addition is queued. */
   complete(invitation: Invitation): Promise<Outcome<null, PairingError>>

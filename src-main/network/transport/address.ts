@@ -10,7 +10,8 @@ export interface Address {
 }
 
 const addressPattern = /^(?:\[([^\]]+)\]|([^:[\]]+)):([0-9]{1,5})$/
-const name = /^[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?$/
+/** Containers have names with underscores, and a VPN's tools print theirs with a final dot. */
+const name = /^[A-Za-z0-9]([\w.-]{0,251}[A-Za-z0-9])?\.?$/
 const scoped = /^(fe80:[0-9a-f:]+)%([A-Za-z0-9_.-]{1,64})$/i
 
 /** Parses "HOST:PORT", with IPv6 in brackets. The error is shown to the user. */

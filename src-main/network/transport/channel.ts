@@ -15,9 +15,11 @@ export interface SecureChannel {
    * earlier can still reach the upgrade, so only an ok result may let it pass.
    */
   accepted(socket: Duplex): Outcome<ChannelProof, string>
+  /** The IP addresses of a host name, best first; at least one. */
+  resolve(name: string): Promise<Outcome<readonly string[], string>>
   /**
-   * Resolves after the handshake, or fails after `ms` on the channel's clock. If `onData` is given, it receives all incoming
-   * bytes in one reused buffer, and the socket emits none.
+   * `host` is an IP address. Resolves after the handshake, or fails after `ms` on the channel's clock. If `onData` is given, it
+   * receives all incoming bytes in one reused buffer, and the socket emits none.
    */
   connect(
     host: string,

@@ -3,13 +3,18 @@
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { parseJson, writeJson } from '../../../src-shared/basics/json.ts'
-import { type MemberRecord, serializeMember } from '../../../src-shared/members/member.ts'
+import {
+  addressLengthMax,
+  type MemberRecord,
+  serializeMember,
+} from '../../../src-shared/members/member.ts'
 import {
   addressesSchema,
   clusterIdSchema,
   countSchema,
   deviceIdSchema,
   deviceNameSchema,
+  lenient,
   membersMax,
   membersSchema,
   textSchema,
@@ -54,6 +59,8 @@ const helloSchema = z.object({
   isJoining: z.boolean().catch(false),
   /** Where it listens, "HOST:PORT". */
   addresses: addressesSchema.readonly(),
+  /** The one of them that its user has named. Null: there is none. Absent: its version cannot name one. */
+  publicAddress: lenient(textSchema(addressLengthMax).nullable()),
   /** Includes removed members, so that a member that was offline learns of additions and removals. */
   members: membersSchema,
 })

@@ -143,7 +143,8 @@ export class Introductions {
       lastIndex: this.#options.lastIndex(),
       wall: clock.wall(),
       isJoining: self.isJoining,
-      addresses: listener.addresses,
+      addresses: listener.advertised,
+      publicAddress: listener.publicAddress,
       members: members(),
     }
     link.send(encodeFrame({ kind: 'hello', hello }))

@@ -83,6 +83,13 @@ export const addressesMax = 64
 export const addressesPerPeerMax = 16
 export const dialsInFlightMax = 16
 
+/** How long a connection waits for the addresses of a host name, including the wait for other lookups. */
+export const lookupMs = 10_000
+/** Different names that are being resolved or wait for their turn. */
+export const lookupsWaitingMax = 64
+/** The IP addresses of one name that are tried. */
+export const hostsPerNameMax = 4
+
 /** A member may lie; no honest log comes near this (2^48 entries). */
 export const logIndexMax = 2 ** 48
 /** How far a message's term may be ahead of ours: one election per second for twelve days. */

@@ -28,6 +28,8 @@ export interface ListenerOptions {
   readonly listen: { readonly host: string | null; readonly port: number }
   /** This machine's addresses, best first. Called each time we advertise them. */
   readonly hosts: () => readonly string[]
+  /** "HOST:PORT" at which this device is reached from outside its network, as the user has named it. */
+  readonly publicAddress?: string | undefined
   /** This machine's IPv6 zone ids. Omit if link-local addresses do not matter. */
   readonly zones?: () => readonly string[]
   readonly clock: Clock
@@ -118,13 +120,23 @@ export class PeerListener {
     return ok(null)
   }
 
-  /** Our "HOST:PORT" addresses, best first, also while closed. Empty until a port is known. */
+  /** The "HOST:PORT" addresses of our interfaces, best first, also while closed. Empty until a port is known. */
   get addresses(): readonly string[] {
     const port = this.#port
     if (port === 0) return []
     const { host } = this.#options.listen
     const hosts = host === null ? this.#options.hosts() : [host]
     return hosts.map((each) => formatAddress({ host: each, port }))
+  }
+
+  get publicAddress(): string | null {
+    return this.#options.publicAddress ?? null
+  }
+
+  /** What members and joiners are told: the public address, then the local ones, because many routers do not forward from inside. */
+  get advertised(): readonly string[] {
+    const { publicAddress, addresses } = this
+    return publicAddress === null ? addresses : [...new Set([publicAddress, ...addresses])]
   }
 
   /** See `onOurLinks`. */

@@ -24,8 +24,10 @@ export interface PeerNetworkOptions {
   }
   /** The member table, including removed members and this device. Called at every hello and every dial. */
   readonly members: () => readonly MemberRecord[]
+  /** The addresses that a user has typed or named for a member [N17]. They are dialed first, and may be missing from `members`. */
+  readonly lastingAddresses: (id: DeviceId) => readonly string[]
   /** Owned by the install: it outlives a membership, so that a device that joins keeps its address. Already started. */
-  readonly listener: Pick<PeerListener, 'addresses' | 'admitMembers' | 'zones'>
+  readonly listener: Pick<PeerListener, 'advertised' | 'publicAddress' | 'admitMembers' | 'zones'>
   /** Durable record of each member's newest run. `set` is called before any message of that run is handled. */
   readonly incarnations: Incarnations
   /** Current last index of our log. */

@@ -9,6 +9,7 @@ export function offlineChannel(): SecureChannel {
   return {
     createServer: (options) => createServer(options).on('connection', (socket) => socket.destroy()),
     accepted: () => fail(offline),
+    resolve: async () => fail(offline),
     connect: async () => fail(offline),
   }
 }

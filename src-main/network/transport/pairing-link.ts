@@ -8,6 +8,7 @@ import type { DialPairing, PairingLink } from '../identity/pairing.ts'
 import { formatAddress, parseAddress } from './address.ts'
 import type { ChannelProof, SecureChannel } from './channel.ts'
 import { patienceMsMax } from './limits.ts'
+import { unresolved } from './name-resolver.ts'
 import { dialUpgrade, pairingProtocol, queueProtocol } from './upgrade.ts'
 
 /** Adapts a WebSocket to PairingLink: whole messages in order, and one close event. */
@@ -96,6 +97,8 @@ export function pairingDialer(channel: SecureChannel, clock: Clock): DialPairing
     const dialed = await dialUpgrade(channel, clock, to)
     if (dialed.ok) return ok(pairingLink({ ...dialed.value, address }))
     if (/ 503$/.test(dialed.error)) return fail(userError('closed', noCodeAt(address)))
+    if (dialed.error === unresolved)
+      return fail(userError('unreachable', unknownName(parsed.value.host)))
     return fail(userError('unreachable', nobodyAt(address)))
   }
 }
@@ -109,17 +112,23 @@ export async function dialQueuePeer(
   for (const address of peer.addresses) {
     const parsed = parseAddress(address)
     if (!parsed.ok) continue
-    const to = { address: parsed.value, protocol: queueProtocol } as const
+    const to = { address: parsed.value, protocol: queueProtocol, pin: peer.pin } as const
     const dialed = await dialUpgrade(channel, clock, to)
-    if (!dialed.ok) continue
-    if (dialed.value.proof.pin === peer.pin) return pairingLink({ ...dialed.value, address })
-    dialed.value.socket.terminate()
+    if (dialed.ok) return pairingLink({ ...dialed.value, address })
   }
   return null
 }
 
 function noCodeAt(address: string): Message {
   return message('pairing.no-code-at', 'The device at {address} isn’t showing a code.', { address })
+}
+
+function unknownName(host: string): Message {
+  return message(
+    'pairing.unknown-name',
+    'Couldn’t find the name {host}. Check its spelling and this device’s connection, or enter an IP address.',
+    { host },
+  )
 }
 
 function nobodyAt(address: string): Message {

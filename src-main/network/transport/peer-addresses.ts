@@ -7,10 +7,11 @@ import type { PeerLink } from './link.ts'
 import type { PeerListener } from './listener.ts'
 
 export interface PeerAddressesPorts {
-  readonly listener: Pick<PeerListener, 'addresses' | 'zones'>
+  readonly listener: Pick<PeerListener, 'advertised' | 'zones'>
   /** The other members that are not removed. */
   others(): readonly MemberRecord[]
   isOnline(id: DeviceId): boolean
+  lastingAddresses(id: DeviceId): readonly string[]
 }
 
 /** Addresses at which members were reached or that they advertise. Only hints: the handshake identifies the peer. */
@@ -42,12 +43,15 @@ export class PeerAddresses {
     return this.#lastAddresses.get(id) ?? []
   }
 
-  /** Candidate addresses of the offline members; null: all members are online. */
+  /** Candidate addresses of the offline members; null: all are online. The dialer drops the last ones if there are too many [N17]. */
   candidates(): readonly string[] | null {
-    const { others, isOnline, listener } = this.#ports
+    const { others, isOnline, lastingAddresses, listener } = this.#ports
     const missing = others().filter(({ id }) => !isOnline(id))
     if (missing.length === 0) return null
-    const texts = new Set(missing.flatMap(({ id, addresses }) => [...this.of(id), ...addresses]))
+    const texts = new Set([
+      ...missing.flatMap(({ id }) => lastingAddresses(id)),
+      ...missing.flatMap(({ id, addresses }) => [...this.of(id), ...addresses]),
+    ])
     const { zones } = listener
     return [...texts].flatMap((text) => onOurLinks(text, zones))
   }
@@ -55,7 +59,7 @@ export class PeerAddresses {
   /** Whether the address belongs to this device or to an online member. */
   isTaken(text: string): boolean {
     const { others, isOnline, listener } = this.#ports
-    if (listener.addresses.includes(text)) return true
+    if (listener.advertised.includes(text)) return true
     return others().some(({ id }) => isOnline(id) && this.#current.get(id)?.at.has(text))
   }
 }

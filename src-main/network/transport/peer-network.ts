@@ -56,6 +56,7 @@ export class PeerNetwork implements Transport {
       listener,
       others: () => this.#others(),
       isOnline: (id) => this.isOnline(id),
+      lastingAddresses: options.lastingAddresses,
     })
     const candidates = () => (this.#isOpen ? this.#addresses.candidates() : null)
     this.#introductions = new Introductions(options, toHex(random.bytes(16)), {

@@ -1,6 +1,7 @@
 import type { Duplex } from 'node:stream'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { type Address, hostHeader } from './address.ts'
+import { connectTo } from './connect.ts'
 import { handshakeMs } from './limits.ts'
 import type { PeerNetworkOptions } from './network.ts'
 import { bytesProtocol } from './upgrade.ts'
@@ -42,14 +43,14 @@ export class Pipes {
     if (this.#unreached.has(id)) return null
     this.#unreached.add(id)
     const pipe = new Filling()
-    const { host, port } = address
-    const connected = await channel.connect(host, port, handshakeMs, (bytes) => pipe.append(bytes))
+    const onData = (bytes: Uint8Array) => pipe.append(bytes)
+    const connected = await connectTo(channel, clock, { address, ms: handshakeMs, onData })
     if (!connected.ok) return null
     const { socket, proof } = connected.value
     pipe.begin(socket)
     replacePipe(this.#in, id, socket)
     if (proof.pin !== pin) pipe.close()
-    else socket.write(requestTo(address))
+    else socket.write(requestTo(connected.value.address))
     const stopClock = clock.after(handshakeMs, () => pipe.close())
     const response = new Uint8Array(welcome.length)
     const isWelcome = (await pipe.fill(response)) && welcome.equals(response)

@@ -1,7 +1,8 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { parseAddress } from './address.ts'
 import type { SecureChannel } from './channel.ts'
-import { dialUpgrade, memberProtocol } from './upgrade.ts'
+import { unresolved } from './name-resolver.ts'
+import { dialUpgrade, memberProtocol, otherKey } from './upgrade.ts'
 
 /** The result of probing an address, for connection diagnostics. */
 export type Probed =
@@ -15,8 +16,10 @@ export type Probed =
   | 'refused'
   /** The attempt timed out. */
   | 'silent'
-  /** No route to the host, or its name does not resolve. */
+  /** No route to the host. */
   | 'no-way'
+  /** The host name leads to no IP address. */
+  | 'no-name'
   /** The server speaks another protocol. */
   | 'not-ours'
 
@@ -26,8 +29,8 @@ const codes: Readonly<Record<string, Probed>> = {
   EHOSTUNREACH: 'no-way',
   ENETUNREACH: 'no-way',
   EADDRNOTAVAIL: 'no-way',
-  ENOTFOUND: 'no-way',
-  EAI_AGAIN: 'no-way',
+  [unresolved]: 'no-name',
+  [otherKey]: 'somebody-else',
   'no answer in time': 'silent',
   'no upgrade in time': 'silent',
   'Unexpected server response: 403': 'turns-away',
@@ -42,9 +45,9 @@ export async function probe(
 ): Promise<Probed> {
   const address = parseAddress(text)
   if (!address.ok) return 'no-way'
-  const to = { address: address.value, protocol: memberProtocol } as const
+  const to = { address: address.value, protocol: memberProtocol, pin } as const
   const dialed = await dialUpgrade(at.channel, at.clock, to)
   if (!dialed.ok) return codes[dialed.error] ?? 'not-ours'
   dialed.value.socket.on('error', () => undefined).terminate()
-  return dialed.value.proof.pin === pin ? 'answers' : 'somebody-else'
+  return 'answers'
 }

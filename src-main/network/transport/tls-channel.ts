@@ -8,12 +8,17 @@ import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { type Credential, pinOf } from '../identity/credential.ts'
 import type { ChannelProof, Connected, SecureChannel } from './channel.ts'
 import { handshakeMs } from './limits.ts'
+import { type NameResolver, systemResolver } from './name-resolver.ts'
 
 /**
  * Mutual TLS 1.3 without a certificate authority. The handshake proves that the peer holds a key, and only the pin of that key
  * is trusted. The caller checks whether the pin belongs to a member.
  */
-export function tlsChannel(clock: Clock, credential: Credential): SecureChannel {
+export function tlsChannel(
+  clock: Clock,
+  credential: Credential,
+  resolver: NameResolver = systemResolver,
+): SecureChannel {
   /** Saved at the handshake: later, Node does not always have the certificate any more. */
   const proofs = new WeakMap<Duplex, ChannelProof>()
   /** Shared, because reading the key is most of what an unanswered attempt costs. */
@@ -39,6 +44,7 @@ export function tlsChannel(clock: Clock, credential: Credential): SecureChannel 
       const proof = proofs.get(socket)
       return proof === undefined ? fail('it presented no certificate') : ok(proof)
     },
+    resolve: (name) => resolver.resolve(name, clock),
     connect: (...target) => {
       context ??= createSecureContext(settings(credential))
       return connectSecurely(clock, context, ...target)

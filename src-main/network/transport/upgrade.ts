@@ -6,6 +6,7 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { type Address, hostHeader, isLiteralHost } from './address.ts'
 import type { ChannelProof, SecureChannel } from './channel.ts'
+import { connectTo } from './connect.ts'
 import {
   bufferedChunksMax,
   fragmentsMax,
@@ -66,19 +67,34 @@ export interface Upgraded {
   readonly proof: ChannelProof
 }
 
+/** The error of a connection to a device that does not have the expected key. */
+export const otherKey = 'it has another key'
+
+interface UpgradeTarget {
+  readonly address: Address
+  readonly protocol: Protocol
+  readonly ms?: number
+  /** If given, a device with another key is left before the upgrade. */
+  readonly pin?: string | null
+}
+
 /** Connects, completes the handshake and upgrades, all within `ms`. The error is for the log. */
 export async function dialUpgrade(
   channel: SecureChannel,
   clock: Clock,
-  to: { readonly address: Address; readonly protocol: Protocol; readonly ms?: number },
+  to: UpgradeTarget,
 ): Promise<Outcome<Upgraded, string>> {
-  const { host, port } = to.address
-  const { ms = handshakeMs } = to
-  const startedAt = clock.now()
-  const connected = await channel.connect(host, port, ms)
+  const connected = await connectTo(channel, clock, {
+    address: to.address,
+    ms: to.ms ?? handshakeMs,
+  })
   if (!connected.ok) return connected
-  const { socket: stream, proof } = connected.value
-  const socket = new WebSocket(`ws://${hostHeader(to.address)}/`, to.protocol, {
+  const { socket: stream, proof, address, deadline } = connected.value
+  if (to.pin !== undefined && to.pin !== proof.pin) {
+    stream.on('error', () => undefined).destroy()
+    return fail(otherKey)
+  }
+  const socket = new WebSocket(`ws://${hostHeader(address)}/`, to.protocol, {
     ...limits(to.protocol),
     createConnection: (() => stream) as never,
     // Masking stops a proxy from reading a web page's data as HTTP (RFC 6455 §10.3). There is no page here and no proxy inside
@@ -88,7 +104,7 @@ export async function dialUpgrade(
   })
   // For good: bytes that came with the upgrade can raise an error before the caller listens. A close follows every error.
   socket.on('error', () => undefined)
-  const msLeft = Math.max(0, ms - (clock.now() - startedAt))
+  const msLeft = Math.max(0, deadline - clock.now())
   const opened = await opening(socket, clock, msLeft)
   return opened.ok ? ok({ socket, stream, proof }) : opened
 }

@@ -14,6 +14,7 @@ import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.
 import { CodeField, isWhole } from './code-field.tsx'
 import { isDeadlocked } from './devices-store.ts'
 import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
+import { PairingStall } from './pairing-code.tsx'
 import { SyncProgress } from './parts.tsx'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
@@ -164,6 +165,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
           >
             {isConnecting ? t('Connecting…') : (step.problem ?? '')}
           </p>
+          {isConnecting ? <PairingStall /> : null}
         </div>
         <DialogActions>
           <Button onClick={onClose}>{t('Cancel')}</Button>

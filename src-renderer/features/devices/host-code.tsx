@@ -5,7 +5,7 @@ import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { usePairing } from './devices-store.ts'
 import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
-import { PairingCode, PairingEnded } from './pairing-code.tsx'
+import { PairingCode, PairingEnded, PairingStall } from './pairing-code.tsx'
 import { Problem } from './parts.tsx'
 
 interface HostCodeProps {
@@ -53,10 +53,12 @@ export function HostCode({ blocked, isOffered }: HostCodeProps) {
       </div>
     )
   }
-  if (!isOffered) return null
+  const stall = pairing?.isHost && pairing.state === 'joining' ? <PairingStall /> : null
+  if (!isOffered) return stall
   return (
     <>
       {pairing?.isHost ? <PairingEnded pairing={pairing} /> : null}
+      {stall}
       <p className="host-code">
         {t('Is a firewall blocking the new device?')}{' '}
         <Button blocked={blocked} onClick={async () => setProblem(await store.showCode('host'))}>

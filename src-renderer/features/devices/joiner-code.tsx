@@ -10,7 +10,7 @@ import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import { JoinByCode } from './add-device.tsx'
 import { usePairing } from './devices-store.ts'
 import { CollectionsLine } from './other-collection.tsx'
-import { PairingCode, PairingEnded } from './pairing-code.tsx'
+import { PairingCode, PairingEnded, PairingStall } from './pairing-code.tsx'
 import { Problem, SyncProgress } from './parts.tsx'
 
 /** Why this device may join another group. In all other cases it must leave its group first. */
@@ -116,6 +116,7 @@ function JoinProgress({ pairing }: { readonly pairing: PairingState }) {
         total={progress?.total ?? 1}
       />
       <p className="pairing-code-meta">{message}</p>
+      <PairingStall />
     </div>
   )
 }

@@ -6,17 +6,21 @@ import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { InlineForm } from './parts.tsx'
 
-/** Shows a member's last known address. If the member is offline, the user can enter another. */
+/** It is shown only while the member is as online or offline as when the address was entered. */
+type Result = Outcome<string, string> & { readonly isOnline: boolean }
+
+/** Shows a member's last known address. The user can enter another, also one that is meant for a different network. */
 export function MemberAddress({ member }: { readonly member: MemberStatus }) {
   const { call } = useBridge()
   const [state, setState] = useState<'idle' | 'typing' | 'connecting'>('idle')
-  const [result, setResult] = useState<Outcome<string, string> | null>(null)
+  const [result, setResult] = useState<Result | null>(null)
   const isOnline = member.online === true
   const [lastAddress] = member.addresses
   const check = async (address: string): Promise<void> => {
     setState('connecting')
     const reached = await attempt(call('devices/reach', { id: member.id, address }))
-    setResult(reached.ok ? ok(fieldText(reached.value, 'detail')) : reached)
+    const outcome = reached.ok ? ok(fieldText(reached.value, 'detail')) : reached
+    setResult({ ...outcome, isOnline })
     setState(reached.ok ? 'idle' : 'typing')
   }
   return (
@@ -27,7 +31,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
           : isOnline
             ? lastAddress
             : t('Last address: {address}', { address: lastAddress })}{' '}
-        {isOnline || state !== 'idle' ? null : (
+        {state !== 'idle' ? null : (
           <button
             type="button"
             className="member-card-change-address"
@@ -37,7 +41,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
           </button>
         )}
       </p>
-      {isOnline || state === 'idle' ? null : (
+      {state === 'idle' ? null : (
         <InlineForm
           aria-label={t('Address of {name}', { name: member.name })}
           placeholder="192.168.1.20:4711"
@@ -52,7 +56,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
           }}
         />
       )}
-      {isOnline || result === null ? null : (
+      {result === null || result.isOnline !== isOnline ? null : (
         <p className={result.ok ? 'member-card-state' : 'problem'} role="status">
           {result.ok ? result.value : result.error}
         </p>

@@ -6,10 +6,12 @@ import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
 import { Button } from '../../ui/button.tsx'
 import { focusWhenShown } from '../../ui/keep-focus.ts'
 import { richText } from '../../ui/rich-text.tsx'
+import { useStore } from '../../ui/store.ts'
 import { useSeconds } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import { usePairing } from './devices-store.ts'
 import { CollectionsLine } from './other-collection.tsx'
+import { Problem } from './parts.tsx'
 
 interface PairingCodeProps {
   readonly pairing: PairingState
@@ -99,6 +101,12 @@ export function PairingEnded({ pairing }: { readonly pairing: PairingState }) {
       {message} {fieldText(pairing, 'collections')}
     </p>
   )
+}
+
+/** Why a pairing makes no progress, whichever device shows the code. */
+export function PairingStall() {
+  const pairing = useStore(usePairing())
+  return <Problem text={(pairing && fieldText(pairing, 'stall')) ?? null} />
 }
 
 /** "123 456", or "123 456 7890". */

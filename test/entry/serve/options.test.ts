@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { expect, test } from 'vitest'
 import {
+  deviceOptionsOf,
   platformDataDir,
   serveFlags,
   serveOptionsOf,
@@ -30,6 +31,18 @@ test('every option is parsed, and relative folders resolve from the caller’s d
   })
 })
 
+test.each([
+  [[], undefined],
+  [['--public-address', 'home.example.net:4711'], 'home.example.net:4711'],
+  [['--public-address', '[2001:db8::7]:4711'], '[2001:db8::7]:4711'],
+  [['--public-address', 'none'], null],
+])('%j keeps, sets or removes the public address, also in a service', async (args, expected) => {
+  const parsed = parseServeOptions(args, '/', {})
+  expect(parsed.ok && deviceOptionsOf(parsed.value, '/assets').publicAddress).toBe(expected)
+  const { stdout } = await quire(['service', 'install', '--print', ...args])
+  expect(/--public-address=([^\s"]+)/.exec(stdout)?.[1]).toBe(args[1])
+})
+
 test('without options: the platform’s folder, free ports, every address of the machine', () => {
   const parsed = parseServeOptions([], '/', { XDG_CONFIG_HOME: '/cfg' })
   expect(parsed).toMatchObject({
@@ -49,6 +62,10 @@ test('invalid options are rejected with a reason and exit code 2', async () => {
     [['--data-dir', '--no-discovery'], '--data-dir'],
     [['--peer-host', 'nas.local'], '--peer-host'],
     [['--peer-host', '192.0.2'], '--peer-host'],
+    [['--public-address', 'home.example.net'], '--public-address'],
+    [['--public-address', 'https://home.example.net:4711'], '--public-address'],
+    [['--public-address', '0.0.0.0:4711'], '--public-address'],
+    [['--public-address', ''], '--public-address'],
   ] as const) {
     const rejected = await quire(['serve', ...args])
     expect(rejected).toMatchObject({ code: 2, stderr: expect.stringContaining(reason) })

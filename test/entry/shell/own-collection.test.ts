@@ -88,7 +88,17 @@ test.each(['linux', 'win32', 'darwin'])(
 )
 
 test('another collection starts with this machine’s options, and none of this folder’s', () => {
-  const own = ['.', '--no-sandbox', '--data-dir', 'a', '--mirror=b', '--peer-port', '4711']
+  const own = [
+    '.',
+    '--no-sandbox',
+    '--data-dir',
+    'a',
+    '--mirror=b',
+    '--peer-port',
+    '4711',
+    '--public-address',
+    'nas:4711',
+  ]
   const once = ['--restore=c', '--quick-note', `quire-note:${'a'.repeat(32)}`, '--no-discovery']
   const kept = ['.', '--no-sandbox', '--no-discovery']
   expect(argumentsOfSibling([...own, ...once], work)).toEqual([...kept, `--collection=${work}`])

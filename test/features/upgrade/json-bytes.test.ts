@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { batchFiles, replacementFiles } from '../../../src-main/core/attachments/queue-formats.ts'
 import { chosenFile } from '../../../src-main/core/cluster/chosen-voters.ts'
 import { hintsFile } from '../../../src-main/core/cluster/discovery/address-hints.ts'
+import { lastingAddressesFile } from '../../../src-main/core/cluster/discovery/lasting-addresses.ts'
 import { peerRecordsFile } from '../../../src-main/core/cluster/peer-records.ts'
 import { confirmedFile } from '../../../src-main/core/cluster/replication/confirmed-file.ts'
 import { unconfirmedFile } from '../../../src-main/core/cluster/unconfirmed-members.ts'
@@ -57,12 +58,28 @@ test('backups.json keeps its fields, and has version 2 only while backups are en
   }
 })
 
+test.each([
+  [1, {}],
+  [2, { pictureLanguages: ['eng'] }],
+  [3, { publicAddress: 'home.example.net:4711' }],
+  [3, { pictureLanguages: ['eng'], publicAddress: 'home.example.net:4711' }],
+])('settings.json has version %i with %j', (version, added) => {
+  const stored = JSON.parse(Buffer.from(released[settingsFile.path], 'base64').toString())
+  const written = JSON.parse(
+    rewritten(settingsFile, JSON.stringify({ ...stored, ...added, version: 3 })),
+  )
+  expect(written).toEqual({ ...stored, ...added, version })
+  expect(JSON.parse(rewritten(settingsFile, JSON.stringify(written)))).toEqual(written)
+})
+
 const carried = new URL('../../core/attachments/carried/carried-1.fixture', import.meta.url)
+const lasting = new URL('../../core/cluster/discovery/lasting-addresses-1.fixture', import.meta.url)
 const at = '2026-03-01T09:30:00.000Z'
 const hash = 'a'.repeat(64)
 
 test.each(
   [
+    [lastingAddressesFile, readFileSync(lasting, 'utf8').trim()],
     [chosenFile, '{"version":1,"chosen":{"2":4}}'],
     [informedFile, '{"version":1,"informed":["2"]}'],
     [

@@ -18,6 +18,8 @@ test('addresses round-trip through parsing and formatting', () => {
     '[fe80::1%eth0]:4711',
     '[2001:db8::7]:4711',
     'my-box.lan:80',
+    'nas.tail1234.ts.net.:4711',
+    'quire_nas_1:4711',
   ]) {
     const parsed = parseAddress(text)
     expect(parsed.ok && formatAddress(parsed.value)).toBe(text)
@@ -50,6 +52,8 @@ test('an invalid address is rejected with a message', () => {
     'http://x:1',
     'x/y:1',
     '-x:1',
+    'x..:1',
+    '10.0.0.1.:1',
     'user@host:1',
     `${'x'.repeat(addressLengthMax)}:1`,
   ]) {

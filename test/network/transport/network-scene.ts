@@ -3,6 +3,7 @@ import type { StagedSnapshot } from '../../../src-main/consensus/replica/ports.t
 import type { Bye, Hello } from '../../../src-main/network/transport/hello.ts'
 import { PeerListener } from '../../../src-main/network/transport/listener.ts'
 import type { PeerError, StatusTable } from '../../../src-main/network/transport/member-messages.ts'
+import type { NameResolver } from '../../../src-main/network/transport/name-resolver.ts'
 import type { Incarnations, NetworkEvents } from '../../../src-main/network/transport/network.ts'
 import { PeerNetwork } from '../../../src-main/network/transport/peer-network.ts'
 import { tlsChannel } from '../../../src-main/network/transport/tls-channel.ts'
@@ -46,6 +47,10 @@ export interface DeviceOptions {
   readonly lastIndex?: number
   readonly seed?: number
   readonly port?: number
+  readonly publicAddress?: string
+  /** Typed or named addresses, by member. */
+  readonly lasting?: Readonly<Record<string, readonly string[]>>
+  readonly resolver?: NameResolver
 }
 
 const open: Device[] = []
@@ -54,10 +59,11 @@ const open: Device[] = []
 export async function device(id: string, options: DeviceOptions): Promise<Device> {
   const { clock } = options
   const log = recordingLog()
-  const channel = tlsChannel(clock, credentialFor(id))
+  const channel = tlsChannel(clock, credentialFor(id), options.resolver)
   const listener = new PeerListener({
     listen: { host: '127.0.0.1', port: options.port ?? 0 },
     hosts: () => [],
+    publicAddress: options.publicAddress,
     clock,
     log,
   })
@@ -110,6 +116,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
         isJoining: false,
       },
       members: () => made.table,
+      lastingAddresses: (of) => options.lasting?.[of] ?? [],
       incarnations: options.incarnations ?? new Map(),
       slowdown: () => 1,
       lastIndex: () => options.lastIndex ?? 0,

@@ -69,3 +69,9 @@ test('a service without TLS is reported as another program', async () => {
   expect(await tried(`127.0.0.1:${(server.address() as AddressInfo).port}`)).toBe('not-ours')
   await new Promise((settle) => server.close(settle))
 })
+
+test('a device of another group is another device, not a member that rejects this one', async () => {
+  const stranger = await device('3', { clock: new ManualClock() })
+  stranger.network.start()
+  expect(await tried(stranger.address)).toBe('somebody-else')
+})

@@ -159,12 +159,13 @@ export class DiscoveryState {
   readonly isUnreachable = (id: DeviceId): boolean =>
     this.#unreachable.has(id) && !this.#ports.member().network.isOnline(id)
 
-  /** "HOST:PORT" where a neighbor can reach this device, best first. */
-  localAddresses(): readonly string[] {
+  /** The "HOST:PORT" addresses to show beside a code: the public one, then those at which a neighbor can reach this device. */
+  shownAddresses(): readonly string[] {
     const near = nearHosts()
-    const { addresses } = this.#ports.listener
+    const { addresses, publicAddress } = this.#ports.listener
     const usable = addresses.filter((text) => near.some((host) => text.includes(host)))
-    return usable.length > 0 ? usable : addresses
+    const local = usable.length > 0 ? usable : addresses
+    return publicAddress === null ? local : [...new Set([publicAddress, ...local])]
   }
 
   /** This machine's firewall; null if no active one was detected. */
@@ -179,8 +180,9 @@ export class DiscoveryState {
   }
 
   /** For the doctor. */
-  findings(): Pick<DiagnosisInput, 'firewall' | 'isDiscovered' | 'multicast'> {
+  findings(): Pick<DiagnosisInput, 'firewall' | 'isDiscovered' | 'multicast' | 'publicAddress'> {
     return {
+      publicAddress: this.#ports.listener.publicAddress,
       firewall: this.firewall(),
       isDiscovered: (record) => this.#isDiscovered(record),
       multicast: {

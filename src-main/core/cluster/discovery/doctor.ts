@@ -9,7 +9,7 @@ import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import type { DoctorReport, Finding } from '../../../../src-shared/ipc/devices.ts'
 import { needsAdministrator } from '../../../../src-shared/ipc/firewall.ts'
 import type { MulticastFailure } from '../../../network/mdns/multicast.ts'
-import { parseAddress } from '../../../network/transport/address.ts'
+import { isLiteralHost, parseAddress } from '../../../network/transport/address.ts'
 import type { Probed } from '../../../network/transport/probe.ts'
 import type { LocalNetwork } from '../../../storage/host/local-hosts.ts'
 
@@ -23,6 +23,8 @@ export interface DoctorInput {
   readonly networks: readonly LocalNetwork[]
   /** Null: the peer port is closed. */
   readonly port: number | null
+  /** The address that the user has named for this device, if any. */
+  readonly publicAddress: string | null
   /** This device's firewall; null if none was detected. */
   readonly firewall: FirewallInfo | null
   readonly multicast: MulticastInfo
@@ -50,6 +52,8 @@ interface MulticastInfo {
 
 export interface MemberInfo {
   readonly name: string
+  /** Its app version; null without a link. */
+  readonly version: string | null
   readonly isOnline: boolean
   /** Discovery currently sees this member. */
   readonly isDiscovered: boolean
@@ -104,11 +108,19 @@ function addresses({ networks }: DoctorInput): Result {
   )
 }
 
-function port({ port, members, firewall }: DoctorInput): Result {
+function port({ port, publicAddress, members, firewall }: DoctorInput): Result {
   if (port !== null) {
     const open = message('doctor.port-open', 'Listening on port {port}.', { port })
     const how = firewall === null ? null : firewallAdvice(firewall)
-    return good(sentences(open, how))
+    const outside =
+      publicAddress === null
+        ? null
+        : message(
+            'doctor.port-public',
+            'Devices on other networks connect to {address}, which must lead to this port.',
+            { address: publicAddress },
+          )
+    return good(sentences(open, outside, how))
   }
   return members.length === 0
     ? good(message('doctor.port-unneeded', 'Not needed until you add a device.'))
@@ -171,10 +183,10 @@ function multicast({ multicast, networks }: DoctorInput): Result {
 }
 
 function connection(
-  { name, isOnline, isDiscovered, tried }: MemberInfo,
-  { networks, firewall }: DoctorInput,
+  { name, version, isOnline, isDiscovered, tried }: MemberInfo,
+  { networks, publicAddress, firewall }: DoctorInput,
 ): Result {
-  if (isOnline) return good(message('doctor.connected', 'Connected.'))
+  if (isOnline) return connected(name, version, publicAddress)
   const [first, ...others] = tried.map(({ address, result }) =>
     sentences(
       message('doctor.address-result', '{address}: {result}', { address, result: results[result] }),
@@ -190,7 +202,20 @@ function connection(
   return { state: isNear ? 'warn' : 'bad', detail: sentences(first, ...others) }
 }
 
-const blockedResults: ReadonlySet<Probed> = new Set(['silent', 'refused', 'no-way'])
+/** Releases up to 0.7.0 cannot dial a name. */
+function connected(name: string, version: string | null, address: string | null): Result {
+  const text = message('doctor.connected', 'Connected.')
+  const isOutdated = version !== null && /^0\.[0-7]\./.test(version)
+  if (!isOutdated || address === null || isLiteralHost(address)) return good(text)
+  const advice = message(
+    'doctor.update-for-names',
+    '{name} runs an older version of Quire, which can’t connect to {address} from another network. Update Quire on {name}.',
+    { name, address },
+  )
+  return warn(sentences(text, advice))
+}
+
+const blockedResults: ReadonlySet<Probed> = new Set(['silent', 'refused', 'no-way', 'no-name'])
 
 function firewallAdvice({ name, command }: FirewallInfo): Message {
   return needsAdministrator(command)
@@ -236,9 +261,16 @@ const results: Readonly<Record<Probed, Message>> = {
     'doctor.probe-rejected',
     'It rejected this device, which may have been removed.',
   ),
-  refused: message('doctor.probe-refused', 'The computer is on, but Quire isn’t running.'),
+  refused: message(
+    'doctor.probe-refused',
+    'The port is closed: Quire isn’t running there, or the router doesn’t forward it.',
+  ),
   silent: message('doctor.probe-silent', 'No response. It is offline or behind a firewall.'),
   'no-way': message('doctor.probe-unreachable', 'The address is unreachable.'),
+  'no-name': message(
+    'doctor.probe-no-name',
+    'The name couldn’t be found. Check its spelling, and your VPN or dynamic DNS.',
+  ),
   'not-ours': message('doctor.probe-not-quire', 'A program other than Quire answered.'),
 }
 

@@ -9,19 +9,21 @@ import { failureText } from '../failure.ts'
 import type { LocalMember } from '../local-member.ts'
 import type { Roster } from '../roster.ts'
 import { type DoctorInput, doctorReport, type MemberInfo } from './doctor.ts'
+import type { MemberAddresses } from './member-addresses.ts'
 
 /** What the diagnosis needs of the membership. */
 export interface DiagnosedMember {
   readonly self: Pick<LocalMember, 'failure'>
-  readonly roster: Pick<Roster, 'otherRecords'>
-  readonly network: Pick<PeerNetwork, 'isOnline' | 'addressesOf' | 'clocksRead' | 'probe'>
+  readonly roster: Pick<Roster, 'otherRecords' | 'versionOf'>
+  readonly memberAddresses: Pick<MemberAddresses, 'of'>
+  readonly network: Pick<PeerNetwork, 'isOnline' | 'clocksRead' | 'probe'>
 }
 
 /** Most addresses probed per member. The probes run in parallel; each takes up to a few seconds. */
 const triedMax = 8
 
 export interface DiagnosisInput
-  extends Pick<DoctorInput, 'port' | 'firewall' | 'multicast' | 'notices'> {
+  extends Pick<DoctorInput, 'port' | 'publicAddress' | 'firewall' | 'multicast' | 'notices'> {
   readonly clock: Clock
   /** About pending edits that were unreadable at this start. */
   readonly loss: Message | null
@@ -31,20 +33,21 @@ export interface DiagnosisInput
 
 /** Probes the offline members and gathers the facts for the connection report. */
 export async function diagnose(
-  { self, roster, network }: DiagnosedMember,
+  { self, roster, memberAddresses, network }: DiagnosedMember,
   { clock, loss, isDiscovered, ...device }: DiagnosisInput,
 ): Promise<DoctorReport> {
   const probing = roster.otherRecords().map(async (record): Promise<MemberInfo> => {
     const { id, name, pin } = record
     const clockAheadMs = ahead(network.clocksRead(id))
     const isOnline = network.isOnline(id)
-    const known = [...new Set([...network.addressesOf(id), ...record.addresses])].slice(0, triedMax)
+    const known = memberAddresses.of(id).slice(0, triedMax)
     const probe = async (address: string) => ({
       address,
       result: await network.probe(address, pin),
     })
     const tried = isOnline ? [] : await Promise.all(known.map(probe))
-    return { name, isOnline, tried, clockAheadMs, isDiscovered: isDiscovered(record) }
+    const version = roster.versionOf(id)
+    return { name, version, isOnline, tried, clockAheadMs, isDiscovered: isDiscovered(record) }
   })
   const members = await Promise.all(probing)
   return doctorReport({

@@ -77,6 +77,7 @@ function serveArgs(options: ServeOptions, isCollection: boolean): readonly strin
     'api-port': options.apiPort,
     'peer-port': options.peerPort,
     'peer-host': options.peerHost,
+    'public-address': options.publicAddress,
     mirror: options.mirror,
   }
   return [

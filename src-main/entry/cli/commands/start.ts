@@ -16,6 +16,7 @@ export interface DeviceFlags {
   readonly apiPort?: string
   readonly peerPort?: string
   readonly peerHost?: string
+  readonly publicAddress?: string
   readonly discovery: boolean
   readonly quietToken?: boolean
   readonly mirror?: string
@@ -29,6 +30,8 @@ export const deviceOptions = {
   '--api-port <port>': 'the local port for the browser and the API (default: the previous one)',
   '--peer-port <port>': 'the port for your other devices (default: the previous one)',
   '--peer-host <address>': 'the IP address for your other devices (default: all)',
+  '--public-address <host:port>':
+    'where devices on other networks reach this one, or none (default: the previous one)',
   '--no-discovery': 'don’t look for devices on the network, or announce this one',
   '--quiet-token': 'leave the access token out of the printed address',
   '--mirror <dir>': 'keep a Markdown copy of the notes in this folder',
@@ -109,6 +112,7 @@ function serveFlagsOf({ dataDir }: Context, flags: DeviceFlags): ServeFlags {
     'api-port': flags.apiPort,
     'peer-port': flags.peerPort,
     'peer-host': flags.peerHost,
+    'public-address': flags.publicAddress,
     'no-discovery': !flags.discovery,
     'quiet-token': flags.quietToken,
   }

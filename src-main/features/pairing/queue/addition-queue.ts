@@ -47,6 +47,7 @@ export class AdditionQueue {
     this.#entries = new QueueEntries({ ...ports, changed: () => this.#onChange() })
     this.#checks = new PeerChecks(ports, {
       withToken: (token) => this.#listUnlocked().find((entry) => entry.token === token),
+      addressesOf: (id) => ports.memberships.current.memberAddresses.of(id),
       onPeerKnows: (id) => this.#onPeerKnows(id),
     })
   }

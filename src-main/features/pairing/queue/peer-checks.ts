@@ -19,6 +19,8 @@ export interface PeerChecksPorts extends Pick<CodePorts, 'clock' | 'random' | 'l
 
 interface CheckedQueue {
   withToken(token: string): QueueEntry | undefined
+  /** On the host, these include a typed address that the entry must not pass on to the group. */
+  addressesOf(joiner: DeviceId): readonly string[]
   /** Both devices know now that the addition is canceled. Resolves when that is durable. */
   onPeerKnows(id: DeviceId): Promise<void>
 }
@@ -56,7 +58,13 @@ export class PeerChecks {
     const { channel, clock, random, discovery } = this.#ports
     const { id, token, peer } = entry
     this.#credential ??= newCredential(random)
-    const addresses = [...new Set([...discovery.addressesNamed(peer.name), ...peer.addresses])]
+    const addresses = [
+      ...new Set([
+        ...discovery.addressesNamed(peer.name),
+        ...this.#queue.addressesOf(id),
+        ...peer.addresses,
+      ]),
+    ]
     const link = await dialQueuePeer(channel(this.#credential), clock, { ...peer, addresses })
     if (link === null) return
     const isCanceled = await sendQueueCheck(link, clock, { token, isCanceled: !isLive(entry) })

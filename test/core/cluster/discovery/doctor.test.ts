@@ -12,6 +12,7 @@ const well: DoctorInput = {
   platform: 'linux',
   networks: [{ name: 'wlan0', address: '192.168.1.7', prefix: 24, kind: 'lan', zone: 'wlan0' }],
   port: 4711,
+  publicAddress: null,
   firewall: null,
   multicast: { isOn: true, receivesOwnPackets: true, others: 1, failures: [] },
   members: [],
@@ -20,6 +21,7 @@ const well: DoctorInput = {
 }
 const nas: MemberInfo = {
   name: 'NAS',
+  version: '0.8.0',
   isOnline: true,
   isDiscovered: false,
   tried: [],
@@ -196,4 +198,27 @@ test('an unwritable disk is an error, and a repair at startup is a warning', () 
     detail: 'The disk is full.',
   })
   expect(found({ notices: ['A torn end was cut.'] }, what)?.state).toBe('warn')
+})
+
+test('an unknown name, a closed port and another device are told apart', () => {
+  const detailOf = (result: Probed) => connectionFinding(result, 'home.example.net:4711')?.detail
+  expect(detailOf('no-name')).toMatch(/^home.example.net:4711: The name couldn’t be found/)
+  expect(detailOf('refused')).toMatch(/^home.example.net:4711: The port is closed/)
+  expect(detailOf('somebody-else')).toMatch(/^home.example.net:4711: Another device/)
+})
+
+test('a device with a public name says which members cannot dial it', () => {
+  const stateOf = (version: string, publicAddress: string | null) =>
+    found({ publicAddress, members: [{ ...nas, version }] }, 'Connection to NAS')
+  expect(stateOf('0.7.0', 'home.example.net:4711')).toMatchObject({
+    state: 'warn',
+    detail: expect.stringMatching(/home.example.net:4711.*Update Quire on NAS/),
+  })
+  expect(stateOf('0.8.0', 'home.example.net:4711')?.state).toBe('good')
+  expect(stateOf('0.10.0', 'home.example.net:4711')?.state).toBe('good')
+  expect(stateOf('0.7.0', '203.0.113.7:4711')?.state).toBe('good')
+  expect(stateOf('0.7.0', null)?.state).toBe('good')
+  expect(
+    found({ publicAddress: 'home.example.net:4711' }, 'Incoming connections')?.detail,
+  ).toContain('home.example.net:4711')
 })
