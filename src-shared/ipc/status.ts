@@ -71,7 +71,7 @@ export interface MemberStatus extends Omit<Public<typeof memberStatus>, 'version
 /** The maximum number of voters. */
 export const voterLimit = z.literal([3, 5, 'all'])
 
-/** `sentence` tells the user which devices vote and why; null if the group is so small that all vote. */
+/** `sentence` tells the user which devices vote and why; null in a group of up to three, unless a vote waits for an update. */
 export type Voting = Public<typeof voting>
 const voting = object(() => ({
   most: voterLimit,
@@ -122,9 +122,10 @@ const renameProgress = object(() => ({
 
 /**
  * Why this device must be added again. `current`: another computer came with an older copy of its data; this one still takes edits.
- * `older`: its own data is the older copy, or is incomplete; it is read-only.
+ * `older`: its own data is the older copy, or is incomplete; it is read-only. `forked`: the others went on without some of its
+ * changes; it is read-only.
  */
-const copy = z.enum(['current', 'older'])
+const copy = z.enum(['current', 'older', 'forked'])
 
 /** An addition that waits for a majority, as either of its two devices sees it. */
 export type QueuedAddition = Public<typeof queuedAddition>
@@ -140,6 +141,20 @@ const queuedAddition = object(() => ({
   detail: string,
   detailI18n: translation,
 }))
+
+/** The changes on one device that only a majority can take: permanent deletions, renames, and changes of attachments. */
+export type WaitingChanges = Public<typeof waitingChanges>
+const waitingChanges = object(() => ({
+  /** The device. Of another one, this is what it last reported. */
+  id: string,
+  count: int,
+  /** Names the devices that must be online together. */
+  detail: string,
+  detailI18n: translation,
+  /** The first 20; empty for another device. */
+  changes: z.array(waitingChange),
+}))
+const waitingChange = object(() => ({ detail: string, detailI18n: translation }))
 
 export const deviceStatus = namedObject('Status', () => ({
   device: z.object({ id: string, name: string, role }),
@@ -180,6 +195,8 @@ export const deviceStatus = namedObject('Status', () => ({
   renaming: renameProgress.optional(),
   /** Absent: none. */
   queuedAdditions: z.array(queuedAddition).optional(),
+  /** Absent: none, or any meeting of two devices is a majority. */
+  waitingChanges: z.array(waitingChanges).optional(),
   /** The notes that wait to be indexed, rounded down to thousands. Queries are slower meanwhile, but complete. Absent: 0. */
   unindexedNotes: int.optional(),
   diagnostics,

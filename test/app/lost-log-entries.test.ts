@@ -9,9 +9,11 @@ import { outdatedRequest } from '../../src-main/core/cluster/outdated-members.ts
 import { noOffload } from '../../src-main/logic/scheduling/offload.ts'
 import { soloIdentity } from '../../src-main/network/identity/identity.ts'
 import { Contents } from '../../src-main/storage/contents/contents.ts'
+import { ok } from '../../src-shared/basics/outcome.ts'
 import { ManualClock } from '../network/transport/manual-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
+import { turns } from './support/desk.ts'
 import { value } from './support/devices.ts'
 
 const nothing = (): undefined => undefined
@@ -40,7 +42,10 @@ async function started(disk: LyingDisk) {
       network: (wiring) => {
         wirings.push(wiring)
         return idle<MemberNetwork>({
-          request: (to: string, name: string) => requests.push(`${to} ${name}`),
+          request: async (to: string, name: string) => {
+            requests.push(`${to} ${name}`)
+            return ok({ index: 99, backing: 'majority', isForked: false, samples: [] })
+          },
         })
       },
       isPresenceOn: () => false,
@@ -59,8 +64,9 @@ test('a member that lacks an entry it acknowledged reports it and halts, also af
   const { member, requests, hear } = await started(disk)
   expect(member.self.isFenced).toBe(false)
   hear(newMessage('MsgHeartbeat', { from: 2n, term: 9, commit: 99 }))
+  await turns()
   expect(member.self.isFenced).toBe(true)
-  expect(requests).toEqual([`2 ${outdatedRequest}`])
+  expect(requests).toEqual(['2 log/compare', `2 ${outdatedRequest}`])
   await member.lifecycle.close()
   expect((await started(disk)).member.self.isFenced).toBe(true)
 })

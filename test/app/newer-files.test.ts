@@ -493,6 +493,8 @@ const caches: Record<string, Planter> = {
   'identity/confirmed.json': plant,
   'identity/addresses.json': plant,
   'identity/hours.json': plant,
+  'identity/reports.json': plant,
+  'identity/log-samples.json': plant,
   'history/mark.json': plant,
   'notes/state.db': plantWith(newerState),
   'notes/derived/*.seg': plantWith((version) => `quire-derived ${version} later\n`),

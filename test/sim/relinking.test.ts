@@ -152,7 +152,7 @@ test('[E35] the removed laptop gets nothing from Home once that has caught up, a
   expect((await story.enterCode(laptop, home)).ok).toBe(true)
   await story.level([home])
   world.write(home)
-  await world.run(1_000)
+  await world.run(6_000)
   await story.only([home, oldLaptop], 0)
   await story.until('the starts', async () => home.device !== null && oldLaptop.device !== null)
   expect((await story.enterCode(oldLaptop, home)).ok).toBe(false)

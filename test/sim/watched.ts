@@ -83,6 +83,8 @@ export function watchCatchUp(
   }
   peers.handle = (from, name, body) =>
     handle(from, member.isOlderRelease && name.startsWith('log/') ? 'newer' : name, body)
+  const hurry = logFetcher.hurry.bind(logFetcher)
+  logFetcher.hurry = (id) => (member.isOlderRelease ? undefined : hurry(id))
   logFetcher.tick = () => (member.isOlderRelease ? undefined : tick())
   logFetcher.onReport = (from, index) => (member.isOlderRelease ? undefined : onReport(from, index))
 }

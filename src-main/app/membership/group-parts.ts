@@ -1,4 +1,5 @@
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { Message } from '../../consensus/raft/message.ts'
 import { AbsenceReports } from '../../core/cluster/absence-reports.ts'
 import { Arrivals } from '../../core/cluster/arrivals.ts'
 import { createCatchUp } from '../../core/cluster/catch-up/catch-up.ts'
@@ -6,6 +7,8 @@ import { CommitExchange } from '../../core/cluster/commit-exchange.ts'
 import { MemberAddresses } from '../../core/cluster/discovery/member-addresses.ts'
 import { UnreachedJoiners } from '../../core/cluster/discovery/unreached-joiners.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
+import { LogComparison } from '../../core/cluster/forks/log-comparison.ts'
+import { LogSamples } from '../../core/cluster/forks/log-samples.ts'
 import { Group } from '../../core/cluster/group.ts'
 import { GroupChanges } from '../../core/cluster/group-changes.ts'
 import { MemberExchange } from '../../core/cluster/member-exchange.ts'
@@ -31,6 +34,10 @@ export interface GroupListeners {
   /** This device has left the group at its own request. */
   left(): void
   halt(error: unknown): void
+  /** Takes a message of raft that has waited for the comparison of the logs. */
+  deliver(message: Message): void
+  /** This device's log has forked from that peer's, and gives way. */
+  outvoted(by: DeviceId): void
 }
 
 export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
@@ -86,8 +93,41 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
       events.status()
     },
   })
+  const logSamples = new LogSamples({
+    disk: options.disk,
+    clock,
+    log,
+    stored: files.logSamples,
+    storage: files.storage,
+  })
+  const logs: LogComparison = new LogComparison({
+    samples: logSamples,
+    selfId,
+    peers,
+    terms: files.storage,
+    local: () => ({
+      state: machine.state,
+      // An entry that waits for an update has had no effect.
+      index: machine.isWaiting ? machine.index - 1 : machine.index,
+      frames: (id) => parts.history.frames(id),
+    }),
+    backing: () => {
+      if (parts.isAlone()) return 'itself'
+      return self.leaderId === null ? 'none' : 'majority'
+    },
+    sessionOf: (id) => files.peerRecords.get(id)?.session,
+    deliver: listeners.deliver,
+    matched: (id) => {
+      logFetcher.onConnected(id)
+      logFetcher.hurry(id)
+      comparison.onConnected(id)
+      parts.memberReports.onConnected(id)
+    },
+    outvoted: listeners.outvoted,
+  })
   const { logServer, logFetcher } = createCatchUp({
     ...parts,
+    logs,
     log,
     isQueued: beginning.kind === 'join' && isQueued(beginning.members, selfId),
     journal: files.journal,
@@ -137,6 +177,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     selfId,
     peers,
     version: options.version,
+    isMatched: (id) => logs.isMatched(id),
     hashes: () => machine.hashes,
     wall: () => clock.wall(),
     judged: listeners.compared,
@@ -176,6 +217,8 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     arrivals,
     absences: createAbsenceReports(parts),
     commitExchange,
+    logs,
+    logSamples,
     logServer,
     logFetcher,
     memberExchange,

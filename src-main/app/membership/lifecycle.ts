@@ -1,8 +1,10 @@
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { ConfState } from '../../consensus/raft/entry.ts'
 import { type Removal, removalIn } from '../../core/cluster/conf-state.ts'
-import { clone, logTruncated, toHaltFailure } from '../../core/cluster/failure.ts'
+import { fenceFailures, logTruncated, toHaltFailure } from '../../core/cluster/failure.ts'
 import { type FenceReason, readFenced, saveFenced } from '../../core/cluster/fenced-file.ts'
+import { forkedMs } from '../../core/cluster/forks/forked-log.ts'
+import { outdatedRequest } from '../../core/cluster/outdated-members.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Leadership } from './leadership.ts'
@@ -83,6 +85,7 @@ export class Lifecycle {
     parts.attachments.close()
     await this.#savingFenced
     await parts.links.settled()
+    await parts.logSamples.close()
     await closeFiles(parts)
   }
 
@@ -135,7 +138,7 @@ export class Lifecycle {
   /** The group rejects this identity: go offline until the next start. */
   fence(as: FenceReason): void {
     const { self, options, replication, machine } = this.#parts
-    self.health.stop(as === 'clone' ? clone : logTruncated)
+    self.health.stop(fenceFailures[as])
     replication.forgetRemembered()
     options.events.notes(machine.state.notes.keys())
     self.leaderId = null
@@ -148,6 +151,16 @@ export class Lifecycle {
     this.fence(as)
     const { disk, log } = this.#parts.options
     this.#savingFenced ??= saveFenced(disk, as).catch((error: unknown) => log.warn(`app: ${error}`))
+  }
+
+  /** This log has forked from a peer's. The peer is told, so that the group retires this id [E34]. */
+  giveWay(to: DeviceId): void {
+    const { options, self, peers } = this.#parts
+    if (self.isClosed) return
+    options.log.error(`app: the log has forked from that of ${to}`)
+    void peers.request(to, outdatedRequest, null, forkedMs)
+    // Nobody can have gone on without a sole voter, so it is the one that has lost entries.
+    this.fencePermanently(this.#parts.isAlone() ? 'forgetful' : 'forked')
   }
 
   /** The log lost entries that this member had acknowledged: stay read-only and offline. */

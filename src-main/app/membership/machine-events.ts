@@ -10,8 +10,8 @@ import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Lifecycle } from './lifecycle.ts'
 
-/** A guest's state is not repaired. */
-type Parts = FeatureParts & Partial<Pick<GroupParts, 'repair'>>
+/** A guest's state is neither repaired nor compared. */
+type Parts = FeatureParts & Partial<Pick<GroupParts, 'repair' | 'logSamples'>>
 
 /** Passes applied entries on to documents, history, store and the derived views. Every handler must be quick. */
 export function machineEvents(
@@ -49,6 +49,7 @@ export function machineEvents(
       member.renames.lateTexts.check()
       member.documents.log.onRestored(isDifference(member.self.failure))
       member.repair?.onRestored(metadata.index)
+      member.logSamples?.onRestored(metadata.index)
       member.network.membersChanged()
       member.files.store.reconcile(notes, metadata.index)
       lifecycle.membersChanged([], metadata.confState)
@@ -67,6 +68,8 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   const { outbox, store } = member.files
   const { attachments, documents, history } = member
   outbox.recordApplied({ index: at.index, term: at.term, reporterTerm: member.replica.term })
+  // A single device has nobody to compare with.
+  if (member.machine.state.members.size > 1) member.logSamples?.onApplied(at)
   events.entry?.(applied, at.index)
   if (applied.kind === 'rename') member.renames.lateTexts.check()
   documents.log.onApplied(applied)

@@ -30,7 +30,8 @@ export interface Membership
     Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
     Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived'>,
     Pick<FeatureParts, 'past' | 'majority' | 'ticker'>,
-    Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals' | 'logFetcher'> {
+    Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals' | 'logFetcher'>,
+    Pick<GroupParts, 'logSamples'> {
   readonly lifecycle: Lifecycle
   readonly reports: Reports
 }
@@ -72,6 +73,8 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     compared: (verdict) => leadership.onCompared(verdict),
     handOver: () => leadership.handOver(),
     left: () => lifecycle.left(),
+    deliver: (message) => fromNetwork.onMessage(message),
+    outvoted: (by) => lifecycle.giveWay(by),
   })
   const features: FeatureParts = createFeatureParts(noteParts)
   const parts = { ...features, ...group }

@@ -8,7 +8,7 @@ import {
   provesLeadersFork,
   provesLocalFork,
   provesLocalLoss,
-} from '../../core/cluster/forked-log.ts'
+} from '../../core/cluster/forks/forked-log.ts'
 import { outdatedRequest } from '../../core/cluster/outdated-members.ts'
 import type { StatusTable } from '../../network/transport/member-messages.ts'
 import type { NetworkEvents } from '../../network/transport/network.ts'
@@ -27,7 +27,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
   })
   return {
     onMessage: (message) => {
-      if (stopsForkedLog(member, lifecycle, message)) return
+      if (member.logs.holds(message) || stopsForkedLog(member, lifecycle, message)) return
       if (!isPlainHeartbeat(message)) member.ticker.wake()
       if (message.type === 'MsgHeartbeat') member.ticker.recordLeaderContact()
       member.replica.receive(message)
@@ -63,9 +63,8 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       member.ticker.wake()
       if (online) member.attachments.onPeerConnected()
       if (online) member.fetcher.onPeerConnected()
-      if (online) member.logFetcher.onConnected(id)
+      member.logs.onPresence(id, online)
       if (online) member.commitExchange.onConnected(id)
-      if (online) member.comparison.onConnected(id)
       if (online) member.chosenVoters.onConnected(id)
       if (online) member.absences.onConnected(id)
       if (online) void member.unmet.onConnected(id)
@@ -132,6 +131,7 @@ async function receiveSnapshot(
 ): ReturnType<NetworkEvents['receiveSnapshot']> {
   const metadata = message.snapshot?.metadata
   if (metadata === undefined) return null
+  if (!(await member.logs.mayReplaceFrom(String(message.from)))) return null
   if (metadata.index <= member.replica.applied) {
     // The bytes are not needed, but raft's answer is: without it the leader would offer this snapshot forever.
     if (!stopsForkedLog(member, lifecycle, message)) member.replica.receive(message)

@@ -2,6 +2,7 @@ import type { RawNode } from '../../consensus/raft/raw-node.ts'
 import { Replica } from '../../consensus/replica/replica.ts'
 import { ChosenVoters } from '../../core/cluster/chosen-voters.ts'
 import { isAloneIn, othersIn } from '../../core/cluster/conf-state.ts'
+import { MemberReports } from '../../core/cluster/member-reports.ts'
 import { ProgressReports } from '../../core/cluster/replication/progress-reports.ts'
 import { RoomReports } from '../../core/cluster/room-reports.ts'
 import { Roster } from '../../core/cluster/roster.ts'
@@ -58,6 +59,7 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     holdsAll: (id) => progress.holdsAll(id),
     hints: (id) => (id === selfId ? addresses() : hints.of(id)),
     chosenAt: (id) => chosenVoters.chosenAt(id),
+    reportOf: (id) => memberReports.of(id),
     hours,
   })
   const roomReports: RoomReports = new RoomReports({
@@ -130,6 +132,18 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     votes: (id) => machine.state.confState.voters.includes(BigInt(id)),
     changed: () => events.status(),
   })
+  const memberReports: MemberReports = new MemberReports({
+    selfId,
+    disk: options.disk,
+    clock,
+    log,
+    peers,
+    boot: core.identity.bootCounter,
+    stored: files.memberReports,
+    others: () => roster.otherRecords().map(({ id }) => id),
+    membersChangedAt: () => roster.membersChangedAt,
+    changed: () => events.status(),
+  })
   const replica: Replica = new Replica({
     raw,
     storage,
@@ -158,6 +172,7 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     /** The devices that pending edits and attachments pass between: the other members, and the guests. */
     carriers: peers.including(core.guests),
     chosenVoters,
+    memberReports,
     replica,
     /** All other voters and learners. */
     others: () => othersIn(replica.confState, selfId),

@@ -3,6 +3,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { samplesFile } from '../../core/cluster/forks/log-samples.ts'
 import { foundFrom } from '../../core/data-dir/founding.ts'
 import { copyFiles, forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
 import { ancestorsOf } from '../../core/data-dir/parent-file.ts'
@@ -10,6 +11,7 @@ import { isStillLast, lastStateOf } from '../../features/pairing/migration/last-
 import { migratePending } from '../../features/pairing/migration/migrate-notes.ts'
 import { createIdentity, type Identity, soloIdentity } from '../../network/identity/identity.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import { writeJsonFile } from '../../storage/disk/json-file.ts'
 import { HistoryFiles } from '../../storage/history-files/history-files.ts'
 import type { CurrentMembership } from './current-membership.ts'
 import type { Membership } from './membership.ts'
@@ -33,6 +35,8 @@ export function recoverGroup(
       const ancestors = ancestorsOf(memberships.parent)
       const group = { from, ancestors, identity, name: name(), addresses, at, isAfterCopy }
       await foundFrom(disk, { clock, random }, group)
+      const samples = before.logSamples.upTo(from.committedIndex)
+      await writeJsonFile(disk, samplesFile, { samples })
       await before.history.flush()
       await copyFiles(memberships.ports.disk, 'history', `${joiningDir}/history`)
       const histories = new HistoryFiles(disk, 'history', offload)

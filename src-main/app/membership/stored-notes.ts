@@ -43,6 +43,7 @@ export async function closeFiles(parts: FeatureParts): Promise<void> {
   await parts.files.confirmedFile.close()
   await parts.chosenVoters.close()
   await parts.unmet.close()
+  await parts.memberReports.close()
   await Promise.all([parts.renames.log.settled(), parts.keptNotes.settled()])
   const history = awaitClose('history', parts.history.close(storeCloseMs))
   await Promise.all([

@@ -4,6 +4,7 @@ import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { announcedFormat, FormatNotice } from '../../core/cluster/format-notice.ts'
 import { ElectionPace } from '../../core/cluster/timing/election-pace.ts'
 import { electionTicks } from '../../core/cluster/timing/raft-settings.ts'
+import { listWaitingHere } from '../api/status/waiting.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Ticks } from './replication-parts.ts'
@@ -36,6 +37,7 @@ export function createTicks(member: Parts): Ticks {
     member.commitExchange.tick(member.self.leaderId !== null, () => member.others())
     member.memberExchange.tick(member.self.leaderId !== null)
     member.unreachedJoiners.tick()
+    member.logs.tick()
     member.logFetcher.tick()
     replica.setElectionTick(electionTick(member, pace))
     replica.tick()
@@ -47,6 +49,7 @@ export function createTicks(member: Parts): Ticks {
     countHours(member)
     member.chosenVoters.tick()
     member.absences.tick()
+    reportToPeers(member)
     member.roomReports.tick(() => member.attachments.measureShortage())
     report()
     if (isLeader()) member.changes.settleRoles()
@@ -127,6 +130,18 @@ function electionTick(member: Parts, pace: ElectionPace): number {
     trips: others.map((id) => ({ id, ms: network.roundTripMs(id) })),
     voters: voters.length,
   })
+}
+
+function reportToPeers(member: Parts): void {
+  const { options, machine, selfId, peers, logs } = member
+  // Until it has taken over, this device may still return to its old group.
+  if (options.beginning.kind === 'join') return
+  const isLearner = machine.state.confState.learners.includes(BigInt(selfId))
+  const own = { applied: isLearner ? machine.index : null, waiting: listWaitingHere(member).length }
+  member.memberReports.tick(
+    own,
+    peers.online().filter((id) => logs.isMatched(id)),
+  )
 }
 
 function countHours(member: Parts): void {

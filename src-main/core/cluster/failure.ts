@@ -16,8 +16,8 @@ import type { FenceReason } from './fenced-file.ts'
 export interface DeviceFailure extends Translatable<'message'> {
   /**
    * halted: a fatal error. outdated: the app needs an update. full, read-only, busy: the disk refuses writes. clone: the data is an
-   * older copy, or also in use elsewhere. forgetful: the log lost acknowledged entries. differs: a majority has another state.
-   * disputed: the states differ, and none has a majority.
+   * older copy, or also in use elsewhere. forgetful: the log lost acknowledged entries. forked: it has committed entries that
+   * the others lack. differs: a majority has another state. disputed: the states differ, and none has a majority.
    */
   readonly kind: 'halted' | 'outdated' | TransientFailure | FenceReason | 'differs' | 'disputed'
   readonly message: string
@@ -61,7 +61,7 @@ const rejoinAdvice = message(
   'Your notes and unsynced edits are kept. Add it again with a new code, or if your other devices are lost, choose “Recover with this copy” under Devices, Advanced.',
 )
 
-export const clone: DeviceFailure = userError(
+const clone: DeviceFailure = userError(
   'clone',
   sentences(
     message(
@@ -82,6 +82,23 @@ export const logTruncated: DeviceFailure = userError(
     rejoinAdvice,
   ),
 )
+
+const forked: DeviceFailure = userError(
+  'forked',
+  sentences(
+    message(
+      'trouble.forked',
+      'This device stopped syncing because your other devices went on without some of its changes. That happens when one of them is put back from a backup.',
+    ),
+    rejoinAdvice,
+  ),
+)
+
+export const fenceFailures: Readonly<Record<FenceReason, DeviceFailure>> = {
+  clone,
+  forgetful: logTruncated,
+  forked,
+}
 
 export const diskFailures: Readonly<Record<TransientFailure, DeviceFailure>> = {
   full: userError(

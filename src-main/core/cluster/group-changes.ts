@@ -23,8 +23,15 @@ import type { PeerError } from '../../network/transport/member-messages.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 import { failWith } from '../requests/errors.ts'
 import { AwaitedMembers } from './awaited-members.ts'
-import { removalBlocker } from './removal.ts'
-import { changeToVote, type GroupRoles, nextRoleChange, type RoleChange, stepsIn } from './roles.ts'
+import { removalBlocker, type VoteMove, voteMoveBefore } from './removal.ts'
+import {
+  changeToVote,
+  type GroupRoles,
+  nextRoleChange,
+  type RoleChange,
+  replacementFor,
+  stepsIn,
+} from './roles.ts'
 import type { MemberView } from './status-sentence.ts'
 
 /** What both sides of a group change need. */
@@ -183,10 +190,12 @@ export class GroupChanges {
       const { selfId } = this.#ports
       // Checked twice: first for a message that names the offline devices, then against the confirmed state.
       const before = this.#removalBlocker(id)
-      if (before !== null) return failWith('not-now', before)
+      if (before !== null && this.#voteMoveBefore(id) === null) return failWith('not-now', before)
       const confirmed = await this.#confirm()
       if (!confirmed.ok) return confirmed
       if (!this.#isMember(id)) return ok(null)
+      const moved = await this.#moveVoteBefore(id, successor)
+      if (!moved.ok) return moved
       const reason = this.#removalBlocker(id)
       if (reason !== null) return failWith('not-now', reason)
       const members = this.#ports.members()
@@ -199,6 +208,23 @@ export class GroupChanges {
       }
       return next === null ? this.#removeMember(id, by) : this.#replace({ id, next, by })
     })
+  }
+
+  /** Gives an offline voter's vote to a learner, if the removal needs that. It is not the user's choice, so it can move again. */
+  async #moveVoteBefore(going: DeviceId, successor: DeviceId | null): Promise<PeerReply> {
+    const move = this.#voteMoveBefore(going)
+    if (move === null) return ok(null)
+    const { id } = move.from
+    const chosen = successor ?? (move.to.length === 1 ? (move.to[0]?.id ?? null) : null)
+    const next = await this.#whenReady(chosen, (roles) => replacementFor(roles, id, chosen))
+    if (next !== null) return this.#exchange({ id, next, by: this.#ports.selfId })
+    return chosen === null ? ok(null) : failWith('not-now', this.#promotionBlocker(chosen))
+  }
+
+  #voteMoveBefore(id: DeviceId): VoteMove | null {
+    const members = this.#ports.members()
+    const target = members.find((member) => member.id === id)
+    return target ? voteMoveBefore({ members, leaderId: this.#ports.selfId }, target) : null
   }
 
   /** Promotes at the user's request: the user may know better than the uptime record which device will be on. */

@@ -17,6 +17,7 @@ import {
   tooFewOnline,
   transferMs,
 } from './group-changes.ts'
+import { voteMoveBefore } from './removal.ts'
 
 export interface GroupPorts extends GroupAccess {
   /** The user's limit on the number of voters; null if never set. */
@@ -79,6 +80,9 @@ export class Group {
   /** `successor`: the learner that becomes a voter in the same change; null: the leader picks one if needed. */
   async remove(id: DeviceId, successor: DeviceId | null): ChangeResult {
     if (!this.#isMember(id)) return fail(unknownDevice)
+    const mover = this.#leaderNeededToRemove(id)
+    const led = mover === null ? ok(null) : await this.lead(mover)
+    if (!led.ok) return led
     const response = await this.#requestFromLeader('group/remove', { id, successor })
     if (id === this.#ports.selfId) {
       // The removal closes the link, so the reply may be lost. In that case wait to see the removal itself.
@@ -158,6 +162,15 @@ export class Group {
       const base = known?.index ?? 0
       return { kind: 'device.voters', maxVoters, base, client: selfId, at: wall() }
     })
+  }
+
+  /** A voter that must lead first, because the removal begins by moving a vote, and the leader's release would refuse it. */
+  #leaderNeededToRemove(id: DeviceId): DeviceId | null {
+    const members = this.#ports.members()
+    const leaderId = this.#ports.leaderId()
+    const target = members.find((member) => member.id === id)
+    const leaders = (target && voteMoveBefore({ members, leaderId }, target)?.leaders) ?? []
+    return leaders.some((voter) => voter.id === leaderId) ? null : (leaders[0]?.id ?? null)
   }
 
   /** The change may have committed even if the response was lost, so the applied state decides. */

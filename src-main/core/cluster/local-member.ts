@@ -4,7 +4,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { copyRemover } from '../../../src-shared/members/member.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { Removal } from './conf-state.ts'
-import { type DeviceFailure, phoneStorageFull, rejectionOf } from './failure.ts'
+import { type DeviceFailure, fenceFailures, phoneStorageFull, rejectionOf } from './failure.ts'
 import { Health } from './health.ts'
 
 /** This device's own state as a member: its leader, whether it is still in the group, and whether it accepts writes. */
@@ -47,9 +47,9 @@ export class LocalMember {
     return this.isRemoved && !this.isRemovedForCopy
   }
 
-  /** The group rejects this identity: its files are a copy, or have lost data. It can still recover with its copy. */
+  /** The group rejects this identity: its files are a copy, have lost data or have forked. It can still recover with its copy. */
   get isFenced(): boolean {
-    return this.failure?.kind === 'clone' || this.failure?.kind === 'forgetful'
+    return this.failure !== null && this.failure.kind in fenceFailures
   }
 
   /** Why this device refuses a change that cannot travel as a parcel, but must be proposed by its author; null: it may propose. */

@@ -52,7 +52,9 @@ export function removalConsequences(view: RemovalView): Consequences {
   }
   const others = view.members.filter((member) => member !== target)
   const error = others.length === 0 ? onlyDevice : removalBlocker(view, target)
-  if (error !== null) return consequences(false, [error])
+  const move = voteMoveBefore(view, target)
+  if (error !== null && move === null) return consequences(false, [error])
+  if (move?.leaders.length === 0) return consequences(false, [error, updateLine(view, move)])
   const learners = others.filter(({ role, online }) => role === 'learner' && online === true)
   const replacement = message(
     'removal.replacement',
@@ -62,11 +64,36 @@ export function removalConsequences(view: RemovalView): Consequences {
   const oneRemains = message('removal.one-remains', 'Your notes will then be on one device only.')
   return consequences(true, [
     ...(target.isSelf ? leaveLines(view) : removeLines(target)),
-    target.role === 'voter' && learners.length > 0 ? replacement : null,
+    ...(move === null ? [] : moveLines(view, move)),
+    target.role === 'voter' && learners.length > (move === null ? 0 : 1) ? replacement : null,
     others.length === 1 ? oneRemains : null,
     lostNotesLine(view.heldNowhereElse),
     lostFilesLine(view.filesNowhereElse),
   ])
+}
+
+function moveLines({ members }: RemovalView, { from, to }: VoteMove): (Message | null)[] {
+  const isThirdAgain = to.length === 1 && members.filter(isVoter).length === 3
+  return [
+    message(
+      'removal.moves-vote',
+      '{name} is offline, so its vote first moves to {count, plural, one {{names}} other {one of {names}}}.',
+      { name: from.name, ...subjectParameters(to) },
+    ),
+    isThirdAgain && !members.some(({ isOlder }) => isOlder)
+      ? message('removal.vote-returns', '{name} gets a vote again after it has synced.', {
+          name: from.name,
+        })
+      : null,
+  ]
+}
+
+function updateLine({ members }: RemovalView, { from }: VoteMove): Message {
+  return message(
+    'removal.move-needs-update',
+    'Or update Quire on {names}, so that another device can take the vote of {name}.',
+    { names: nameList(members.filter(isVoter).filter(isOnline)), name: from.name },
+  )
 }
 
 function lostNotesLine(count: number): Message | null {
@@ -115,6 +142,34 @@ function removeLines({ name, online }: MemberView): Message[] {
   ]
 }
 
+/** The first step of a removal: an offline voter becomes a learner, and one of `to` votes in its place. */
+export interface VoteMove {
+  readonly from: MemberView
+  readonly to: readonly MemberView[]
+  /** The online voters whose release can make that step. */
+  readonly leaders: readonly MemberView[]
+}
+
+/** Null unless the removal is refused as things are, and allowed after the move. A vote that the user gave stays. */
+export function voteMoveBefore(
+  view: Pick<RemovalView, 'members' | 'leaderId'>,
+  target: MemberView,
+): VoteMove | null {
+  const { members, leaderId } = view
+  const voters = members.filter(isVoter)
+  const online = voters.filter(isOnline)
+  if (online.length < majority(voters.length) || removalBlocker(view, target) === null) return null
+  const from = voters.find((voter) => !isOnline(voter) && voter !== target && !voter.isChosen)
+  const to = members.filter((member) => !isVoter(member) && isOnline(member) && member !== target)
+  if (from === undefined || to.length === 0) return null
+  const after = members.map((member): MemberView => {
+    if (member === from) return { ...member, role: 'learner' }
+    return member === to[0] ? { ...member, role: 'voter' } : member
+  })
+  if (removalBlocker({ members: after, leaderId }, target) !== null) return null
+  return { from, to, leaders: online.filter(({ isOlder }) => !isOlder) }
+}
+
 /** Null when it may be removed: the remaining voters that can be reached are a majority, before the change and after it. */
 export function removalBlocker(
   { members, leaderId }: Pick<RemovalView, 'members' | 'leaderId'>,
@@ -160,6 +215,10 @@ export function removalBlocker(
     'Without {name}, too few devices would be online to sync. Bring {count, plural, one {{names}} other {one of {names}}} online first.',
     { name, names: nameList(away), count: away.length },
   )
+}
+
+function isVoter({ role }: MemberView): boolean {
+  return role === 'voter'
 }
 
 function isOnline(member: MemberView): boolean {

@@ -23,6 +23,10 @@ export interface RoleView {
   readonly away: number
   /** Set if the user made it a voter; a later choice has a higher number. */
   readonly chosenAt?: number | undefined
+  /** The applied index in its last report as a learner; null if there is none. */
+  readonly reportedIndex: number | null
+  /** Its release compares logs [E34]. */
+  readonly comparesLogs: boolean
 }
 
 export interface GroupRoles {
@@ -31,6 +35,8 @@ export interface GroupRoles {
   readonly members: readonly RoleView[]
   /** The user's limit on the number of voters; null if never set. */
   readonly voterLimit: MaxVoters | null
+  /** Index of the last entry that added or removed a member. */
+  readonly membersChangedAt: number
   /** The voters have not changed for a day. */
   readonly isSettled: boolean
 }
@@ -102,11 +108,23 @@ function votersOf({ members }: GroupRoles): readonly RoleView[] {
 }
 
 function promotion(group: GroupRoles, voters: readonly RoleView[]): RoleChange | null {
-  const ready = group.members
-    .filter((member) => member.role === 'learner' && mayVote(member, voters, group.commit))
-    .sort(bestFirst)
-  const best = ready[0]
+  const learners = group.members.filter((member) => member.role === 'learner').sort(bestFirst)
+  const best =
+    learners.find((learner) => mayVote(learner, voters, group.commit)) ??
+    learners.find((learner) => mayVoteWhileOffline(group, learner))
   return best === undefined ? null : { kind: 'promote', id: best.id }
+}
+
+/** A third voter leaves the majority at two, so the other two can go on without it [E33]. */
+function mayVoteWhileOffline(group: GroupRoles, learner: RoleView): boolean {
+  const voters = votersOf(group)
+  if (voters.length !== 2) return false
+  // It reports only once it has taken over. Without the last change, it would refuse a voter that it has never heard of.
+  if (learner.reportedIndex === null || learner.reportedIndex < group.membersChangedAt) return false
+  // Two majorities that never meet can fork the log, and only a device that compares logs would then keep its words.
+  return voters.every(
+    ({ active, match, comparesLogs }) => active && match >= group.membersChangedAt && comparesLogs,
+  )
 }
 
 /**
@@ -138,7 +156,7 @@ export function stepsIn(
  * The learner that may replace a voter in one joint change. The remaining active voters must be a majority of the old
  * configuration, because leaving the joint configuration depends on their votes.
  */
-function replacementFor(
+export function replacementFor(
   group: GroupRoles,
   going: DeviceId,
   chosen: DeviceId | null,

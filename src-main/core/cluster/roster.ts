@@ -16,6 +16,7 @@ import {
 } from '../../logic/replicated/members/table.ts'
 import type { Hello } from '../../network/transport/hello.ts'
 import type { HoursOn, StatusRow } from '../../network/transport/member-messages.ts'
+import type { MemberReport } from './member-reports.ts'
 import type { GroupRoles, RoleView } from './roles.ts'
 import type { MemberView } from './status-sentence.ts'
 import type { Uptime } from './uptime.ts'
@@ -37,6 +38,7 @@ export interface RosterPorts {
   hints(id: DeviceId): readonly string[]
   /** Set for a voter that the user chose. */
   chosenAt(id: DeviceId): number | undefined
+  reportOf(id: DeviceId): MemberReport | undefined
   readonly hours: Pick<Uptime, 'local' | 'of' | 'away' | 'isSettled'>
 }
 
@@ -162,7 +164,16 @@ export class Roster {
       const role = learners.has(id) ? 'learner' : 'voter'
       const isSelf = id === selfId
       const holdsAll = this.#isKnown(id) ? this.#ports.holdsAll(id) : null
-      return { id, name, role, isSelf, online: this.isOnline(id), holdsAll }
+      return {
+        id,
+        name,
+        role,
+        isSelf,
+        online: this.isOnline(id),
+        holdsAll,
+        ...(this.#ports.chosenAt(id) !== undefined && { isChosen: true }),
+        ...(this.#ports.reportOf(id)?.isOlder && { isOlder: true }),
+      }
     })
   }
 
@@ -193,12 +204,30 @@ export class Roster {
         joined: this.joinStageOf(id),
       }
       const uptime = { hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
-      return { ...info, ...uptime, chosenAt: this.#ports.chosenAt(id) }
+      const report = this.#ports.reportOf(id)
+      const reported = {
+        reportedIndex: report?.applied ?? null,
+        comparesLogs: isSelf || (report !== undefined && !report.isOlder),
+      }
+      return { ...info, ...uptime, ...reported, chosenAt: this.#ports.chosenAt(id) }
     })
     const { isSettled } = hours
     const voterLimit = voterLimitOf(table)?.maxVoters ?? null
     const { commit } = basic.hardState
-    return { leaderId: this.#ports.selfId, commit, members, voterLimit, isSettled }
+    const { membersChangedAt } = this
+    return {
+      leaderId: this.#ports.selfId,
+      commit,
+      members,
+      membersChangedAt,
+      voterLimit,
+      isSettled,
+    }
+  }
+
+  /** Index of the last applied entry that added or removed a member. */
+  get membersChangedAt(): number {
+    return newestIn([...this.#ports.table().values()])
   }
 
   /** Whole hours without contact; it survives a restart. */

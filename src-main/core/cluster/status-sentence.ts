@@ -29,6 +29,10 @@ export interface MemberView {
   readonly awayHours?: number
   /** The member has not heard of this device, and may never do so without a code. */
   readonly needsCode?: boolean
+  /** The user made it a voter. */
+  readonly isChosen?: boolean
+  /** It runs 0.7.0 or earlier, which neither compares logs nor moves a vote before a removal. */
+  readonly isOlder?: boolean
 }
 
 export interface GroupView {
@@ -48,6 +52,8 @@ export interface GroupView {
   readonly isFileInDoubt?: boolean
   /** A device that this one does not know keeps asking for a link. */
   readonly isCalledByUnknown?: boolean
+  /** A sentence for each device on which changes wait for a majority. */
+  readonly waiting?: readonly Text[]
   readonly failure: Text | null
   /** Set once this device is removed. `by`: name of the device that removed it, if known. `hasLeft`: it removed itself. */
   readonly removed: {
@@ -67,7 +73,7 @@ export function sentence(group: GroupView): Text {
     member.lacksRoom && group.removed === null ? [roomSentence(member, member.lacksRoom)] : [],
   )
   const advice = codeAdvice(group)
-  const rest = advice === null ? shortages : [advice, ...shortages]
+  const rest = [...(advice === null ? [] : [advice]), ...(group.waiting ?? []), ...shortages]
   return rest.length === 0 ? first : sentences(first, ...rest)
 }
 

@@ -24,6 +24,8 @@ import { StateFile } from '../../storage/store/state-file.ts'
 import { nothingRecovered } from '../../storage/wal/recovered.ts'
 import { type Choices, readChosenVoters } from '../cluster/chosen-voters.ts'
 import { AddressHints } from '../cluster/discovery/address-hints.ts'
+import { type LogSample, readLogSamples } from '../cluster/forks/log-samples.ts'
+import { type ReportsById, readMemberReports } from '../cluster/member-reports.ts'
 import { PeerRecords, peerRecordsFile } from '../cluster/peer-records.ts'
 import { ConfirmedFile } from '../cluster/replication/confirmed-file.ts'
 import { readUnconfirmed } from '../cluster/unconfirmed-members.ts'
@@ -52,6 +54,8 @@ export interface Recovery {
   readonly chosenVoters: Choices
   readonly unconfirmed: readonly MemberRecord[]
   readonly informed: readonly DeviceId[]
+  readonly memberReports: ReportsById
+  readonly logSamples: readonly LogSample[]
   /** Index and configuration of the restored state; 0 and empty if the whole log is to be replayed. */
   readonly applied: number
   readonly confState: ConfState
@@ -209,6 +213,8 @@ async function openFiles(
     chosenVoters: await readChosenVoters(disk),
     unconfirmed: await readUnconfirmed(disk),
     informed: await readInformed(disk),
+    memberReports: await readMemberReports(disk),
+    logSamples: await readLogSamples(disk),
     applied,
     confState,
     isLogTruncated,

@@ -26,6 +26,8 @@ export interface StateComparisonPorts {
   readonly selfId: DeviceId
   /** The app's version: another version may compute the hash differently. */
   readonly version: string
+  /** The peer has the same log. A state that differs because the logs do is no damage. */
+  isMatched(id: DeviceId): boolean
   hashes(): readonly StateHash[]
   readonly peers: Peers
   wall(): string
@@ -126,8 +128,9 @@ export class StateComparison {
       void this.#ports.peers.request(id, differsRequest, null, responseTimeoutMs)
   }
 
-  /** Null: the member gave no valid answer, or runs another version. */
+  /** Null: the member gave no valid answer, runs another version, or may have another log. */
   async #fetchHashes(id: DeviceId): Promise<HashesOf | null> {
+    if (!this.#ports.isMatched(id)) return null
     const response = await this.#ports.peers.request(id, hashesRequest, null, responseTimeoutMs)
     const reply = response.ok ? responseSchema.safeParse(response.value) : null
     if (reply?.success !== true || reply.data.version !== this.#ports.version) return null

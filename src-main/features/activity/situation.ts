@@ -58,10 +58,11 @@ export function situationOf(
     const shown = isJoining ? before?.members.find((each) => each.id === id)?.online : online
     return { id, isSelf, role, online: shown === true }
   })
+  const failure = self.failure?.kind === 'forked' ? 'differs' : self.failure?.kind
   return {
     // A removed device may never get the entry that says so.
     members: members.filter(({ isSelf }) => !(isSelf && self.isRemoved)),
-    trouble: self.failure?.kind ?? (files.store.lastFailure() === null ? null : 'note-files'),
+    trouble: failure ?? (files.store.lastFailure() === null ? null : 'note-files'),
     mirror: mirror && {
       failure: mirror.error === null ? null : reasonOf(mirror.errorI18n ?? mirror.error),
       skips: mirror.skipped.length > 0,

@@ -116,7 +116,11 @@ export interface Between {
  * In these messages `from` need not be the sender: forwarded proposals and reads keep their origin, and a leadership transfer
  * names the successor.
  */
-const passedOn: ReadonlySet<MessageType> = new Set(['MsgProp', 'MsgReadIndex', 'MsgTransferLeader'])
+export const passedOn: ReadonlySet<MessageType> = new Set([
+  'MsgProp',
+  'MsgReadIndex',
+  'MsgTransferLeader',
+])
 
 /**
  * A hello authenticates the peer but not its messages. A message must be from that peer, addressed to us, and plausible for an

@@ -23,6 +23,7 @@ import { PhonesPart } from './phones/phones-part.tsx'
 import { QueuedAdditions } from './queued-additions.tsx'
 import { RemovedPart } from './removed-part.tsx'
 import { VotingPart } from './voting-part.tsx'
+import { WaitingChangesPart } from './waiting-changes.tsx'
 import './adding.css'
 import './devices.css'
 
@@ -33,7 +34,8 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
   useNearby() // from the start, so that the list is there when it is needed
   const members = status?.members.filter((member) => !member.removed) ?? []
   const blocked = changesDisabledReason(status)
-  const isOut = status?.device.role === 'removed' || status?.copy === 'older'
+  const isOut =
+    status?.device.role === 'removed' || status?.copy === 'older' || status?.copy === 'forked'
   // A stranded device offers its code under Advanced, because joining takes it out of its group.
   const isStranded = members.length > 1 && status?.cluster.leaderId === null
   const isNew = members.length === 1 && status?.notes.total === 0
@@ -77,7 +79,8 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                   <MemberCard key={member.id} member={member} />
                 ))}
               </ul>
-              {members.length > 3 && status !== null ? (
+              <WaitingChangesPart />
+              {status !== null && status.voting.sentence !== null ? (
                 <VotingPart
                   voting={status.voting}
                   hasChoice={members.length > 4}

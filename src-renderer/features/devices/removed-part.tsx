@@ -11,7 +11,7 @@ import { Advanced } from './advanced.tsx'
 import { DestructiveDialog } from './destructive-dialog.tsx'
 import { JoinerCode } from './joiner-code.tsx'
 
-/** Shown on a device that was removed, or is an older copy: lists its unsent edits, and offers to rejoin. */
+/** Shown on a device that was removed, is an older copy or has forked: lists its unsent edits, and offers to rejoin. */
 export function RemovedPart({ status }: { readonly status: Status }) {
   const unsent = useCall('devices/unsent', null).data ?? []
   const files = status.replacements?.filter(({ noteId }) => noteId === undefined) ?? []

@@ -35,6 +35,7 @@ const view = {
   joined: 'complete',
   hours: 0,
   away: 0,
+  reportedIndex: null,
 } as const
 const settled = { leaderId: '1', commit: 5, voterLimit: null, isSettled: true } as const
 
@@ -84,7 +85,9 @@ class Leader {
       const id = String(nodeId)
       const others = this.members.filter((each) => each.id !== id)
       const role: MemberView['role'] = type === 'ConfChangeAddNode' ? 'voter' : 'learner'
-      this.members = type === 'ConfChangeRemoveNode' ? others : [...others, member(id, { role })]
+      const before = this.members.find((each) => each.id === id)
+      const after = member(id, { ...before, role })
+      this.members = type === 'ConfChangeRemoveNode' ? others : [...others, after]
       const members = this.roles?.members.map((each) => (each.id === id ? { ...each, role } : each))
       if (this.roles !== null) this.roles = { ...this.roles, members: members ?? [] }
     }
@@ -352,4 +355,58 @@ test('a choice is recorded once it is made, and is refused if it would undo that
   leader.roles = rolesWith(true)
   expect(await leader.peers.handle('3', 'group/vote', { id: '4' })).toEqual(ok(null))
   expect(leader.chosen).toEqual(['4'])
+})
+
+/** 2 is the old laptop, 3 the desktop at home, and 4 the new laptop. */
+function withAbsentVoter(ofNew = {}): Leader {
+  const leader = new Leader()
+  const away = member('3', { online: false })
+  leader.members = [member('1'), member('2'), away, member('4', { role: 'learner' })]
+  const members = [
+    { id: '1', ...view },
+    { id: '2', ...view },
+    { id: '3', ...view, active: false },
+    { id: '4', ...view, role: 'learner', ...ofNew },
+  ]
+  leader.roles = { ...settled, members }
+  return leader
+}
+
+test.each([null, '4'])(
+  'a removal first moves an absent voter’s vote, not as the user’s choice (successor %s)',
+  async (successor) => {
+    const leader = withAbsentVoter()
+    expect(await leader.peers.handle('1', 'group/remove', { id: '2', successor })).toEqual(ok(null))
+    expect(leader.proposed.map(({ changes }) => changes)).toEqual([
+      [
+        { type: 'ConfChangeAddNode', nodeId: 4n },
+        { type: 'ConfChangeAddLearnerNode', nodeId: 3n },
+      ],
+      [{ type: 'ConfChangeRemoveNode', nodeId: 2n }],
+    ])
+    expect(leader.chosen).toEqual([])
+  },
+)
+
+test('a removal moves no vote to a device that has not taken over', async () => {
+  const leader = withAbsentVoter({ joined: 'announced' })
+  const response = leader.peers.handle('1', 'group/remove', { id: '2' })
+  for (let checks = 0; checks < 5; checks++) {
+    await turns()
+    leader.clock.advance(readinessCheckMs)
+  }
+  expect((await response).error.message).toContain('Device 4 is still catching up')
+  expect(leader.proposed).toEqual([])
+})
+
+test('the second step of a removal is refused if the new voter has gone meanwhile', async () => {
+  const leader = withAbsentVoter()
+  void leader.conditions.until(() => {
+    if (leader.proposed.length === 0) return false
+    leader.members = leader.members.map((each) => ({ ...each, online: each.id < '3' }))
+    return true
+  }, changeMs)
+  const response = await leader.peers.handle('1', 'group/remove', { id: '2' })
+  expect(response.error.message).toContain('Bring Device 4 online first')
+  expect(leader.proposed).toHaveLength(1)
 })

@@ -19,6 +19,8 @@ const voter = (id: string, more: Partial<RoleView> = {}): RoleView => ({
   joined: 'complete',
   hours: 0,
   away: 0,
+  reportedIndex: null,
+  comparesLogs: true,
   ...more,
 })
 const copy = (id: string, more: Partial<RoleView> = {}): RoleView =>
@@ -27,6 +29,7 @@ const group = (...members: RoleView[]): GroupRoles => ({
   leaderId: '1',
   commit: 1_000,
   members,
+  membersChangedAt: 900,
   voterLimit: null,
   isSettled: false,
 })
@@ -234,4 +237,29 @@ test('[E17] a lower voter limit keeps the chosen voters, even at the cost of the
   const next = (...members: RoleView[]) => nextRoleChange({ ...group(...members), voterLimit: 3 })
   expect(next(voter('1'), ...kept, voter('5', { hours: 99 }))).toEqual({ kind: 'demote', id: '5' })
   expect(next(voter('1'), ...kept, copy('5'))).toEqual({ kind: 'hand-over', id: '1' })
+})
+
+const reported = { active: false, match: 0, reportedIndex: 900 }
+
+test('[E33] an offline learner that has reported the last change of members becomes the third voter', () => {
+  const home = copy('3', reported)
+  expect(nextRoleChange(group(voter('1'), voter('2'), home))).toEqual({ kind: 'promote', id: '3' })
+  expect(nextRoleChange(group(voter('1'), voter('2'), home, copy('4')))?.id).toBe('4')
+})
+
+test.each([
+  ['without a report', {}, { reportedIndex: null }],
+  ['with a report from before the last change of members', {}, { reportedIndex: 899 }],
+  ['while a voter lacks that change', { match: 899 }, {}],
+  ['while a voter is offline', { active: false }, {}],
+  ['while a voter cannot compare logs', { comparesLogs: false }, {}],
+])('[E33] an offline learner is not promoted %s', (_, ofVoter, ofLearner) => {
+  const members = [voter('1'), voter('2', ofVoter), copy('3', { ...reported, ...ofLearner })]
+  expect(nextRoleChange(group(...members))).toBe(null)
+})
+
+test.each([1, 3, 4])('[E33] an offline learner does not join %i voters', (length) => {
+  const voters = Array.from({ length }, (_, at) => voter(String(at + 1)))
+  const roles = group(...voters, copy('8', reported), copy('9', reported))
+  expect(nextRoleChange({ ...roles, voterLimit: 5 })).toBe(null)
 })

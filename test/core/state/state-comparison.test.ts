@@ -89,6 +89,7 @@ function devices(...letters: string[]) {
       get version() {
         return versions[self] ?? ''
       },
+      isMatched: () => true,
       hashes: () => [at(128, letters[self] ?? letter)],
       peers: peers[self] as Peers,
       wall: () => '2030-01-01T00:00:00.000Z',

@@ -5,6 +5,8 @@ import { batchFiles, replacementFiles } from '../../../src-main/core/attachments
 import { chosenFile } from '../../../src-main/core/cluster/chosen-voters.ts'
 import { hintsFile } from '../../../src-main/core/cluster/discovery/address-hints.ts'
 import { lastingAddressesFile } from '../../../src-main/core/cluster/discovery/lasting-addresses.ts'
+import { samplesFile } from '../../../src-main/core/cluster/forks/log-samples.ts'
+import { reportsFile } from '../../../src-main/core/cluster/member-reports.ts'
 import { peerRecordsFile } from '../../../src-main/core/cluster/peer-records.ts'
 import { confirmedFile } from '../../../src-main/core/cluster/replication/confirmed-file.ts'
 import { unconfirmedFile } from '../../../src-main/core/cluster/unconfirmed-members.ts'
@@ -86,6 +88,11 @@ test.each(
       unconfirmedFile,
       `{"version":1,"members":[{"id":"2","name":"Laptop","addresses":["10.0.0.2:4711"],"pin":"${hash}","addedAt":9,"removedAt":null,"removedBy":null}]}`,
     ],
+    [
+      reportsFile,
+      '{"version":1,"reports":{"2":{"boot":3,"serial":1,"applied":40,"waiting":2},"3":{"boot":0,"serial":1,"applied":null,"waiting":0,"isOlder":true}}}',
+    ],
+    [samplesFile, '{"version":1,"samples":[[7,2,null],[8,3,0]],"crc32":3768037418}'],
     [parentFile, `{"version":1,"clusterId":"c","index":7,"at":"${at}"}\n`],
     [
       upgradeNoticeFile,

@@ -14,11 +14,18 @@ export const mergeTurnMsMax = 15_000
 
 /** What members answer each other, and a host must not answer a guest. */
 export const unlistedRequests = [
-  ...['agreed', 'alive', 'chosen-voters', 'forked', 'members', 'outdated', 'where'].map(
+  ...['agreed', 'alive', 'chosen-voters', 'forked', 'members', 'outdated', 'reports', 'where'].map(
     (name) => `group/${name}`,
   ),
   ...['differs', 'hashes', 'send'].map((name) => `state/${name}`),
-  ...['files/lost', 'files/range', 'presence', 'presence/carried', 'no/such-request'],
+  ...[
+    'log/compare',
+    'files/lost',
+    'files/range',
+    'presence',
+    'presence/carried',
+    'no/such-request',
+  ],
 ]
 
 /** The phone shows all that it has saved, and no badge claims more than the host holds. */

@@ -4,6 +4,7 @@ const roles = 'src-main/core/cluster/roles.ts'
 const hours = 'src-main/core/cluster/uptime.ts'
 const changes = 'src-main/core/cluster/group-changes.ts'
 const stories = ['test/sim/scenarios/voters.test.ts']
+const household = ['test/sim/third-vote.test.ts']
 
 /** Bugs in choosing and swapping voters. */
 export const votersMutants: readonly Mutant[] = [
@@ -62,6 +63,27 @@ export const votersMutants: readonly Mutant[] = [
     from: 'ports.hours.recordAbsences(from, absences)',
     to: 'void [from, absences]',
     tests: stories,
+  },
+  {
+    name: 'an offline learner is promoted without its report',
+    file: roles,
+    from: '  if (learner.reportedIndex === null || learner.reportedIndex < group.membersChangedAt) return false\n',
+    to: '',
+    tests: household,
+  },
+  {
+    name: 'a learner is promoted by a report from before the last change of members',
+    file: roles,
+    from: ' || learner.reportedIndex < group.membersChangedAt',
+    to: '',
+    tests: household,
+  },
+  {
+    name: 'a device goes on with a log that has forked from its own',
+    file: 'src-main/core/cluster/forks/log-comparison.ts',
+    from: '      const isForked =\n',
+    to: '      const isForked = false\n      const isIgnored =\n',
+    tests: household,
   },
   {
     name: 'one voter too many votes for ever',

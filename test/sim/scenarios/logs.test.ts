@@ -192,6 +192,7 @@ test('35 (canonical/raft#264): a killed process’s unsynced writes are synced b
   const world = await openStory()
   const leader = await leaderOf(world)
   const killed = oneOf(others(world, leader))
+  await world.run(2_000) // No write of the election is left that the next one would wait behind.
   const { last } = killed.durable.log
   onSync(killed, null)
   await writeThrough(world, leader)

@@ -2,9 +2,9 @@ import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { Arrivals } from '../../../core/cluster/arrivals.ts'
-import type { ChosenVoters } from '../../../core/cluster/chosen-voters.ts'
 import type { OutdatedGuest } from '../../../core/cluster/format-notice.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
+import type { MemberReports } from '../../../core/cluster/member-reports.ts'
 import type { OutdatedMembers } from '../../../core/cluster/outdated-members.ts'
 import type { ConfirmedMemory } from '../../../core/cluster/replication/confirmed-memory.ts'
 import type { NotesByIndex } from '../../../core/cluster/replication/notes-by-index.ts'
@@ -19,6 +19,7 @@ import type { KeptNotes } from '../../../core/notes/documents/kept-notes.ts'
 import type { Proposer } from '../../../core/notes/documents/proposer.ts'
 import type { DebouncedStatus } from '../../../core/notes/reading/debounced-status.ts'
 import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
+import type { BulkRenames } from '../../../core/notes/renaming/bulk-renames.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { StateComparison } from '../../../core/state/state-comparison.ts'
 import type { Identity } from '../../../network/identity/identity.ts'
@@ -38,7 +39,7 @@ export interface StatusParts {
   readonly unmet: Pick<UnmetMembers, 'has' | 'hasLostContact' | 'unknownCaller'>
   readonly roomReports: Pick<RoomReports, 'of'>
   readonly arrivals: Pick<Arrivals, 'joining'>
-  readonly chosenVoters: Pick<ChosenVoters, 'chosenAt'>
+  readonly memberReports: Pick<MemberReports, 'of'>
   readonly replication: Pick<ReplicationStatus, 'heldIndex'>
   readonly progress: Pick<ProgressReports, 'holdsAll' | 'countHeldOnlyHere'>
   readonly byIndex: Pick<NotesByIndex, 'countHeldAt' | 'dataNotesHeldAt'>
@@ -46,7 +47,7 @@ export interface StatusParts {
   readonly comparison: Pick<StateComparison, 'last'>
   readonly proposer: Pick<Proposer, 'sizes' | 'pending'>
   readonly debounced: Pick<DebouncedStatus, 'waiting' | 'index'>
-  readonly renames: { readonly stamp: string }
+  readonly renames: Pick<BulkRenames, 'stamp' | 'unsent'>
   readonly keptNotes: Pick<KeptNotes, 'all'>
   readonly view: Pick<NotesView, 'total' | 'uncreatedDataNotes'>
   readonly derived: Pick<DerivedCache, 'backlog'>

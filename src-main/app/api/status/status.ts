@@ -29,6 +29,7 @@ import { awaitedUpdate } from './awaited-update.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
 import { countCarried, sharingIds } from './sharing.ts'
 import type { StatusParts } from './status-parts.ts'
+import { waitingChangesOf } from './waiting.ts'
 
 export interface StatusInput {
   readonly member: StatusParts
@@ -97,6 +98,7 @@ function statusOf(input: StatusInput): Status {
   const diagnostics = diagnosticsOf(member)
   const unindexedNotes = member.derived.backlog.roughSize
   const update = awaitedUpdate(member)
+  const waitingChanges = waitingChangesOf(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
   return {
     device: { id: member.selfId, name, role: roleOf(member) },
@@ -123,6 +125,7 @@ function statusOf(input: StatusInput): Status {
     ...textField('loss', loss),
     ...(input.upgrade ? textField('upgrade', upgradeMessage(input.upgrade)) : {}),
     ...(replacements.length > 0 && { replacements }),
+    ...(waitingChanges.length > 0 && { waitingChanges }),
     ...(update === null ? {} : textField('awaitedUpdate', update)),
     ...(unindexedNotes > 0 && { unindexedNotes }),
     keptNotes: member.keptNotes.all,
@@ -136,6 +139,7 @@ function statusOf(input: StatusInput): Status {
 }
 
 function copyField({ self }: StatusParts): Pick<Status, 'copy'> {
+  if (self.failure?.kind === 'forked') return { copy: 'forked' }
   if (self.isFenced) return { copy: 'older' }
   return self.isRemovedForCopy ? { copy: 'current' } : {}
 }
@@ -158,11 +162,10 @@ function replacementsOf({ attachments, proposer }: StatusParts): readonly Waitin
   return [...lines.values()]
 }
 
-function votingStatus({ roster, machine, chosenVoters }: StatusParts): Status['voting'] {
+function votingStatus({ roster, machine }: StatusParts): Status['voting'] {
   const members = roster.members().map((each) => ({
     ...each,
     hours: roster.hoursOf(each.id),
-    isChosen: chosenVoters.chosenAt(each.id) !== undefined,
   }))
   return votingOf(members, voterLimitOf(machine.state.members)?.maxVoters ?? null)
 }
@@ -217,6 +220,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
     carried: pending > 0 ? countCarried(member) : 0,
+    waiting: waitingChangesOf(member).map(({ detail, detailI18n }) => detailI18n ?? detail),
     failure: failureText(member.self.failure),
     removed: isRemoved ? { by: byName, hasLeft: by === member.selfId, isRemovedForCopy } : null,
   }

@@ -8,6 +8,7 @@ import type { Peers } from '../../../network/transport/peer-requests.ts'
 import { deletionsIn } from '../../state/deletions.ts'
 import type { StateMachine } from '../../state/machine.ts'
 import { isDifference } from '../failure.ts'
+import type { LogComparison } from '../forks/log-comparison.ts'
 import type { GuestPeers } from '../guest-peers.ts'
 import type { LocalMember } from '../local-member.ts'
 import type { Roster } from '../roster.ts'
@@ -25,6 +26,7 @@ export interface CatchUpPorts {
   readonly journal: Journal
   readonly network: { isOnline(id: DeviceId): boolean }
   readonly peers: Peers
+  readonly logs: Pick<LogComparison, 'isMatched' | 'mayReplaceFrom'>
   readonly guests: Pick<GuestPeers, 'isAdmitted'>
   readonly conditions: ConditionWaiter
   readonly clock: Clock
@@ -38,7 +40,7 @@ export function createCatchUp(ports: CatchUpPorts): {
   readonly logServer: LogServer
   readonly logFetcher: LogFetcher
 } {
-  const { selfId, self, machine, roster, network, peers, guests } = ports
+  const { selfId, self, machine, roster, network, peers, guests, logs } = ports
   const isInLog = (id: DeviceId): boolean => machine.state.members.get(id)?.removedAt === null
   /** A device whose state is in doubt must not spread it. */
   const isFit = (): boolean => !self.isRemoved && !self.isClosed && !isDifference(self.failure)
@@ -64,10 +66,11 @@ export function createCatchUp(ports: CatchUpPorts): {
   const logFetcher = new LogFetcher({
     ...ports,
     peers: {
-      online: () => partners().filter((id) => network.isOnline(id)),
+      online: () => partners().filter((id) => network.isOnline(id) && logs.isMatched(id)),
       request: peers.request,
     },
     isNeeded: () => !hasOnlineLeader() && mayTake() && !machine.isWaiting,
+    mayReplaceFrom: (id) => logs.mayReplaceFrom(id),
     accepts: (confState) => isMemberOf(confState, BigInt(selfId)),
   })
   return { logServer, logFetcher }

@@ -39,6 +39,8 @@ export interface LogFetcherPorts {
   isNeeded(): boolean
   /** Whether raft would take a snapshot with this configuration. Absent: it takes any. */
   accepts?(confState: ConfState): boolean
+  /** Whether the peer's log has all that is applied here. Absent: it has. */
+  mayReplaceFrom?(id: DeviceId): Promise<boolean>
   /** The peer has given the log up to `index`, so it holds that much. */
   taken(from: DeviceId, index: number): void
   /** The peer has nothing more. */
@@ -79,6 +81,11 @@ export class LogFetcher {
   onConnected(id: DeviceId): void {
     this.#backOffUntil.delete(id)
     this.#slow.delete(id)
+  }
+
+  /** Asks the peer now, and not at the next round. */
+  hurry(id: DeviceId): void {
+    this.#start(id)
   }
 
   /** A peer has reported that it applied the log up to `index`. */
@@ -166,6 +173,7 @@ export class LogFetcher {
     if (offer.snapshot === null) return 'failed'
     // An earlier release offers one from before this device was added.
     if (this.#ports.accepts?.(offer.snapshot.metadata.confState) === false) return 'failed'
+    if ((await this.#ports.mayReplaceFrom?.(from)) === false) return 'ignored'
     const staged = await this.#snapshots.fetch(from, offer.snapshot.metadata)
     if (staged === 'interrupted') return 'ignored'
     if (staged === 'failed') return staged

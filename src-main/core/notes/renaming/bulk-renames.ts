@@ -61,8 +61,8 @@ export class BulkRenames {
   open(): Promise<void> {
     return this.#lock.run(async () => {
       await this.log.open()
-      for (const job of this.#unsent) this.lateTexts.recordRename(job.id, job.checked)
-      for (const job of this.#unsent) if (job.stage === 'moving') await this.#move(job)
+      for (const job of this.unsent) this.lateTexts.recordRename(job.id, job.checked)
+      for (const job of this.unsent) if (job.stage === 'moving') await this.#move(job)
       if (!this.isRenaming) this.#ports.released()
     })
   }
@@ -94,7 +94,7 @@ export class BulkRenames {
 
   /** Whether a rename has not reached the group yet, or may not have. */
   get isRenaming(): boolean {
-    return !this.log.isOpen || this.#unsent.length > 0
+    return !this.log.isOpen || this.unsent.length > 0
   }
 
   /**
@@ -106,10 +106,11 @@ export class BulkRenames {
     if (!unsealedOf(document.pending).some((each) => usesNames(each) && !isMove(each))) return false
     if (!this.log.isOpen) return true
     const shown = shownNoteOf(document)
-    return shown !== null && this.#unsent.some((job) => changesIn(shown, job).length > 0)
+    return shown !== null && this.unsent.some((job) => changesIn(shown, job).length > 0)
   }
 
-  get #unsent(): readonly RenameEntry[] {
+  /** The renames that have not reached the group. */
+  get unsent(): readonly RenameEntry[] {
     return this.log.entries.filter(({ stage }) => stage === 'moving' || stage === 'waiting')
   }
 
@@ -130,7 +131,7 @@ export class BulkRenames {
     const { conditions, documents, applied } = this.#ports
     const moving = [...moved]
     const isApplied = (): boolean => {
-      if (this.#unsent.some((job) => job.id === id)) return false
+      if (this.unsent.some((job) => job.id === id)) return false
       for (let last = moving.at(-1); last !== undefined; last = moving.at(-1)) {
         if (documents.get(last)?.pending.commands.some(isMove)) return false
         moving.pop()
@@ -178,7 +179,7 @@ export class BulkRenames {
       const error = validate(name)
       if (error !== null) return doesNotFit(error)
     }
-    return this.#unsent.length < renameJobsMax ? null : tooManyRenames
+    return this.unsent.length < renameJobsMax ? null : tooManyRenames
   }
 
   /** The names that change in each note, as this device shows it. */
@@ -218,7 +219,7 @@ export class BulkRenames {
   /** Hands the oldest unsent rename to the group. */
   async #send(): Promise<void> {
     const { clock, mayPropose, conditions, released } = this.#ports
-    const [job] = this.#unsent
+    const [job] = this.unsent
     if (job === undefined || this.#isSending || !mayPropose() || clock.now() < this.#retryAt) return
     this.#isSending = true
     await this.#lock.settled() // its moves are queued then

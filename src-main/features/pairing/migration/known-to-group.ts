@@ -4,6 +4,7 @@
  */
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { contradictsMarks, type MarkedLog } from '../../../core/cluster/forks/log-marks.ts'
 import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
 import { textsBefore } from '../../../storage/history-files/note-history.ts'
 import type { NewGroup } from './new-group.ts'
@@ -27,6 +28,13 @@ export class KnownToGroup {
     for (const older of side === null ? [] : textsBefore(side.history))
       if (older === text) return true
     return false
+  }
+
+  /** Whether the group's log cannot have had these entries. */
+  contradicts(marked: MarkedLog): Promise<boolean> {
+    const { state } = this.#member.machine
+    const frames = async (id: NoteId) => (await this.side(id))?.frames ?? []
+    return contradictsMarks({ state, index: state.index, frames }, marked)
   }
 
   /** The commands that changed the group's note. */

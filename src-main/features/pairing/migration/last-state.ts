@@ -7,6 +7,7 @@ import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { Addition } from '../../../core/attachments/carried/addition.ts'
 import type { FileChange } from '../../../core/attachments/changes/change.ts'
+import type { LogSamples } from '../../../core/cluster/forks/log-samples.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
@@ -32,6 +33,7 @@ export interface OldGroup {
   readonly texts: Pick<TextEviction, 'loadAll'>
   readonly attachments: Pick<Attachments, 'naming'>
   readonly history: Pick<History, 'frames'>
+  readonly logSamples: Pick<LogSamples, 'upTo'>
   isAlone(): boolean
 }
 

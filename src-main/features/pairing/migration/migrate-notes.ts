@@ -8,6 +8,8 @@ import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { isFormerData } from '../../../core/attachments/data-notes/file-versions.ts'
 import { migrateFiles, type Relink } from '../../../core/attachments/migrate-files.ts'
+import { markLog } from '../../../core/cluster/forks/log-marks.ts'
+import { contradictsSamples } from '../../../core/cluster/forks/log-samples.ts'
 import type { Ancestor } from '../../../core/data-dir/parent-file.ts'
 import { textAt } from '../../../core/notes/writes/based-edit.ts'
 import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
@@ -23,7 +25,7 @@ import { migrateDiverged, migrateWhole, revivedId } from './migrate-history.ts'
 import { addMissingMetadata, wasMigrated } from './migrate-metadata.ts'
 import type { MigratedNote, Migration, Sides } from './migration.ts'
 import type { NewGroup } from './new-group.ts'
-import { findSplit } from './split.ts'
+import { findSplit, recordedIndex } from './split.ts'
 
 /** Whether the membership has a note with a title or text. Empty notes do not count, and neither do canvases and view specs. */
 export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'documents'>): boolean {
@@ -60,13 +62,20 @@ export async function migrateNotes(
 ): Promise<MigrationReport> {
   const { clusterId } = to.identity
   const isSameGroup = before.identity.clusterId === clusterId
-  const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.loadAll()])
-  const split = findSplit(
-    { ...from, ancestors: ancestors.from, isAlone: before.isAlone() },
-    { clusterId, ancestors: ancestors.to, state: to.machine.state },
-  )
+  const hasGivenWay = before.self.failure?.kind === 'forked'
+  const isToLogEnd = !isSameGroup || hasGivenWay
+  const [from] = await Promise.all([lastStateOf(before, isToLogEnd), to.texts.loadAll()])
+  const known = new KnownToGroup(to)
+  const ours = { ...from, ancestors: ancestors.from, isAlone: before.isAlone() }
+  const theirs = { clusterId, ancestors: ancestors.to, state: to.machine.state }
+  const recorded = recordedIndex(ours, theirs)
+  const isForked =
+    hasGivenWay ||
+    contradictsSamples(to.logSamples.upTo(recorded), before.logSamples.upTo(recorded)) ||
+    (await known.contradicts(markLog(from.state, recorded)))
+  const split = findSplit({ ...ours, isForked }, { ...theirs, state: to.machine.state })
   const parentIndex = ancestors.from[0]?.index ?? Number.POSITIVE_INFINITY
-  const migration = { from, to, split, parentIndex, known: new KnownToGroup(to) }
+  const migration = { from, to, split, parentIndex, known }
   const all = [...shownNotesOf(from)]
   const migratedNotes = all.filter(({ purged }) => !purged)
   const notes = migratedNotes

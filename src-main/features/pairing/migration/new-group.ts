@@ -1,6 +1,7 @@
 import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { IntakeGroup } from '../../../core/attachments/data-notes/data-intake.ts'
+import type { LogSamples } from '../../../core/cluster/forks/log-samples.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
@@ -17,6 +18,7 @@ export interface NewGroup {
   readonly texts: Pick<TextEviction, 'note' | 'load' | 'loadAll'>
   readonly attachments: IntakeGroup['attachments']
   readonly history: Pick<History, 'frames'>
+  readonly logSamples: Pick<LogSamples, 'upTo'>
   /** Fetches a note's history from the other devices. True: it is complete. */
   readonly fetcher: { readonly isAnyPeerOnline: boolean; fetch(id: NoteId): Promise<boolean> }
 }

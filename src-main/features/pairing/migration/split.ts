@@ -29,25 +29,22 @@ export interface SplitSide {
 interface OldSide extends SplitSide {
   readonly committedIndex: number
   readonly isAlone: boolean
+  /** The logs differ before `recordedIndex`, although the notes' seqs may not show it. */
+  readonly isForked?: boolean
 }
 
 const unbounded = Number.POSITIVE_INFINITY
 
 export function findSplit(from: OldSide, to: SplitSide): Split {
-  const theirLine = lineOf(to)
-  const [common] = [...lineOf(from)].flatMap(([clusterId, index]) => {
-    const other = theirLine.get(clusterId)
-    return other === undefined ? [] : Math.min(index, other)
-  })
+  const common = commonIndex(from, to)
   const proven = provenIndex(from.state, to.state)
   if (common === undefined && proven === 0)
     return { isRelated: false, index: 0, indexMax: 0, isKnown: false, mayBeCopy: false }
   const lacking = firstLackingIndex(from.state, to.state)
-  // The end of the old log may have been replaced.
-  const recorded = Math.min(common ?? 0, from.committedIndex)
+  const recorded = recordedIndex(from, to)
   // A sole voter commits by itself. If it has the id of the group or of an ancestor, it may be a copy or a restored backup.
-  const isSoleVoter = from.isAlone && (common === undefined || theirLine.has(from.clusterId))
-  const mayBeCopy = isSoleVoter || lacking <= recorded
+  const isSoleVoter = from.isAlone && (common === undefined || lineOf(to).has(from.clusterId))
+  const mayBeCopy = isSoleVoter || from.isForked === true || lacking <= recorded
   const isKnown = common !== undefined && !mayBeCopy
   const index = isKnown ? Math.max(recorded, proven) : Math.min(proven, lacking - 1)
   const indexMax = Math.min(
@@ -55,6 +52,21 @@ export function findSplit(from: OldSide, to: SplitSide): Split {
     lacking - 1,
   )
   return { isRelated: true, index, indexMax, isKnown, mayBeCopy }
+}
+
+/** How far the two logs should be the same, by their groups' ancestors. The end of the old log may have been replaced. */
+export function recordedIndex(from: OldSide, to: SplitSide): number {
+  return Math.min(commonIndex(from, to) ?? 0, from.committedIndex)
+}
+
+/** Where the two left their nearest common group. Undefined: they name none. */
+function commonIndex(from: SplitSide, to: SplitSide): number | undefined {
+  const theirLine = lineOf(to)
+  const [common] = [...lineOf(from)].flatMap(([clusterId, index]) => {
+    const other = theirLine.get(clusterId)
+    return other === undefined ? [] : Math.min(index, other)
+  })
+  return common
 }
 
 /** Whether their note has had every command of ours. A copy uses the same seqs for other commands, so it may only seem so. */

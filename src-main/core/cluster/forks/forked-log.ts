@@ -3,10 +3,10 @@
  * itself. Raft cannot cope with such a leader, nor with a follower that lacks what it acknowledged. So both cases are detected here,
  * before the message that reveals them reaches raft.
  */
-import type { Outcome } from '../../../src-shared/basics/outcome.ts'
-import type { Message } from '../../consensus/raft/message.ts'
-import type { BasicStatus } from '../../consensus/raft/status.ts'
-import type { LogPosition } from '../../logic/replicated/chain.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
+import type { Message } from '../../../consensus/raft/message.ts'
+import type { BasicStatus } from '../../../consensus/raft/status.ts'
+import type { LogPosition } from '../../../logic/replicated/chain.ts'
 
 /** Request by which a follower tells its leader that the leader's log has forked. */
 export const forkedRequest = 'group/forked'

@@ -1,0 +1,125 @@
+/** What a household with a device that is never on with the others is told. */
+import { expect, test } from 'vitest'
+import { listedChangesMax, waitingChangesOf } from '../../../src-main/app/api/status/waiting.ts'
+import { removalConsequences } from '../../../src-main/core/cluster/removal.ts'
+import { votingOf } from '../../../src-main/core/cluster/voting.ts'
+
+const learner = { role: 'learner' }
+const off = { online: false }
+const older = { isOlder: true }
+
+/** The first is this device. */
+function membersOf(changes: Record<string, object>) {
+  return Object.entries(changes).map(([name, more], at) => ({
+    id: name,
+    name,
+    role: 'voter',
+    isSelf: at === 0,
+    online: true,
+    holdsAll: true,
+    hours: null,
+    ...more,
+  }))
+}
+
+function removingLaptop(changes: Record<string, object>) {
+  const members = membersOf({ New: learner, Work: {}, Laptop: {}, Home: off, ...changes })
+  const nothing = { heldNowhereElse: 0, pending: 0, filesNowhereElse: [] }
+  const view = { members, targetId: 'Laptop', leaderId: 'Work', ...nothing }
+  const { allowed, lines } = removalConsequences(view)
+  return { allowed, lines: lines.filter((line) => /vote|first/.test(line)) }
+}
+
+const moves = 'Home is offline, so its vote first moves to New.'
+const stalls = 'Without Laptop, too few devices would be online to sync. Bring Home online first.'
+
+test.each([
+  ['Home is off', {}, true, [moves, 'Home gets a vote again after it has synced.']],
+  ['Home is on', { Home: {} }, true, ['New will vote in its place.']],
+  ['Work needs an update', { Work: older }, true, [moves]],
+  ['the user gave Home its vote', { Home: { ...off, isChosen: true } }, false, [stalls]],
+  ['the new laptop is off', { New: { ...learner, ...off, isSelf: false } }, false, [stalls]],
+  [
+    'a second learner is on',
+    { Pi: learner },
+    true,
+    [
+      'Home is offline, so its vote first moves to one of New and Pi.',
+      'One of New and Pi will vote in its place.',
+    ],
+  ],
+  [
+    'both voters need an update',
+    { Work: older, Laptop: older },
+    false,
+    [
+      stalls,
+      'Or update Quire on Laptop and Work, so that another device can take the vote of Home.',
+    ],
+  ],
+])('the dialog predicts the removal of the laptop when %s', (_, changes, allowed, lines) => {
+  expect(removingLaptop(changes)).toEqual({ allowed, lines })
+})
+
+test.each(['Laptop', 'Work', 'Home'])('the third vote waits for an update of %s', (name) => {
+  const all = { Laptop: {}, Work: {}, Home: { ...learner, ...off } }
+  expect(votingOf(membersOf(all), null).sentence).toBe(null)
+  expect(votingOf(membersOf({ ...all, [name]: { ...all[name], ...older } }), null).sentence).toBe(
+    `Home gets a vote once Quire is updated on ${name}, or when it is online together with Laptop and Work.`,
+  )
+})
+
+function waitingOn(changes: Record<string, object>, { purges = 1, leaderId = null } = {}) {
+  const deletion = (kind: string) => ({
+    document: { note: null, pending: { commands: [{ kind }] } },
+  })
+  const actions = [{ kind: 'rename', to: 'b.png' }, { kind: 'trash' }, { kind: 'restore' }]
+  return waitingChangesOf({
+    self: { leaderId },
+    roster: { members: () => membersOf(changes) },
+    memberReports: { of: (id) => (id === 'Pi' ? { waiting: 3 } : undefined) },
+    renames: { unsent: [{ what: 'notebook', from: 'Food', to: 'Meals' }] },
+    proposer: {
+      pending: ['note.change', 'note.forget', ...Array(purges).fill('note.purge')].map(deletion),
+    },
+    attachments: {
+      naming: {
+        changes: { pending: actions.map((action) => ({ action, paths: ['a.png'] })) },
+        replacements: { latest: [{ source: '', path: 'c.pdf' }] },
+      },
+    },
+  })
+}
+
+const apart = { Home: learner, Laptop: off, Work: off }
+
+test('a learner lists each kind of change that no device can carry', () => {
+  const [{ detail, changes }] = waitingOn(apart)
+  expect(detail).toBe('7 changes wait until this device is online together with Laptop and Work.')
+  expect(changes.map((change) => change.detail)).toEqual([
+    'Rename “Food” to “Meals”',
+    'Delete older versions of an untitled note',
+    'Delete an untitled note permanently',
+    'Rename “a.png” to “b.png”',
+    'Delete “a.png”',
+    'Restore “a.png”',
+    'Replace “c.pdf”',
+  ])
+})
+
+test(`${listedChangesMax} waiting changes are listed, and all are counted`, () => {
+  const [{ count, changes }] = waitingOn(apart, { purges: listedChangesMax - 5 })
+  expect([count, changes.length]).toEqual([listedChangesMax + 1, listedChangesMax])
+})
+
+test('nothing is listed while a majority is on, or where any meeting would be one', () => {
+  expect(waitingOn({ ...apart, Laptop: {}, Work: {} })).toEqual([])
+  expect(waitingOn({ Laptop: {}, Work: off })).toEqual([])
+  expect(waitingOn({ Laptop: {}, Work: off, Home: learner })).toHaveLength(1)
+})
+
+test('changes on another device are named until it is on with a majority', () => {
+  const withPi = (pi: object) => waitingOn({ Laptop: {}, Work: {}, Pi: pi }, { leaderId: 'Work' })
+  expect(withPi({ ...learner, ...off })).toMatchObject([{ id: 'Pi', count: 3, changes: [] }])
+  expect(withPi(learner)).toEqual([])
+})

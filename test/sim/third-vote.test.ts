@@ -1,0 +1,287 @@
+/** A desktop at work, one at home and a laptop that travels, on whole devices in virtual time. The desktops never meet. */
+import { expect, test } from 'vitest'
+import { recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
+import { membersOn, notesOn } from '../app/support/operations.ts'
+import type { Machine } from './joining/machine.ts'
+import { statusOf } from './joining/rejoin.ts'
+import { Travels } from './joining/traveling.ts'
+import { JoiningWorld } from './joining/world.ts'
+
+const tightSnapshots = { entries: 6, bytes: 2 ** 20, trailingEntries: 2, trailingBytes: 2 ** 20 }
+const atOnce = { ms: 0 }
+const committed = { ms: 10_000 }
+const stayMs = 8_000
+
+/** The desktop at home has just joined, and the laptop is still there. */
+async function household(options = {}) {
+  const world = new JoiningWorld(1)
+  world.optionsOf = (machine) => ({
+    defaultName: ['Laptop', 'Home', 'Work', 'New'][machine.number - 1],
+    ...options,
+  })
+  const travels = new Travels(world)
+  await travels.begin()
+  await travels.queue()
+  await travels.go('work', stayMs)
+  await travels.go('home', stayMs)
+  const ask = async (pending) => {
+    const response = await world.ask(pending, 60_000)
+    expect(response, `${JSON.stringify(response)} ${world.violations}`).toMatchObject({ ok: true })
+    return response.value
+  }
+  const status = ({ device }: Machine) => statusOf(world, device)
+  return {
+    world,
+    travels,
+    laptop: travels.laptop,
+    home: travels.home,
+    work: travels.atWork[0],
+    ask,
+    status,
+    /** Only these are on. */
+    meet: async (...present: Machine[]) => {
+      for (const machine of world.machines) {
+        if (!present.includes(machine) && machine.incarnation?.isAlive) world.end(machine, false)
+      }
+      for (const machine of present) world.start(machine)
+      await world.run(stayMs)
+    },
+    votersOn: async (machine: Machine) => {
+      const { members } = await status(machine)
+      const voters = members.filter(({ role, removed }) => role === 'voter' && !removed)
+      return voters
+        .map(({ name }) => name)
+        .sort()
+        .join()
+    },
+    noteOn: async ({ device }: Machine, title: string) => {
+      const notes = await world.ask(device.notes.all(), 5_000)
+      return notes.find((note) => note.title === title)
+    },
+  }
+}
+
+test('[E33] the desktop at home gets its vote while it is off, and its permanent deletions arrive', async () => {
+  const { world, travels, laptop, home, work, ask, status, meet, votersOn, noteOn } =
+    await household()
+  await ask(notesOn(home.device).purge((await noteOn(home, 'word 1.')).id, atOnce))
+  await world.run(1_000)
+  expect((await status(laptop)).sentence).toContain(
+    '1 change on Home waits until it is online together with Laptop and Work.',
+  )
+  expect(await votersOn(laptop)).toBe('Laptop,Work')
+  await meet(laptop)
+  world.end(laptop, false)
+  await meet(laptop, work)
+  expect(await votersOn(work)).toBe('Home,Laptop,Work')
+  expect((await status(work)).sentence).toContain(
+    '1 change on Home waits until it is online together with one of Laptop and Work.',
+  )
+  await meet(laptop, home)
+  await meet(laptop, work)
+  expect(await travels.bodiesOn(work)).toEqual(['word 2.', 'word 3.'])
+  expect((await status(work)).waitingChanges).toBeUndefined()
+  expect(world.violations).toEqual([])
+})
+
+test('[E33] a device that was added and has not taken over gets no vote', async () => {
+  const world = new JoiningWorld(1)
+  const travels = new Travels(world)
+  await travels.begin()
+  const id = await travels.queue()
+  await travels.go('work')
+  const { members } = await statusOf(world, travels.laptop.device)
+  expect(members.find((member) => member.id === id)).toMatchObject({ role: 'learner' })
+})
+
+test('a fourth device lists what waits for a majority, and the devices that it meets say so', async () => {
+  const { world, laptop, home, work, ask, status, meet, noteOn } = await household()
+  await meet(laptop, work)
+  const fourth = world.add()
+  await world.run(1_000)
+  expect(await world.ask(world.pair(laptop, fourth), 60_000)).toBe(true)
+  await ask(laptop.device.notes.create({ body: 'Soup', tags: ['food'] }, committed))
+  await meet(laptop, work, fourth)
+  await meet(laptop, fourth)
+  await ask(notesOn(fourth.device).purge((await noteOn(fourth, 'word 1.')).id, atOnce))
+  await ask(notesOn(fourth.device).renameAll({ what: 'tag', from: 'food', to: 'meals' }, atOnce))
+  await world.run(1_000)
+  const here = await status(fourth)
+  const partners = 'online together with 2 of Home, Laptop and Work.'
+  expect(here.sentence).toContain(`2 changes wait until this device is ${partners}`)
+  expect(here.waitingChanges[0].changes.map(({ detail }) => detail)).toEqual([
+    'Rename “#food” to “#meals”',
+    'Delete “word 1.” permanently',
+  ])
+  await meet(laptop, home)
+  for (const machine of [laptop, home]) {
+    expect((await status(machine)).sentence).toContain(
+      `2 changes on New wait until it is ${partners}`,
+    )
+  }
+  await meet(laptop, work, fourth)
+  await meet(laptop, home)
+  expect((await status(home)).waitingChanges).toBeUndefined()
+  expect(await noteOn(home, 'word 1.')).toBeUndefined()
+})
+
+test.each([
+  { order: 'before', asker: 'Work' },
+  { order: 'after', asker: 'Work' },
+  { order: 'after', asker: 'Laptop' },
+  { order: 'after', asker: 'New' },
+])('the laptop is replaced $order Home’s promotion, as asked on $asker', async (story) => {
+  const { world, laptop, home, work, ask, status, meet, votersOn } = await household()
+  const isAfter = story.order === 'after'
+  // Without the report, Home is not promoted.
+  if (!isAfter) world.end(laptop, false)
+  if (!isAfter) laptop.disk = await withoutReports(laptop)
+  await meet(laptop, work)
+  expect(await votersOn(work)).toBe(isAfter ? 'Home,Laptop,Work' : 'Laptop,Work')
+  const next = world.add()
+  await world.run(1_000)
+  expect(await world.ask(world.pair(work, next), 60_000)).toBe(true)
+  await world.run(2_000)
+  const asker = { Work: work, Laptop: laptop, New: next }[story.asker]
+  const { allowed, lines } = await membersOn(asker.device).consequences(laptop.device.id)
+  expect(allowed).toBe(true)
+  expect(lines.filter((line) => line.includes('vote'))).toEqual(
+    isAfter
+      ? [
+          'Home is offline, so its vote first moves to New.',
+          'Home gets a vote again after it has synced.',
+        ]
+      : [],
+  )
+  await ask(membersOn(asker.device).remove(laptop.device.id))
+  await meet(next, work)
+  expect(await votersOn(work), 'Home has not heard of New').toBe('New,Work')
+  expect(next.disk.files().has('identity/chosen-voters.json')).toBe(false)
+
+  // Home learns of the new laptop from any member that it knows.
+  await meet(home, work)
+  await meet(next, work)
+  expect(await votersOn(work)).toBe('Home,New,Work')
+  await meet(next, home)
+  expect((await status(home)).cluster.leaderId).not.toBe(null)
+  expect(world.violations).toEqual([])
+})
+
+async function withoutReports({ disk }: Machine) {
+  disk.fault = () => null
+  await disk.remove('identity/reports.json')
+  return disk
+}
+
+test('[E33] without a new laptop, the old one stays: the desktops would never meet', async () => {
+  const { world, laptop, work, meet, votersOn } = await household()
+  await meet(laptop, work)
+  const refused = await world.ask(membersOn(work.device).remove(laptop.device.id), 20_000)
+  expect(refused.error.message).toContain('Bring Home online first')
+  expect(await votersOn(work)).toBe('Home,Laptop,Work')
+})
+
+/** The laptop writes at work, is put back from a backup, and writes more at home. Both majorities write in one note, and only it. */
+async function forked(options: object, linesAtHome: number) {
+  const story = await household(options)
+  const { world, laptop, home, work, ask, meet } = story
+  await meet(laptop, work)
+  const { id } = await ask(laptop.device.notes.create({ body: 'Diary\n' }, committed))
+  await meet(laptop, home)
+  await meet()
+  const backup = laptop.disk.copy()
+  const append = (text: string) => ask(laptop.device.notes.appendText(id, text, committed))
+  await meet(laptop, work)
+  await append('Written at work.\n')
+  await world.run(1_000)
+  await meet()
+  laptop.disk = backup
+  await meet(laptop, home)
+  for (let line = 1; line <= linesAtHome; line++) await append(`Line ${line} from home.\n`)
+  const textOn = async ({ device }: Machine) => {
+    const { draft, body } = await ask(device.notes.read(id, { linearizable: false }))
+    return draft ?? body
+  }
+  const expectAllWords = async (machine: Machine) => {
+    const lines = (await textOn(machine)).split('\n').filter((line) => line !== '')
+    expect(lines).toContain('Written at work.')
+    expect([lines.length, new Set(lines).size]).toEqual([linesAtHome + 2, linesAtHome + 2])
+  }
+  return { ...story, textOn, expectAllWords }
+}
+
+const forks = [
+  { by: 'entries', options: {}, lines: 3 },
+  {
+    by: 'a snapshot',
+    options: { limits: { snapshots: tightSnapshots } },
+    lines: recentChangesMax + 6,
+  },
+]
+
+test.each(forks)(
+  '[E34] a desktop whose entries the others lack takes no $by, stops, and returns with its words',
+  async ({ options, lines }) => {
+    const story = await forked(options, lines)
+    const { world, laptop, home, work, ask, status, meet, votersOn, textOn } = story
+    // After so many starts, the laptop passes for the one that Work has met.
+    for (let starts = 0; starts < 2; starts++) {
+      world.end(laptop, false)
+      await meet(laptop)
+    }
+    await meet(laptop, work)
+    const before = await textOn(work)
+    expect(before).toMatch(/^Diary\n+Written at work.\n$/)
+    await meet()
+    await meet(laptop, work)
+    expect(await status(work)).toMatchObject({
+      copy: 'forked',
+      trouble: expect.stringContaining('went on without some of its changes'),
+    })
+    expect((await status(laptop)).trouble).toBe(null)
+
+    const { address, code } = await ask(work.device.pairing.open())
+    await ask(laptop.device.pairing.add({ ref: null, address, code, bring: true, queue: true }))
+    for (const desktop of [home, work, home, work]) await meet(laptop, desktop)
+    await story.expectAllWords(work)
+    await meet(laptop, home)
+    await story.expectAllWords(home)
+    expect(await votersOn(home)).toBe('Home,Laptop,Work')
+    expect((await status(home)).members.filter(({ removed }) => !removed)).toHaveLength(3)
+    expect(world.violations).toEqual([])
+  },
+)
+
+test.each(forks)(
+  '[E34] a desktop that meets the other two together is not repaired by $by',
+  async ({ options, lines }) => {
+    const story = await forked(options, lines)
+    const { world, laptop, home, work, status, meet } = story
+    for (let starts = 0; starts < 2; starts++) {
+      world.end(laptop, false)
+      await meet(laptop, home)
+    }
+    await meet(laptop, home, work)
+    expect((await status(work)).copy).toBe('forked')
+    for (const machine of [laptop, home]) expect((await status(machine)).trouble).toBe(null)
+    expect(await world.ask(world.pair(home, work), 60_000)).toBe(true)
+    await world.run(stayMs)
+    for (const machine of [laptop, home, work]) await story.expectAllWords(machine)
+  },
+)
+
+test.each(forks)(
+  '[E34] a desktop that never learned of the fork brings its words to a recovered group ($by)',
+  async ({ options, lines }) => {
+    const story = await forked(options, lines)
+    const { world, laptop, home, work, ask, status, meet } = story
+    await meet(laptop, work)
+    expect((await status(laptop)).copy, 'Work knows it for an older copy').toBe('older')
+    await meet(home)
+    await ask(home.device.group.recover('Home'))
+    await meet(home, work)
+    expect(await world.ask(world.pair(home, work), 60_000)).toBe(true)
+    await world.run(stayMs)
+    await story.expectAllWords(home)
+  },
+)
