@@ -98,7 +98,7 @@ function noLeader(name: string): Message {
 function noLeaderHere(host: string): Message {
   return message(
     'joining.stalled-leader',
-    'This device is connected to the group of {host}, but not to its leader, which has to send the notes.',
+    'This device is connected to the group of {host}, but not to its leader, which has to send the notes. Update Quire on {host}, or make it the leader.',
     { host },
   )
 }

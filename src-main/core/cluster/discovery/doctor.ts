@@ -52,8 +52,8 @@ interface MulticastInfo {
 
 export interface MemberInfo {
   readonly name: string
-  /** Its app version; null without a link. */
-  readonly version: string | null
+  /** Its release can connect to a host name. */
+  readonly dialsNames: boolean
   readonly isOnline: boolean
   /** Discovery currently sees this member. */
   readonly isDiscovered: boolean
@@ -183,10 +183,10 @@ function multicast({ multicast, networks }: DoctorInput): Result {
 }
 
 function connection(
-  { name, version, isOnline, isDiscovered, tried }: MemberInfo,
+  { name, dialsNames, isOnline, isDiscovered, tried }: MemberInfo,
   { networks, publicAddress, firewall }: DoctorInput,
 ): Result {
-  if (isOnline) return connected(name, version, publicAddress)
+  if (isOnline) return connected(name, dialsNames, publicAddress)
   const [first, ...others] = tried.map(({ address, result }) =>
     sentences(
       message('doctor.address-result', '{address}: {result}', { address, result: results[result] }),
@@ -202,11 +202,9 @@ function connection(
   return { state: isNear ? 'warn' : 'bad', detail: sentences(first, ...others) }
 }
 
-/** Releases up to 0.7.0 cannot dial a name. */
-function connected(name: string, version: string | null, address: string | null): Result {
+function connected(name: string, dialsNames: boolean, address: string | null): Result {
   const text = message('doctor.connected', 'Connected.')
-  const isOutdated = version !== null && /^0\.[0-7]\./.test(version)
-  if (!isOutdated || address === null || isLiteralHost(address)) return good(text)
+  if (dialsNames || address === null || isLiteralHost(address)) return good(text)
   const advice = message(
     'doctor.update-for-names',
     '{name} runs an older version of Quire, which can’t connect to {address} from another network. Update Quire on {name}.',

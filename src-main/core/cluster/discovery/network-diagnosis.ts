@@ -14,8 +14,8 @@ import type { MemberAddresses } from './member-addresses.ts'
 /** What the diagnosis needs of the membership. */
 export interface DiagnosedMember {
   readonly self: Pick<LocalMember, 'failure'>
-  readonly roster: Pick<Roster, 'otherRecords' | 'versionOf'>
-  readonly memberAddresses: Pick<MemberAddresses, 'of'>
+  readonly roster: Pick<Roster, 'otherRecords'>
+  readonly memberAddresses: Pick<MemberAddresses, 'of' | 'dialsNames'>
   readonly network: Pick<PeerNetwork, 'isOnline' | 'clocksRead' | 'probe'>
 }
 
@@ -46,8 +46,8 @@ export async function diagnose(
       result: await network.probe(address, pin),
     })
     const tried = isOnline ? [] : await Promise.all(known.map(probe))
-    const version = roster.versionOf(id)
-    return { name, version, isOnline, tried, clockAheadMs, isDiscovered: isDiscovered(record) }
+    const dialsNames = memberAddresses.dialsNames(id)
+    return { name, dialsNames, isOnline, tried, clockAheadMs, isDiscovered: isDiscovered(record) }
   })
   const members = await Promise.all(probing)
   return doctorReport({

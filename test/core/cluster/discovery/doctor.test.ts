@@ -21,7 +21,7 @@ const well: DoctorInput = {
 }
 const nas: MemberInfo = {
   name: 'NAS',
-  version: '0.8.0',
+  dialsNames: true,
   isOnline: true,
   isDiscovered: false,
   tried: [],
@@ -208,16 +208,15 @@ test('an unknown name, a closed port and another device are told apart', () => {
 })
 
 test('a device with a public name says which members cannot dial it', () => {
-  const stateOf = (version: string, publicAddress: string | null) =>
-    found({ publicAddress, members: [{ ...nas, version }] }, 'Connection to NAS')
-  expect(stateOf('0.7.0', 'home.example.net:4711')).toMatchObject({
+  const stateOf = (dialsNames: boolean, publicAddress: string | null) =>
+    found({ publicAddress, members: [{ ...nas, dialsNames }] }, 'Connection to NAS')
+  expect(stateOf(false, 'home.example.net:4711')).toMatchObject({
     state: 'warn',
     detail: expect.stringMatching(/home.example.net:4711.*Update Quire on NAS/),
   })
-  expect(stateOf('0.8.0', 'home.example.net:4711')?.state).toBe('good')
-  expect(stateOf('0.10.0', 'home.example.net:4711')?.state).toBe('good')
-  expect(stateOf('0.7.0', '203.0.113.7:4711')?.state).toBe('good')
-  expect(stateOf('0.7.0', null)?.state).toBe('good')
+  expect(stateOf(true, 'home.example.net:4711')?.state).toBe('good')
+  expect(stateOf(false, '203.0.113.7:4711')?.state).toBe('good')
+  expect(stateOf(false, null)?.state).toBe('good')
   expect(
     found({ publicAddress: 'home.example.net:4711' }, 'Incoming connections')?.detail,
   ).toContain('home.example.net:4711')
