@@ -21,13 +21,7 @@ export function wrongAddressMessage(found: Probed, { address, name }: Params): M
 /** For a member that was offline. */
 export function triedMessage(isLinked: boolean, found: Probed, { address, name }: Params): Message {
   if (isLinked) return message('reach.connected', '{name} is connected.', { name })
-  if (found === 'no-name') {
-    return message(
-      'reach.no-name',
-      'Couldn’t find the name in {address}. Check its spelling. Quire will keep trying this address.',
-      { address },
-    )
-  }
+  if (found === 'no-name') return unknownName(address)
   return message(
     'reach.silent',
     '{name} isn’t responding at {address}. Quire will keep trying this address.',
@@ -37,6 +31,7 @@ export function triedMessage(isLinked: boolean, found: Probed, { address, name }
 
 /** For a member that is connected. */
 export function savedMessage(found: Probed, { address, name }: Params): Message {
+  if (found === 'no-name') return unknownName(address)
   if (found === 'answers') {
     return message(
       'reach.saved',
@@ -48,5 +43,13 @@ export function savedMessage(found: Probed, { address, name }: Params): Message 
     'reach.saved-silent',
     '{name} is already connected, but doesn’t respond at {address} from this network. The address is saved, and Quire will try it when {name} is out of reach.',
     { address, name },
+  )
+}
+
+function unknownName(address: string): Message {
+  return message(
+    'reach.no-name',
+    'Couldn’t find the name in {address}. Check its spelling. Quire will keep trying this address.',
+    { address },
   )
 }

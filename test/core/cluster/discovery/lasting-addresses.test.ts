@@ -143,6 +143,7 @@ test('relinking with a device from nearby keeps the address that was typed for i
 test.each<[Probed, RegExp]>([
   ['answers', /responds at nas.example.net:4711 too/],
   ['silent', /doesn’t respond at nas.example.net:4711 from this network/],
+  ['no-name', /^Couldn’t find the name/],
   ['not-ours', /The address is saved/],
   ['somebody-else', /The address is saved/],
 ])('the address of a connected member is stored if the probe gives "%s"', async (found, detail) => {
