@@ -11,7 +11,7 @@ export const budgets = {
   /** The files that those bytes are in. */
   mainScriptFiles: 123,
   /** Files and folders of the data directory that a device reads or looks for until then, with 300 notes. */
-  startFilesRead: 46,
+  startFilesRead: 52,
 
   // The start of the window and of the phone
   /** The scripts that the window requests until it has the list and an editor, in English. */

@@ -369,3 +369,25 @@ test('a converted device shows its notice until it is dismissed, and the dialog 
   )
   await expect(page.getByRole('dialog')).not.toContainText('with their version history')
 })
+
+test('changes that wait for a majority are listed, and a device whose log has forked offers a code', async ({
+  page,
+  device,
+}) => {
+  const here = '3 changes wait until this device is online together with Desktop and NAS.'
+  const there = '1 change on Pi waits until it is online together with Desktop and NAS.'
+  const waitingChanges = [
+    { id: '1', count: 3, detail: here, changes: [{ detail: 'Delete “Plan” permanently' }] },
+    { id: '2', count: 1, detail: there, changes: [] },
+  ]
+  await device.proxy.setStatus({ ...groups.noMajority, waitingChanges })
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  const screen = page.getByRole('region', { name: 'Devices' })
+  for (const line of [here, 'Delete “Plan” permanently', 'and 2 more', there])
+    await expect(screen.getByText(line)).toBeVisible()
+
+  await device.proxy.setStatus({ ...groups.noMajority, waitingChanges: [], copy: 'forked' })
+  await expect(screen.getByRole('button', { name: 'Show a code', exact: true })).toBeVisible()
+  await expect(screen.getByText('Waiting changes')).toBeHidden()
+})

@@ -67,7 +67,7 @@ test('[E33] the desktop at home gets its vote while it is off, and its permanent
   await ask(notesOn(home.device).purge((await noteOn(home, 'word 1.')).id, atOnce))
   await world.run(1_000)
   expect((await status(laptop)).sentence).toContain(
-    '1 change on Home waits until it is online together with Laptop and Work.',
+    '1 change on Home waits until it gets its vote, when Laptop and Work are next online together.',
   )
   expect(await votersOn(laptop)).toBe('Laptop,Work')
   await meet(laptop)
@@ -283,5 +283,23 @@ test.each(forks)(
     expect(await world.ask(world.pair(home, work), 60_000)).toBe(true)
     await world.run(stayMs)
     await story.expectAllWords(home)
+  },
+)
+
+test.each(forks)(
+  '[E34] after the laptop was refused as an older copy, both desktops recover and keep all words ($by)',
+  async ({ options, lines }) => {
+    const story = await forked(options, lines)
+    const { world, laptop, home, work, ask, meet, votersOn } = story
+    await meet(laptop, work)
+    await ask(work.device.group.recover('Work'))
+    expect(await world.ask(world.pair(work, laptop), 60_000)).toBe(true)
+    await world.run(stayMs)
+    await meet(laptop, home)
+    await ask(home.device.group.recover('Home'))
+    expect(await story.travels.queue()).not.toBe(null)
+    for (const desktop of [work, home, work, home]) await meet(laptop, desktop)
+    for (const machine of [laptop, home]) await story.expectAllWords(machine)
+    expect(await votersOn(home)).toBe('Home,Laptop,Work')
   },
 )

@@ -37,6 +37,20 @@ export function waitingSentence(
   const others = voters.filter((voter) => voter.id !== id)
   const needed = majority(voters.length) - Number(role === 'voter')
   const names = nameList(others)
+  const isThirdVoter = role === 'learner' && voters.length === 2 && members.length === 3
+  if (isThirdVoter && !members.some(({ isOlder }) => isOlder)) {
+    return isSelf
+      ? message(
+          'waiting.vote-here',
+          '{count, plural, one {# change waits} other {# changes wait}} until this device gets its vote, when {names} are next online together.',
+          { count, names },
+        )
+      : message(
+          'waiting.vote-there',
+          '{count, plural, one {# change on {name} waits} other {# changes on {name} wait}} until it gets its vote, when {names} are next online together.',
+          { count, name, names },
+        )
+  }
   const partners =
     needed >= others.length
       ? names

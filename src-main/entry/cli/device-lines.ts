@@ -15,6 +15,9 @@ export function statusLines(status: Status): readonly string[] {
       .filter(({ removed }) => !removed)
       .map((member) => memberLine(member, status.notes.total)),
     ...(status.queuedAdditions ?? []).map(({ detail }) => printableField(detail)),
+    ...(status.waitingChanges ?? [])
+      .flatMap(({ changes }) => changes)
+      .map(({ detail }) => `Waits for a majority: ${printableField(detail)}`),
     voting.sentence,
     outbox.pending === 0
       ? null

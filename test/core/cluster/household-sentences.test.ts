@@ -94,7 +94,7 @@ function waitingOn(changes: Record<string, object>, { purges = 1, leaderId = nul
 const apart = { Home: learner, Laptop: off, Work: off }
 
 test('a learner lists each kind of change that no device can carry', () => {
-  const [{ detail, changes }] = waitingOn(apart)
+  const [{ detail, changes }] = waitingOn({ ...apart, Work: { ...off, ...older } })
   expect(detail).toBe('7 changes wait until this device is online together with Laptop and Work.')
   expect(changes.map((change) => change.detail)).toEqual([
     'Rename “Food” to “Meals”',
@@ -105,6 +105,12 @@ test('a learner lists each kind of change that no device can carry', () => {
     'Restore “a.png”',
     'Replace “c.pdf”',
   ])
+})
+
+test('the third device is told that its vote will do', () => {
+  expect(waitingOn(apart)[0].detail).toBe(
+    '7 changes wait until this device gets its vote, when Laptop and Work are next online together.',
+  )
 })
 
 test(`${listedChangesMax} waiting changes are listed, and all are counted`, () => {

@@ -43,3 +43,12 @@ test('without a leader, absent devices are offline and pending notes are counted
     'Desk (3): offline, voter, 5 notes',
   ])
 })
+
+test('the changes that wait for a majority are listed', async () => {
+  const status = await (await house.start('Pi')).status()
+  const changes = [{ detail: 'Delete “Plan” permanently' }]
+  const waitingChanges = [{ id: '1', count: 1, detail: '', changes }]
+  expect(statusLines({ ...status, waitingChanges })).toContain(
+    'Waits for a majority: Delete “Plan” permanently',
+  )
+})
