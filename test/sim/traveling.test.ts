@@ -33,7 +33,7 @@ test('an addition waits, outlasts the leader’s patience, and finishes without 
   const { world, travels, laptop, home, work, detailsOn } = story
   const id = await travels.queue()
   expect(await detailsOn(laptop)).toEqual([
-    'device 2 will be added when device 1 and device 3 are online together.',
+    'device 2 will be added when device 1 and device 3 are online together. If a device is lost for good, choose “Recover with this copy” under Devices, Advanced.',
   ])
   expect(await detailsOn(home)).toEqual([expect.stringMatching(/^device 1 will add this device/)])
   world.write(home)
@@ -165,15 +165,6 @@ test('the addition lapses when its member is removed', async () => {
   expect(await detailsOn(laptop)).toEqual([expect.stringContaining('this device left its group')])
   await travels.go('home')
   expect(await travels.queuedOn(home)).toMatchObject([{ state: 'ended' }])
-})
-
-test('the addition lapses when its member recovers', async () => {
-  const { world, travels, laptop, home } = await atHome()
-  await travels.queue()
-  expect((await world.ask(laptop.device.group.recover(laptop.name), 20_000)).ok).toBe(true)
-  await world.run(roundMs)
-  expect(await travels.queuedOn(home)).toMatchObject([{ state: 'ended' }])
-  expect(await world.ask(world.pair(laptop, home), 60_000)).toBe(true)
 })
 
 test('a member that shows the code queues the addition only if both sides ask for it', async () => {

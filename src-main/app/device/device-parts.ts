@@ -31,7 +31,7 @@ import { NotesApi } from '../api/notes-api.ts'
 import { TransferApi } from '../api/transfer-api.ts'
 import { WindowsApi } from '../api/windows-api.ts'
 import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
-import { joinGroup } from '../membership/join.ts'
+import { joinGroup, redirectJoin } from '../membership/join.ts'
 import type { Membership } from '../membership/membership.ts'
 import { recoverGroup } from '../membership/start-over.ts'
 import { appVersion } from '../version.ts'
@@ -247,11 +247,13 @@ export class DeviceParts {
       changed,
     })
     const discovery = this.discovery
+    const recover = () => recoverGroup(memberships, this.pairing.queue.waitingJoiners)
     this.pairing = new PairingApi({
       ...ports,
       memberships,
       join: (joining) => joinGroup(memberships, joining),
-      recover: () => recoverGroup(memberships),
+      redirectJoin: (invitation, hostPin) => redirectJoin(memberships, invitation, hostPin),
+      recover,
       discovery,
       name,
       onQueueChange: changed,
@@ -269,7 +271,7 @@ export class DeviceParts {
       },
     })
     const port = () => this.pairing.port
-    this.group = new GroupApi({ clock, dataDir, memberships, discovery, name, port })
+    this.group = new GroupApi({ clock, dataDir, memberships, discovery, name, port, recover })
     this.phones = new Phones({
       ...ports,
       stored: ports.storedPhones,

@@ -17,7 +17,7 @@ import {
 import { cleanName } from '../../network/identity/name.ts'
 import type { CurrentMembership } from '../membership/current-membership.ts'
 import type { Membership } from '../membership/membership.ts'
-import { eraseDevice, recoverGroup } from '../membership/start-over.ts'
+import { eraseDevice, type recoverGroup } from '../membership/start-over.ts'
 
 /** Before a recovery, the device waits this long in case the old group still elects a leader. */
 const recoveryWaitMs = 3_000
@@ -31,6 +31,7 @@ export interface GroupApiPorts {
   name(): string
   /** The peer port; null: not listening. */
   port(): number | null
+  recover(): ReturnType<typeof recoverGroup>
 }
 
 /** Operations on the device's group: changing it, diagnosing it, and replacing the membership by recovering or erasing. */
@@ -91,8 +92,8 @@ export class GroupApi {
       await member.conditions.until(() => member.self.leaderId !== null, recoveryWaitMs)
     }
     const would = await this.recovering()
-    const { memberships, dataDir } = this.#ports
-    const recovered = await runIfConfirmed(would, confirm, () => recoverGroup(memberships))
+    const { recover, dataDir } = this.#ports
+    const recovered = await runIfConfirmed(would, confirm, recover)
     return recovered.ok ? ok({ backup: join(dataDir, recovered.value.backup) }) : recovered
   }
 

@@ -75,6 +75,7 @@ function onReplaced(
   parts.events.emit({ name: 'device', event: { id: now.selfId } })
   parts.events.notes([...before.machine.state.notes.keys(), ...now.machine.state.notes.keys()])
   parts.events.status()
+  parts.pairing.refresh()
   parts.discovery.announce()
   parts.pairing.queue.check()
 }

@@ -24,6 +24,7 @@ import { PeerNetwork } from '../../network/transport/peer-network.ts'
 import type { Disk, HostDisk } from '../../storage/disk/disk.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
 import { syncDirOrFail } from '../../storage/disk/durable.ts'
+import { withRoom } from '../../storage/wal/reserve.ts'
 import { appVersion } from '../version.ts'
 import { type Membership, openMembership } from './membership.ts'
 import type { MemberEvents, MemberOptions } from './membership-options.ts'
@@ -228,7 +229,7 @@ export class CurrentMembership {
     await joining.lifecycle.close()
     const backup = await takeOver(disk, how.archiveName, how.isErasing)
     if (how.isErasing) this.ports.contents.resetCaches()
-    const identity = await openIdentity(disk, this.ports.vault)
+    const identity = await withRoom(disk, () => openIdentity(disk, this.ports.vault))
     assert(identity.ok && identity.value !== null, 'the new membership brought its identity')
     const opened = await this.openOn(disk, identity.value, { kind: 'found' }, versionFloor)
     assert(opened.ok, 'what was just closed opens again')
@@ -265,6 +266,8 @@ export class CurrentMembership {
       identity,
       addresses: () => listener.advertised,
       beginning,
+      // The texts need the room first, and a join that is given up must leave no attachment behind.
+      prefetched: beginning.kind === 'join' ? () => [] : undefined,
       isProvisional: disk !== this.ports.disk,
       guests,
       outdatedGuests: () => this.ports.guests?.listOutdated() ?? [],

@@ -1,7 +1,7 @@
 /** Joining another group: a new membership catches up beside the current one, and then replaces it [E7]. */
 
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, type Text, TextError, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { writeHostAddress } from '../../core/cluster/discovery/lasting-addresses.ts'
 import { forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
@@ -13,14 +13,23 @@ import {
   type StoredInvitation,
   saveInvitation,
 } from '../../features/pairing/invitation-file.ts'
-import { noResponseMessage, revokedMessage } from '../../features/pairing/join-messages.ts'
+import { noResponseMessage, noRoom, revokedMessage } from '../../features/pairing/join-messages.ts'
 import { joinProgressOf, reportJoinProgress } from '../../features/pairing/join-progress.ts'
+import { bytesNeeded, isDiskFull, JoinRoom } from '../../features/pairing/join-room.ts'
 import { migrateNotes } from '../../features/pairing/migration/migrate-notes.ts'
 import type { JoinRequest } from '../../features/pairing/pairing-member.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
-import { createIdentity, openIdentity } from '../../network/identity/identity.ts'
+import {
+  createIdentity,
+  type Identity,
+  openIdentity,
+  replaceIdentity,
+} from '../../network/identity/identity.ts'
+import { type Invitation, joiningMs } from '../../network/identity/pairing.ts'
+import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
 import { isTransient } from '../../storage/disk/durable.ts'
+import { withRoom } from '../../storage/wal/reserve.ts'
 import type { CurrentMembership, EnteringMembership } from './current-membership.ts'
 import type { Membership } from './membership.ts'
 
@@ -29,6 +38,20 @@ const joinPollMs = 60_000
 /** How long a queued joiner waits for its leader's confirmation that it has caught up, and then until it asks again. */
 const levelTicks = 20
 const levelPollMs = 250
+/** A failure within this time surely reaches the host as the reply to its invitation. */
+const replyMs = joiningMs / 2
+const withdrawalMs = 5_000
+const notOpenedForRoom: RecoverError = userError('disk', noRoom)
+
+/** One run of a join. */
+interface Join {
+  readonly memberships: CurrentMembership
+  readonly joining: Membership
+  readonly stored: StoredInvitation
+  readonly room: JoinRoom
+  /** Until when the host waits for the reply to its invitation; null: it does not. */
+  readonly replyBy: number | null
+}
 
 /**
  * The new membership catches up beside the old one, which is not touched until the group has committed a command from the new
@@ -51,9 +74,7 @@ export async function joinGroup(
     return isOver ? ended : fail(noResponseMessage(host))
   } catch (error) {
     await forgetJoining(disk).catch(() => undefined) // the next start cleans up
-    return fail(
-      message('joining.failed', 'This device couldn’t join: {cause}.', { cause: causeOf(error) }),
-    )
+    return fail(isDiskFull(error) ? noRoom : failedMessage(error))
   }
 }
 
@@ -62,18 +83,66 @@ async function begin(
   { invitation, host, dialed, credential }: Omit<JoinRequest, 'idleMs' | 'onProgress'>,
 ): Promise<EnteringMembership> {
   const { disk, name, vault, clock } = memberships.ports
+  const replyBy = clock.now() + replyMs
   const joiningDisk = await memberships.emptyJoiningDisk()
-  const { id: nodeId, clusterId, members, parent, ancestors } = invitation
+  const { id: nodeId, clusterId, members, queueToken } = invitation
   const fields = { nodeId, clusterId, name: name(), credential }
   const identity = await createIdentity(joiningDisk, vault, fields)
-  await writeParent(joiningDisk, ancestors ?? (parent === null ? [] : [parent]), clock.wall())
+  await writeAncestors(joiningDisk, invitation, clock.wall())
   if (dialed !== null) await writeHostAddress(joiningDisk, dialed.hostId, dialed.address)
   const stored = { host, members, isCommitted: false }
   await saveInvitation(disk, stored)
-  const opened = await memberships.openOn(joiningDisk, identity, { kind: 'join', members })
-  if (!opened.ok) throw new Error(opened.error.message)
-  await opened.value.lifecycle.start()
-  return enter(memberships, opened.value, stored)
+  const entered = await enter(
+    memberships,
+    identity,
+    stored,
+    queueToken === undefined ? replyBy : null,
+  )
+  if (entered.ok) return entered.value
+  const { message: cause } = entered.error
+  throw entered.error === notOpenedForRoom
+    ? new DiskFailed('full', joiningDir, cause)
+    : new Error(cause)
+}
+
+function writeAncestors(disk: Disk, { ancestors, parent }: Invitation, at: string): Promise<void> {
+  return writeParent(disk, ancestors ?? (parent === null ? [] : [parent]), at)
+}
+
+/**
+ * Points a queued join at the group that its host has recovered [E37]. The id and the key stay. The identity is written last, so after
+ * a crash the join still names the lost group, and gets the invitation again. Does nothing once that group's log has begun to arrive.
+ */
+export async function redirectJoin(
+  memberships: CurrentMembership,
+  invitation: Invitation,
+  hostPin: string,
+): Promise<void> {
+  const { entering, isSwitching, isClosed } = memberships
+  if (entering === null || isSwitching || isClosed) return
+  const { member: before, host } = entering
+  if (before.files.storage.lastIndex() > 0) return
+  const { disk, vault, clock } = memberships.ports
+  const { members, clusterId } = invitation
+  const joiningDisk = diskUnder(disk, joiningDir)
+  const hostIds = members.filter(({ pin }) => pin === hostPin)
+  const hostId = hostIds.find(({ removedAt }) => removedAt === null)?.id
+  const [typed] = hostIds.flatMap(({ id }) => before.files.hints.lasting.entryOf(id).typed ?? [])
+  const redirect = async (): Promise<void> => {
+    await before.lifecycle.close()
+    await writeAncestors(joiningDisk, invitation, clock.wall())
+    if (hostId && typed) await writeHostAddress(joiningDisk, hostId, typed)
+    const stored = { host, members, isCommitted: false }
+    await saveInvitation(disk, stored)
+    const identity = { ...before.identity, clusterId, bootCounter: before.identity.bootCounter + 1 }
+    await replaceIdentity(joiningDisk, vault, identity)
+    const entered = await enter(memberships, identity, stored, null)
+    if (!entered.ok) throw new Error(entered.error.message)
+  }
+  await memberships.switch(redirect()).catch(async (error: unknown) => {
+    await memberships.abandonJoin()
+    throw error
+  })
 }
 
 /** Resumes an interrupted join. If only the takeover was missing, waits for it. Fails if a later release began it. */
@@ -85,40 +154,51 @@ export async function resumeJoin(
   const stored = await readInvitation(disk)
   if (stored === null) return giveUp()
   const joiningDisk = diskUnder(disk, joiningDir)
-  const identity = await openIdentity(joiningDisk, vault).catch((cause: unknown) => {
-    if (!isTransient(cause)) throw cause
-    log.error(`app: joining will resume at a later start: ${cause.message}`)
-    return null
-  })
+  const identity = await withRoom(disk, () => openIdentity(joiningDisk, vault)).catch(
+    (cause: unknown) => {
+      if (!isTransient(cause)) throw cause
+      log.error(`app: joining will resume at a later start: ${cause.message}`)
+      return null
+    },
+  )
   if (identity === null) {
     // Some notes may be in the new group already, and an edit to them here would stay behind.
     memberships.current.self.isLeaving = stored.isCommitted
     return ok(null)
   }
-  const beginning = { kind: 'join', members: stored.members } as const
-  const opened =
+  const entered =
     identity.ok && identity.value !== null
-      ? await memberships.openOn(joiningDisk, identity.value, beginning)
+      ? await enter(memberships, identity.value, stored, null)
       : null
-  if (opened?.ok === false && opened.error.kind === 'newer') return opened
-  if (!opened?.ok) {
-    log.error(`app: cannot resume joining: ${opened?.error.message ?? 'it has no identity'}`)
+  if (entered?.ok === false && entered.error.kind === 'newer') return entered
+  if (!entered?.ok) {
+    log.error(`app: cannot resume joining: ${entered?.error.message ?? 'it has no identity'}`)
     return giveUp()
   }
-  await opened.value.lifecycle.start()
-  const { ended } = enter(memberships, opened.value, stored)
-  if (stored.isCommitted) await ended
+  if (stored.isCommitted) await entered.value.ended
   return ok(null)
 }
 
-function enter(
+/** Opens and starts the new membership beside the current one. */
+async function enter(
   memberships: CurrentMembership,
-  joining: Membership,
+  identity: Identity,
   stored: StoredInvitation,
-): EnteringMembership {
-  const ended = awaitEntry(memberships, joining, stored).catch((error: unknown) => {
+  replyBy: number | null,
+): Promise<Outcome<EnteringMembership, RecoverError>> {
+  const { disk, log, measureSpace } = memberships.ports
+  const { members, host } = stored
+  const room = new JoinRoom(diskUnder(disk, joiningDir), measureSpace)
+  const opened = await memberships.openOn(room.disk, identity, { kind: 'join', members })
+  if (!opened.ok) return room.isExhausted ? fail(notOpenedForRoom) : opened
+  const joining = opened.value
+  joining.self.mayAnnounce = stored.isCommitted
+  void room.exhausted.then(() => joining.conditions.check())
+  await joining.lifecycle.start()
+  const entry = awaitEntry({ memberships, joining, stored, room, replyBy })
+  const ended = entry.catch((error: unknown) => {
     const reason = error instanceof Error ? error.message : String(error)
-    memberships.ports.log.error(`app: joining: ${reason}`)
+    log.error(`app: joining: ${reason}`)
     return fail(
       message(
         'joining.interrupted',
@@ -127,33 +207,47 @@ function enter(
       ),
     )
   })
-  memberships.entering = { member: joining, host: stored.host, ended }
-  return memberships.entering
+  memberships.entering = { member: joining, host, ended }
+  return ok(memberships.entering)
 }
 
-/** Waits, without a timeout, until the group has heard from the new member or has canceled the addition. */
-async function awaitEntry(
-  memberships: CurrentMembership,
-  joining: Membership,
-  stored: StoredInvitation,
-): Promise<Outcome<null, Text>> {
+/** Waits, without a timeout, until the group has heard from the new member, has canceled the addition, or does not fit. */
+async function awaitEntry(join: Join): Promise<Outcome<null, Text>> {
+  const { memberships, joining, stored, room } = join
   const { host } = stored
-  const isOver = () => stored.isCommitted || isCommitted(joining) || isRevoked(joining)
-  const leftOff = fail(message('joining.abandoned', 'Joining {host} was canceled.', { host }))
-  while (!(await joining.conditions.until(isOver, joinPollMs))) {
-    if (joining.self.isClosed) return leftOff
+  const { machine, selfId } = joining
+  await waitUntil(join, () => stored.isCommitted || machine.state.members.has(selfId))
+  if (!stored.isCommitted) {
+    if (isQueued(stored.members, selfId)) {
+      await waitUntil(join, () => isCommitted(joining))
+      await catchUp(join)
+    }
+    if (!isStopped(join))
+      await room.require(bytesNeeded(machine.state.notes, memberships.current.machine.state.notes))
+    joining.self.mayAnnounce = !room.isExhausted
+    await waitUntil(join, () => isCommitted(joining))
   }
-  if (!stored.isCommitted && isQueued(stored.members, joining.selfId)) await catchUp(joining)
-  if (joining.self.isClosed) return leftOff
-  if (memberships.entering?.member !== joining || memberships.isSwitching) return leftOff
-  if (isRevoked(joining)) return stay(memberships, joining, host)
-  return memberships.switch(moveIn(memberships, joining, stored))
+  if (joining.self.isClosed || memberships.entering?.member !== joining || memberships.isSwitching)
+    return fail(message('joining.abandoned', 'Joining {host} was canceled.', { host }))
+  if (room.isExhausted) return withdraw(join)
+  if (isRevoked(joining)) return stay(join, revokedMessage(host))
+  return memberships.switch(moveIn(join))
+}
+
+function isStopped({ joining, room }: Join): boolean {
+  return joining.self.isClosed || isRevoked(joining) || room.isExhausted
+}
+
+async function waitUntil(join: Join, isMet: () => boolean): Promise<void> {
+  const isOver = () => isMet() || isStopped(join)
+  do await join.joining.conditions.until(isOver, joinPollMs)
+  while (!isOver())
 }
 
 /** The entry that spoke for a queued joiner may be weeks old. Its notes are to be compared with what the group has today. */
-async function catchUp(joining: Membership): Promise<void> {
-  const { self, replica, logFetcher, conditions } = joining
-  while (!self.isClosed && !isRevoked(joining)) {
+async function catchUp(join: Join): Promise<void> {
+  const { self, replica, logFetcher, conditions } = join.joining
+  while (!isStopped(join)) {
     const isLevel =
       self.leaderId === null ? logFetcher.isLevel : (await replica.read(levelTicks)).ok
     if (isLevel) return
@@ -161,46 +255,70 @@ async function catchUp(joining: Membership): Promise<void> {
   }
 }
 
-/** The group does not have this device any more, so the current membership goes on. */
-async function stay(
-  memberships: CurrentMembership,
-  { selfId, identity }: Membership,
-  host: string,
-): Promise<Outcome<null, Text>> {
-  memberships.ports.log.warn(`app: ${selfId} is no longer a member of ${identity.clusterId}`)
-  await memberships.abandonJoin()
-  memberships.current.self.isLeaving = false
-  return fail(revokedMessage(host))
+/** The join does not fit on the disk [E36]. The group learns that from the reply to the invitation, or by this device's own removal. */
+async function withdraw(join: Join): Promise<Outcome<null, Text>> {
+  const { memberships, joining, replyBy } = join
+  const { self, selfId: id, conditions, peers } = joining
+  const isReplyRead = replyBy !== null && memberships.ports.clock.now() < replyBy
+  if (!isReplyRead) {
+    await conditions.until(() => self.leaderId !== null, withdrawalMs)
+    // Not through `group`, which waits for a log that cannot be stored.
+    if (self.leaderId !== null)
+      await peers.request(self.leaderId, 'group/remove', { id, successor: null }, withdrawalMs)
+  }
+  return stay(join, noRoom)
 }
 
-async function moveIn(
-  memberships: CurrentMembership,
-  joining: Membership,
-  stored: StoredInvitation,
-): Promise<Outcome<null, Text>> {
-  const { disk, log } = memberships.ports
-  await saveInvitation(disk, { ...stored, isCommitted: true })
-  if (memberships.isClosed)
-    return fail(
-      message('joining.closing', 'Quire is closing. Joining will continue at the next start.'),
-    )
-  log.info(`app: ${joining.selfId} is a member of ${joining.identity.clusterId}`)
-  // Even if this device had no notes when it paired: the user may have written one since.
-  const parent = await readParent(diskUnder(disk, joiningDir))
-  const migrate = async (before: Membership): Promise<void> => {
-    const ancestors = { from: ancestorsOf(memberships.parent), to: ancestorsOf(parent) }
-    const { numbered, revived } = await migrateNotes(before, joining, ancestors)
-    if (numbered.length > 0) memberships.ports.events.numbered(numbered)
-    if (revived.length > 0) memberships.ports.events.revived(revived)
+/** The join is given up, so the current membership goes on. */
+async function stay({ memberships, joining }: Join, reason: Text): Promise<Outcome<null, Text>> {
+  memberships.ports.log.warn(`app: ${joining.selfId} does not join ${joining.identity.clusterId}`)
+  if (memberships.entering?.member === joining) {
+    await memberships.abandonJoin()
+    memberships.current.self.isLeaving = false
   }
+  return fail(reason)
+}
+
+async function moveIn(join: Join): Promise<Outcome<null, Text>> {
+  const { memberships, joining, stored, room } = join
+  const { disk, log } = memberships.ports
   try {
+    await saveInvitation(disk, { ...stored, isCommitted: true })
+    if (memberships.isClosed)
+      return fail(
+        message('joining.closing', 'Quire is closing. Joining will continue at the next start.'),
+      )
+    log.info(`app: ${joining.selfId} is a member of ${joining.identity.clusterId}`)
+    const migrate = (before: Membership) => migrateInto(join, before)
     await memberships.takeOver(joining, { migrate, archiveName: memberships.current.selfId })
+    return ok(null)
   } catch (error) {
-    if (isRevoked(joining) && !memberships.current.self.isClosed)
-      return stay(memberships, joining, stored.host)
+    if (joining.self.isClosed || memberships.current.self.isClosed) throw error
+    if (room.isExhausted || isDiskFull(error)) return withdraw(join)
+    if (isRevoked(joining)) return stay(join, revokedMessage(stored.host))
+    // The host removes a joiner that reports a failure, so a later start must not finish the join.
+    if (join.replyBy !== null) return stay(join, failedMessage(error))
     throw error
   }
-  return ok(null)
+}
+
+/** Even if this device had no notes when it paired: the user may have written one since. */
+async function migrateInto(
+  { memberships, joining, room }: Join,
+  before: Membership,
+): Promise<void> {
+  const { events } = memberships.ports
+  const parent = await readParent(room.disk)
+  const ancestors = { from: ancestorsOf(memberships.parent), to: ancestorsOf(parent) }
+  // A migration would wait for room without end.
+  const report = await Promise.race([migrateNotes(before, joining, ancestors), room.exhausted])
+  if (report === undefined || room.isExhausted) throw new TextError(noRoom)
+  if (report.numbered.length > 0) events.numbered(report.numbered)
+  if (report.revived.length > 0) events.revived(report.revived)
+}
+
+function failedMessage(error: unknown): Text {
+  return message('joining.failed', 'This device couldn’t join: {cause}.', { cause: causeOf(error) })
 }
 
 /** The group has committed a command from the new member, and counts on it from then on. */

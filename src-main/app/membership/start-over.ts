@@ -1,5 +1,6 @@
 /** Recovering and erasing: each founds a group of one beside the current membership, and then replaces it [E10]. */
 
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
@@ -18,10 +19,11 @@ import type { Membership } from './membership.ts'
 
 /**
  * Founds a new group of one with all of this device's data, pending edits included. The old membership is archived
- * unchanged, as a backup. Returns the backup's path within the data directory.
+ * unchanged, as a backup. Returns the backup's path within the data directory. `joiners`: those whose addition waits here [E37].
  */
 export function recoverGroup(
   memberships: CurrentMembership,
+  joiners: readonly DeviceId[] = [],
 ): Promise<Outcome<{ readonly backup: string }, Text>> {
   const { clock, random, offload, listener, name } = memberships.ports
   return startOver(memberships, async (before) => {
@@ -43,11 +45,16 @@ export function recoverGroup(
       await from.tail.appendTo(histories)
       await histories.sync()
     }
-    // The original of the copy trusts only this key, and is still to be told [E12].
-    const kept = isAfterCopy ? before.identity.credential : undefined
+    // The original of the copy trusts only this key, and is still to be told [E12]. So do the joiners.
+    const awaited = before.self.isFenced ? [] : joiners
+    const kept = isAfterCopy || awaited.length > 0 ? before.identity.credential : undefined
     const founding = await foundBeside(memberships, prepare, kept)
     const migrate = async (): Promise<void> => {
       await migratePending(from, founding)
+      for (const id of awaited) {
+        const { typed } = before.files.hints.lasting.entryOf(id)
+        if (typed !== null) await founding.memberAddresses.keep(id, typed)
+      }
       // An entry committed meanwhile would be missing from both the copy and the pending commands.
       if (!isStillLast(from, before)) throw new TextError(deviceReturned)
     }

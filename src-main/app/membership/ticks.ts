@@ -45,7 +45,7 @@ export function createTicks(member: Parts): Ticks {
     member.carrier.tick()
     member.renames.tick()
     member.attachments.tick()
-    formatNotice.tick()
+    if (member.self.mayAnnounce) formatNotice.tick()
     countHours(member)
     member.chosenVoters.tick()
     member.absences.tick()

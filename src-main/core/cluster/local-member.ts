@@ -15,6 +15,8 @@ export class LocalMember {
   removal: Removal | null = null
   /** Whether pending edits may be proposed. */
   mayPropose = false
+  /** False on a joiner until it knows that it has room: the group counts on a member that has announced its format [E36]. */
+  mayAnnounce = true
   /** The note store has been reconciled with the state, and now gets each change. */
   isStoreBased = false
   /** Another membership is taking over, so writes are refused. */

@@ -233,17 +233,18 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
   if (needed > 0 && fenced.length === members.length - 1)
     return sentences(first, editsSavedSentence(pending), deadlockAdvice)
   const isRecoverOffered = recent.length < needed && awaited.length >= needed
-  const offer = message(
-    'status.recover-offer',
-    'If a device is lost for good, choose “Recover with this copy” under Devices, Advanced.',
-  )
-  const rest = [...others, outlook, isRecoverOffered ? offer : null]
+  const rest = [...others, outlook, isRecoverOffered ? recoverOffer : null]
   if (!isSharing) return sentences(first, ...rest)
   const sharing = message('status.sharing', 'Sharing edits with {names}.', {
     names: nameList(partners),
   })
   return sentences(sharing, first, ...rest)
 }
+
+export const recoverOffer = message(
+  'status.recover-offer',
+  'If a device is lost for good, choose “Recover with this copy” under Devices, Advanced.',
+)
 
 function safeLaterSentence(needed: number, awaited: number): Message {
   if (awaited < needed) return resumeSentence(needed, awaited)

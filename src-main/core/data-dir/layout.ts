@@ -122,7 +122,8 @@ export async function takeOver(disk: HostDisk, name: string, isErasing = false):
     incoming,
     isErasing,
   }
-  await writeIntent(disk, intent)
+  // Both memberships are closed, so a disk that has filled just now must not stop the switch.
+  await withRoom(disk, () => writeIntent(disk, intent))
   await exchange(disk, intent)
   return archiveDir(archiveName)
 }

@@ -3,21 +3,15 @@ import { toHex } from '../../../src-shared/basics/bytes.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, englishOf, sentences } from '../../../src-shared/i18n/fields.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { CollectionsText } from '../../../src-shared/ipc/devices.ts'
 import { majority } from '../../core/cluster/status-sentence.ts'
-import { ancestorsOf, type Parent } from '../../core/data-dir/parent-file.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
-import {
-  type Invitation,
-  invitedAncestorsMax,
-  type JoinerInfo,
-  type PairedJoiner,
-  type PendingJoin,
-} from '../../network/identity/pairing.ts'
+import type { JoinerInfo, PairedJoiner, PendingJoin } from '../../network/identity/pairing.ts'
 import { queueTokenBytes } from '../../network/identity/schemas.ts'
 import type { CodePorts } from './code-ports.ts'
+import { type InvitationPorts, invitationFor } from './invitation.ts'
 import { checkJoinerFormat } from './joiner-format.ts'
 import type { PairingMember } from './pairing-member.ts'
 import type { AdditionQueue } from './queue/addition-queue.ts'
@@ -31,14 +25,9 @@ interface Added extends CollectionsText {
 
 export type AddResult = Outcome<Added, ApiError>
 
-export interface AdmissionPorts extends Pick<CodePorts, 'random' | 'log'> {
-  /** This device's current addresses. */
-  readonly addresses: readonly string[]
-  readonly member: PairingMember
-  readonly queue: Pick<AdditionQueue, 'enqueue' | 'blocker'>
+export interface AdmissionPorts extends InvitationPorts, Pick<CodePorts, 'random' | 'log'> {
+  readonly queue: Pick<AdditionQueue, 'enqueue' | 'blocker' | 'dismissEnded'>
   readonly stalls: Pick<Stalls, 'watch'>
-  /** The group that ours was recovered from. */
-  readonly parent: Parent | null
 }
 
 /** Without a leader a join cannot progress; the user is told so after this time. */
@@ -91,7 +80,10 @@ async function queueJoiner(
     })
     return stored.ok ? stored : fail(causeOf(stored.error))
   })
-  if (queued.ok) return ok({ deviceId: id, queued: true })
+  if (queued.ok) {
+    await ports.queue.dismissEnded(name)
+    return ok({ deviceId: id, queued: true })
+  }
   paired.reject(englishOf(queued.error))
   return failWith('not-now', queued.error)
 }
@@ -117,30 +109,14 @@ async function admitJoiner(
   const response = sendInvitation(ports, paired, bring)
   const waiting = waitForJoiner(member, paired.joiner, response)
   const { result, stall } = await ports.stalls.watch(waiting, () => hostObstacle(member, id, name))
-  if (result.ok) return ok({ deviceId: id })
-  return failWith(result.error.kind, sentences(causeOf(result.error), stall))
+  if (!result.ok) return failWith(result.error.kind, sentences(causeOf(result.error), stall))
+  await ports.queue.dismissEnded(name)
+  return ok({ deviceId: id })
 }
 
 /** The joiner's reply to its invitation. `error` is null unless it cannot join. */
 interface InvitationReply {
   error: string | null
-}
-
-function invitationFor(
-  ports: AdmissionPorts,
-  { id, present }: JoinerInfo,
-  bring: boolean,
-): Invitation {
-  const { member, addresses } = ports
-  // Our own addresses in the log may be from another network.
-  const members = member.roster
-    .addressBook()
-    .filter(({ isUnconfirmed }) => !isUnconfirmed)
-    .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
-  const all = ancestorsOf(ports.parent)
-  const parent = all.find((each) => each.clusterId === present?.clusterId) ?? all[0] ?? null
-  const ancestors = all.slice(0, invitedAncestorsMax)
-  return { clusterId: member.identity.clusterId, id, members, bring, parent, ancestors }
 }
 
 /** Removes the joiner at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
@@ -192,22 +168,30 @@ async function waitForJoiner(
       ),
     )
   }
-  if (isRemoved()) {
-    const cause = response.error
-    const text =
-      cause === null
-        ? message(
-            'pairing.newcomer-silent',
-            '{name} didn’t respond, so it wasn’t added. Its notes are unchanged; show a new code there to try again.',
-            { name },
-          )
-        : message('pairing.newcomer-failed', '{name} wasn’t added. It reported: {cause}', {
-            name,
-            cause,
-          })
-    return failWith('not-now', text)
-  }
   const hasSwitched = () => member.roster.joinStageOf(id) === 'complete'
-  await member.conditions.until(() => hasSwitched() || isStopped(), takeoverMs)
+  await member.conditions.until(() => hasSwitched() || isRemoved() || isStopped(), takeoverMs)
+  if (isRemoved() || response.error !== null)
+    return failWith('not-now', whyNotAdded(name, record()?.removedBy === id, response.error))
   return ok(null)
+}
+
+/** A joiner removes itself only if it has no room [E36]. */
+function whyNotAdded(name: string, hasWithdrawn: boolean, cause: string | null): Message {
+  if (cause !== null)
+    return message('pairing.newcomer-failed', '{name} wasn’t added. It reported: {cause}', {
+      name,
+      cause,
+    })
+  if (hasWithdrawn) {
+    return message(
+      'pairing.newcomer-full',
+      '{name} wasn’t added, because its disk has no room for your notes. Its own notes are unchanged. Free up some space on it, and try again.',
+      { name },
+    )
+  }
+  return message(
+    'pairing.newcomer-silent',
+    '{name} didn’t respond, so it wasn’t added. Its notes are unchanged; show a new code there to try again.',
+    { name },
+  )
 }

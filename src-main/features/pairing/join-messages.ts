@@ -14,7 +14,7 @@ export function noResponseMessage(host: string): Message {
 export function queuedMessage(host: string): Message {
   return message(
     'joining.queued',
-    '{host} will add this device when enough of your devices are online together. Joining then finishes as soon as this device meets one of them. You can keep writing.',
+    '{host} will add this device when enough of your devices are online together. Joining then finishes as soon as this device meets one of them. You can keep writing. If a device is lost for good, choose “Recover with this copy” on {host}.',
     { host },
   )
 }
@@ -34,6 +34,11 @@ export function revokedMessage(host: string): Message {
     { host },
   )
 }
+
+export const noRoom = message(
+  'joining.no-room',
+  'This device couldn’t join, because its disk has no room for your notes. Its own notes are unchanged. Free up some space on it, and try again.',
+)
 
 /** `hosts`: the addresses from which the wrong codes came. */
 export function burntMessage(hosts: readonly string[]): Message {

@@ -102,6 +102,7 @@ export class Joiner {
   /** Null until a device has proven the code and named itself. */
   #sides: Sides | null = null
   #stopTimer: () => void = () => undefined
+  #isRedirecting = false
 
   constructor(ports: JoinerPorts) {
     this.#ports = ports
@@ -280,11 +281,26 @@ export class Joiner {
     void this.#showJoinResult()
   }
 
+  /** A redirected join ends and starts anew [E37]. The user sees it go on. */
+  async whileRedirecting(redirecting: Promise<void>): Promise<void> {
+    this.#isRedirecting = true
+    try {
+      await redirecting
+    } catch (error) {
+      this.#setState(pairingState('failed', causeOf(error)))
+      throw error
+    } finally {
+      this.#isRedirecting = false
+    }
+    void this.#showJoinResult()
+  }
+
   /** Shows the result of a join that continues in the background. */
   async #showJoinResult(): Promise<void> {
     const activeJoin = this.#ports.activeJoin()
     if (activeJoin === null) return
     const joined = await activeJoin.ended
+    if (this.#isRedirecting) return
     // Do not overwrite a newer state, such as a new code.
     if (this.#state.state !== 'failed' && this.#state.state !== 'queued') return
     if (joined.ok) this.#setState(pairingState('joined', messages.joinedMessage(activeJoin.host)))

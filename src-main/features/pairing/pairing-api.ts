@@ -57,7 +57,7 @@ interface Memberships extends Pick<InvitingPorts, 'parent'> {
 
 export interface PairingPorts
   extends Omit<CodePorts, 'addresses' | 'member' | 'onChange' | 'side'>,
-    Pick<AdditionQueuePorts, 'disk' | 'onQueueChange'> {
+    Pick<AdditionQueuePorts, 'disk' | 'onQueueChange' | 'redirectJoin'> {
   /** Null: the collection has no name. */
   collectionName(): string | null
   /** The user has not configured a peer port, so any free one may be used. */
@@ -109,6 +109,7 @@ export class PairingApi {
     }
     this.queue = new AdditionQueue({
       ...ports,
+      redirectJoin: (...request) => this.#joiner.whileRedirecting(ports.redirectJoin(...request)),
       onQueueChange: () => {
         ports.onQueueChange()
         shared.onChange()
@@ -233,7 +234,9 @@ export class PairingApi {
       const { entering, isSwitching } = memberships
       return entering === null || isSwitching ? null : joinerObstacle(entering.member, request.host)
     })
-    return result.ok ? result : fail(sentences(result.error, stall))
+    if (!result.ok) return fail(sentences(result.error, stall))
+    await this.queue.dismissEnded(null)
+    return result
   }
 
   /** Shows a code, with which a member adds this device. */
@@ -391,7 +394,8 @@ export class PairingApi {
     const { identity, roster } = current
     const { isRemoved, isSilent } = current.self
     const isAlone = roster.memberIds().length <= 1 && !isRemoved
-    if (!isSilent && (!isAlone || this.#hosting.needsPort)) return identity.credential
+    if (!isSilent && (!isAlone || this.#hosting.needsPort || this.queue.needsPort))
+      return identity.credential
     return entering?.member.identity.credential ?? null
   }
 }

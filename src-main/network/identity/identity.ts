@@ -75,7 +75,7 @@ export async function openIdentity(
   const read = await readIdentity(disk, vault)
   if (!read.ok || read.value === null) return read
   const started = { ...read.value, bootCounter: read.value.bootCounter + 1 }
-  await replace(disk, vault, started)
+  await replaceIdentity(disk, vault, started)
   return ok(started)
 }
 
@@ -147,7 +147,7 @@ export async function createIdentity(
     throw new DiskFailed('broken', identityFile, 'there is an identity already')
   }
   const identity = { ...fields, bootCounter: 1 }
-  await replace(disk, vault, identity)
+  await replaceIdentity(disk, vault, identity)
   return identity
 }
 
@@ -156,7 +156,7 @@ function readWhole(disk: Disk): Promise<Uint8Array | null> {
 }
 
 /** Atomic: a crash leaves the old file or the new one. */
-async function replace(disk: Disk, vault: Vault, identity: Identity): Promise<void> {
+export async function replaceIdentity(disk: Disk, vault: Vault, identity: Identity): Promise<void> {
   const { nodeId, name, clusterId, bootCounter, credential } = identity
   const sealed = Buffer.from(await vault.seal(credential.secret)).toString('base64')
   const stored = { nodeId, name, clusterId, bootCounter, key: { vault: vault.name, sealed } }

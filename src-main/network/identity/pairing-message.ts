@@ -10,7 +10,7 @@ import {
   relinkerSchema,
   sideSchema,
 } from './pairing.ts'
-import { lenient, queueTokenSchema, textSchema } from './schemas.ts'
+import { clusterIdSchema, lenient, queueTokenSchema, textSchema } from './schemas.ts'
 
 /** Applies to shares as well. */
 const proofBytesMax = 256
@@ -20,6 +20,16 @@ const triesLeftMax = 9
 const bytesSchema = textSchema(proofBytesMax * 2)
   .refine(isBase64)
   .transform((text): Uint8Array => new Uint8Array(Buffer.from(text, 'base64')))
+
+/** See queue-check.ts. Releases up to 0.7.0 know only `isCanceled`. */
+const queueStateSchema = z.object({
+  isCanceled: z.boolean(),
+  /** From the joiner: the group that it waits for. */
+  clusterId: lenient(clusterIdSchema),
+  /** From a host that has recovered since it checked the code. */
+  invitation: lenient(invitationSchema),
+})
+export type QueueState = Readonly<z.infer<typeof queueStateSchema>>
 
 // On the wire, `joiner` is spelled `newcomer`, and `join-request` is spelled `ask-in`.
 const messageSchema = z.discriminatedUnion('kind', [
@@ -40,8 +50,8 @@ const messageSchema = z.discriminatedUnion('kind', [
     })),
   z.object({ kind: z.literal('invitation'), invitation: invitationSchema }),
   z.object({ kind: z.literal('confirmed') }),
-  z.object({ kind: z.literal('queue-check'), token: queueTokenSchema, isCanceled: z.boolean() }),
-  z.object({ kind: z.literal('queue-state'), isCanceled: z.boolean() }),
+  z.object({ kind: z.literal('queue-check'), token: queueTokenSchema, ...queueStateSchema.shape }),
+  z.object({ kind: z.literal('queue-state'), ...queueStateSchema.shape }),
   z.object({ kind: z.literal('abandon'), from: lenient(sideSchema) }),
   z.object({ kind: z.literal('joined') }),
   z.object({

@@ -192,11 +192,7 @@ function Queued({ added, onClose }: AddedProps) {
       <div className="dialog-body" role="status">
         <CollectionsLine of={added} />
         {addition === undefined ? null : <p>{fieldText(addition, 'detail')}</p>}
-        <p>
-          {t(
-            'You won’t need another code. If your other devices are lost for good, recover under Advanced, then add the new device again.',
-          )}
-        </p>
+        <p>{t('You won’t need another code.')}</p>
       </div>
       <DialogActions>
         <Button variant="main" {...first} onClick={onClose}>

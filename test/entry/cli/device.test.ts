@@ -209,7 +209,8 @@ test('without a majority, add --queue lets the addition wait, and cancel ends it
     return pairing.state === 'waiting' && home.device.pairing.port !== null && pairing
   })
   const added = await run(laptop.dir, 'add', '--address', address, '--code', code, '--queue')
-  const line = 'Home will be added when Laptop and Work are online together.'
+  const line =
+    'Home will be added when Laptop and Work are online together. If a device is lost for good, choose “Recover with this copy” under Devices, Advanced.'
   expect(added).toMatchObject({ code: exitCodes.done, output: [line] })
   expect((await waiting).text).toContain('Laptop will add this device')
   expect((await run(laptop.dir, 'status')).output).toContain(line)

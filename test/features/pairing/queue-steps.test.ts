@@ -14,12 +14,18 @@ test('version 1 of the queue’s file is read whole', () => {
 const silent = { removedAt: null }
 const announced = { removedAt: null, reads: 5 }
 const removed = { removedAt: 9, reads: 5 }
+const recovered = { isHost: false, hasRecovered: true }
 const move = (stage, notice?) => ({ kind: 'move', stage, ...(notice && { notice }) })
 
 test.each([
   ['waiting', {}, { kind: 'add' }],
   ['waiting', { isExpired: true }, move('canceled', 'lapsed')],
   ['waiting', { isHost: false }, move('canceled', 'host-left')],
+  ['waiting', recovered, { kind: 'reinvite' }],
+  ['waiting', { ...recovered, isExpired: true }, move('canceled', 'lapsed')],
+  ['waiting', { ...recovered, record: removed }, move('canceled', 'host-left')],
+  ['added', { ...recovered, record: removed }, move('canceled', 'host-left')],
+  ['canceled', recovered, null],
   ['waiting', { record: silent, isExpired: true }, { kind: 'announce' }],
   ['waiting', { record: silent, isHost: false }, move('canceled', 'host-left')],
   ['waiting', { record: announced, isExpired: true }, move('added')],

@@ -1,6 +1,6 @@
 /** The household of `traveling.ts`, whose laptop is replaced at work. The desktop at home has never heard of the new one. */
 import type { AddResult } from '../../../src-main/features/pairing/admission.ts'
-import { membersOn, run } from '../../app/support/operations.ts'
+import { membersOn } from '../../app/support/operations.ts'
 import type { Machine } from './machine.ts'
 import { statusOf } from './rejoin.ts'
 import { Travels } from './traveling.ts'
@@ -36,14 +36,8 @@ export class Replacement {
     await world.run(2_000)
   }
 
-  /** Gives the new laptop a vote first, whichever of the others has one. */
   async remove(machine: Machine, id = machine.device?.id): Promise<void> {
-    const members = membersOn(this.work.device)
-    await this.world.ask(
-      run(this.work.device, 'devices/vote', { id: this.laptop.device?.id }),
-      30_000,
-    )
-    const removed = await this.world.ask(members.remove(id), 30_000)
+    const removed = await this.world.ask(membersOn(this.work.device).remove(id), 30_000)
     if (!removed?.ok) throw new Error(`${machine.name} stays: ${JSON.stringify(removed)}`)
     await this.world.run(1_000)
   }

@@ -16,7 +16,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'memberships are exchanged before the intention is on disk',
     file: layout,
-    from: '  await writeIntent(disk, intent)\n  await exchange',
+    from: '  await withRoom(disk, () => writeIntent(disk, intent))\n  await exchange',
     to: '  await exchange',
     tests: ['test/core/data-dir/layout.test.ts'],
   },
@@ -51,8 +51,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'the notes of a newcomer stay behind',
     file: 'src-main/app/membership/join.ts',
-    from: ' migrateNotes(before, joining',
-    to: ' [].slice(before, joining',
+    from: 'migrateNotes(before, joining, ancestors)',
+    to: '{ numbered: [], revived: [] }',
     tests,
   },
   {

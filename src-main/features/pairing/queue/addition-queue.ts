@@ -5,11 +5,21 @@ import { causeOf, type Text } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { QueuedAddition } from '../../../../src-shared/ipc/status.ts'
 import { groupFull, membersMax } from '../../../core/cluster/group-changes.ts'
+import type { Parent } from '../../../core/data-dir/parent-file.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
+import type { Invitation } from '../../../network/identity/pairing.ts'
+import type { QueueState } from '../../../network/identity/pairing-message.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
+import { invitationFor } from '../invitation.ts'
 import { checkJoinerFormat } from '../joiner-format.ts'
 import type { PairingMember } from '../pairing-member.ts'
-import { hostStep, joinerStep, needsLeader, type QueueStep } from './next-step.ts'
+import {
+  hasRecoveredSince,
+  hostStep,
+  joinerStep,
+  needsLeader,
+  type QueueStep,
+} from './next-step.ts'
 import { PeerChecks, type PeerChecksPorts } from './peer-checks.ts'
 import { isLive, type NewEntry, QueueEntries, type StageChange } from './queue-entries.ts'
 import type { QueueEntry } from './queue-file.ts'
@@ -20,7 +30,8 @@ export const roundMs = 10_000
 
 interface QueueMemberships {
   readonly current: PairingMember
-  readonly entering: { readonly member: Pick<PairingMember, 'selfId'> } | null
+  readonly entering: { readonly member: Pick<PairingMember, 'selfId' | 'identity'> } | null
+  readonly parent: Parent | null
   readonly isSwitching: boolean
   abandonJoin(): Promise<void>
 }
@@ -28,6 +39,8 @@ interface QueueMemberships {
 export interface AdditionQueuePorts extends PeerChecksPorts {
   readonly disk: Disk
   readonly memberships: QueueMemberships
+  /** On the joiner: its host, which has this key, has recovered. Resolves when the join durably waits for the new group. */
+  redirectJoin(invitation: Invitation, hostPin: string): Promise<void>
   onQueueChange(): void
 }
 
@@ -49,6 +62,8 @@ export class AdditionQueue {
       withToken: (token) => this.#listUnlocked().find((entry) => entry.token === token),
       addressesOf: (id) => ports.memberships.current.memberAddresses.of(id),
       onPeerKnows: (id) => this.#onPeerKnows(id),
+      stateOf: (entry) => this.#stateOf(entry),
+      onPeerWaits: (entry, state) => this.#onPeerWaits(entry, state),
     })
   }
 
@@ -69,6 +84,34 @@ export class AdditionQueue {
 
   list(): readonly QueuedAddition[] {
     return listQueued(this.#listUnlocked(), this.#ports.memberships.current)
+  }
+
+  /** Those that this device is to add. */
+  get waitingJoiners(): readonly DeviceId[] {
+    const isWaiting = ({ hostId, stage }: QueueEntry) => hostId !== null && stage === 'waiting'
+    return this.#entries.all.filter(isWaiting).map(({ id }) => id)
+  }
+
+  /** A host that has recovered is alone, but its joiner may be unable to accept connections. */
+  get needsPort(): boolean {
+    const { current } = this.#ports.memberships
+    return this.#entries.all.some(
+      (entry) => entry.stage !== 'closed' && hasRecoveredSince(entry, current),
+    )
+  }
+
+  /**
+   * Call after a pairing has succeeded. A notice that it failed would be untrue now: on the host, one with this name; on the joiner
+   * (null), any.
+   */
+  async dismissEnded(joiner: string | null): Promise<void> {
+    for (const entry of this.#listUnlocked()) {
+      const { notice, hostId, peer, stage } = entry
+      if (notice === null || (hostId === null ? null : peer.name) !== joiner) continue
+      await this.#entries
+        .move(entry, { stage, notice: null })
+        .catch((error: unknown) => this.#ports.log.warn(`app: ${String(error)}`))
+    }
   }
 
   hasKey(pin: string): boolean {
@@ -179,6 +222,7 @@ export class AdditionQueue {
     const step = hostStep(entry, {
       isExpired,
       isHost: selfId === hostId && !self.isRemoved,
+      hasRecovered: hasRecoveredSince(entry, current),
       record: machine.state.members.get(id),
       // A link is reported before its hello, which says whether the device is still joining.
       hasArrived: roster.versionOf(id) !== null && roster.joinStageOf(id) === 'complete',
@@ -194,7 +238,8 @@ export class AdditionQueue {
       this.#stepping.delete(entry.id)
       return this.check()
     }
-    this.#ports.log.info(`app: the queued addition of ${entry.id}: cannot ${step.kind} now`)
+    if (step.kind !== 'reinvite')
+      this.#ports.log.info(`app: the queued addition of ${entry.id}: cannot ${step.kind} now`)
     // The majority may last only seconds, and a change that lost its leader has waited already.
     const hasLeader = this.#ports.memberships.current.self.leaderId !== null
     if (hasLeader || !needsLeader(step)) this.#stepping.set(entry.id, 'failed')
@@ -213,6 +258,10 @@ export class AdditionQueue {
       case 'forget':
         await this.#entries.remove(id)
         return ok(null)
+      case 'reinvite':
+        // The response moves the entry on. Until then, this step is due again in each round.
+        this.#checks.send(entry)
+        return fail('the joiner has not confirmed the new invitation')
       case 'add': {
         // The group may have switched its format meanwhile.
         const outdated = checkJoinerFormat(current, { name: peer.name, reads })
@@ -235,6 +284,47 @@ export class AdditionQueue {
       await memberships.abandonJoin().finally(() => this.#locked.delete(entry.id))
     }
     await this.#entries.move(entry, change)
+  }
+
+  #stateOf(entry: QueueEntry): QueueState {
+    const { memberships, listener } = this.#ports
+    const { current: member, entering, parent } = memberships
+    if (!isLive(entry)) return { isCanceled: true }
+    if (entering?.member.selfId === entry.id)
+      return { isCanceled: false, clusterId: entering.member.identity.clusterId }
+    if (!this.#needsInvitation(entry)) return { isCanceled: false }
+    const invitation = invitationFor(
+      { member, parent, addresses: listener.advertised },
+      entry,
+      true,
+    )
+    return { isCanceled: false, invitation }
+  }
+
+  #needsInvitation(entry: QueueEntry): boolean {
+    return this.#nextStep(entry)?.kind === 'reinvite'
+  }
+
+  /** The host speaks only for a joiner that has stored the invitation of its present group [E32]. */
+  async #onPeerWaits(entry: QueueEntry, { clusterId, invitation }: QueueState): Promise<boolean> {
+    const { memberships, redirectJoin } = this.#ports
+    const { current, entering } = memberships
+    if (this.#needsInvitation(entry)) {
+      // A release up to 0.7.0 names no group, and takes no second invitation.
+      if (clusterId === undefined)
+        await this.#move(entry, { stage: 'canceled', notice: 'host-left' })
+      else if (clusterId === current.identity.clusterId) {
+        await this.#move(entry, { stage: entry.stage, hostId: current.selfId })
+        this.#stepping.delete(entry.id)
+        this.check()
+      }
+      return clusterId === undefined
+    }
+    if (invitation?.id !== entry.id || entering?.member.selfId !== entry.id) return false
+    if (invitation.clusterId === entering.member.identity.clusterId) return true
+    if (memberships.isSwitching) return false
+    await redirectJoin(invitation, entry.peer.pin).finally(() => this.check())
+    return true
   }
 
   /** The peer has canceled, or has heard that this device has. */

@@ -1,6 +1,7 @@
-/** Connects the two devices of a queued addition, so that each learns of the other's cancellation. */
+/** Connects the two devices of a queued addition, so that each learns of the other's cancellation, and the joiner of a recovery. */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { type Credential, newCredential } from '../../../network/identity/credential.ts'
+import type { QueueState } from '../../../network/identity/pairing-message.ts'
 import {
   type QueueCheck,
   sendQueueCheck,
@@ -23,6 +24,9 @@ interface CheckedQueue {
   addressesOf(joiner: DeviceId): readonly string[]
   /** Both devices know now that the addition is canceled. Resolves when that is durable. */
   onPeerKnows(id: DeviceId): Promise<void>
+  stateOf(entry: QueueEntry): QueueState
+  /** The peer has not canceled. Resolves when what follows is durable; true: the peer should hear of it. */
+  onPeerWaits(entry: QueueEntry, state: QueueState): Promise<boolean>
 }
 
 export class PeerChecks {
@@ -49,12 +53,17 @@ export class PeerChecks {
   send(entry: QueueEntry): void {
     if (this.#inFlight.has(entry.id)) return
     this.#inFlight.add(entry.id)
-    this.#send(entry)
+    const sending = async (): Promise<void> => {
+      const next = (await this.#send(entry)) && this.#queue.withToken(entry.token)
+      if (next) await this.#send(next)
+    }
+    sending()
       .catch(this.#warn)
       .finally(() => this.#inFlight.delete(entry.id))
   }
 
-  async #send(entry: QueueEntry): Promise<void> {
+  /** True: the response has changed something that the peer should hear of. */
+  async #send(entry: QueueEntry): Promise<boolean> {
     const { channel, clock, random, discovery } = this.#ports
     const { id, token, peer } = entry
     this.#credential ??= newCredential(random)
@@ -66,17 +75,22 @@ export class PeerChecks {
       ]),
     ]
     const link = await dialQueuePeer(channel(this.#credential), clock, { ...peer, addresses })
-    if (link === null) return
-    const isCanceled = await sendQueueCheck(link, clock, { token, isCanceled: !isLive(entry) })
-    if (isCanceled === true) await this.#queue.onPeerKnows(id)
+    if (link === null) return false
+    const state = await sendQueueCheck(link, clock, { token, ...this.#queue.stateOf(entry) })
+    if (state?.isCanceled) await this.#queue.onPeerKnows(id)
+    // It may have been canceled here meanwhile.
+    const now = this.#queue.withToken(token)
+    if (state === null || now === undefined || !isLive(now)) return false
+    return this.#queue.onPeerWaits(now, state)
   }
 
-  async #respond(check: QueueCheck): Promise<boolean | null> {
+  async #respond(check: QueueCheck): Promise<QueueState | null> {
     const entry = this.#queue.withToken(check.token)
     if (entry === undefined) return null
-    if (!check.isCanceled && isLive(entry)) return false
-    await this.#queue.onPeerKnows(entry.id)
-    return true
+    if (!check.isCanceled && isLive(entry)) await this.#queue.onPeerWaits(entry, check)
+    const now = this.#queue.withToken(check.token) ?? entry
+    if (check.isCanceled || !isLive(now)) await this.#queue.onPeerKnows(entry.id)
+    return check.isCanceled ? { isCanceled: true } : this.#queue.stateOf(now)
   }
 
   readonly #warn = (error: unknown): void =>

@@ -23,7 +23,7 @@ const stageDays: Record<QueueEntry['stage'], number> = {
 }
 
 export type NewEntry = Omit<QueueEntry, 'stage' | 'expiresAt' | 'notice'>
-export type StageChange = Pick<QueueEntry, 'stage'> & Partial<Pick<QueueEntry, 'notice'>>
+export type StageChange = Pick<QueueEntry, 'stage'> & Partial<Pick<QueueEntry, 'notice' | 'hostId'>>
 
 export interface QueueEntriesPorts {
   readonly disk: Disk

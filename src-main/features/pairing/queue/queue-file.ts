@@ -13,7 +13,7 @@ import type { JsonFile } from '../../../storage/disk/json-file.ts'
 const entrySchema = z.object({
   /** The id that the joiner has as a member. */
   id: deviceIdSchema,
-  /** This device's id when it checked the code as the host. Null: it is the joiner. */
+  /** This device's id as the host, as the joiner knows it. Null: it is the joiner. */
   hostId: deviceIdSchema.nullable(),
   /** The secret that the two devices share. */
   token: queueTokenSchema,

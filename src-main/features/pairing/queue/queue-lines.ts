@@ -1,10 +1,16 @@
 /** What each of the two devices says about a queued addition. */
-import { textField } from '../../../../src-shared/i18n/fields.ts'
+import { sentences, textField } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import type { QueuedAddition } from '../../../../src-shared/ipc/status.ts'
-import { majority, nameList } from '../../../core/cluster/status-sentence.ts'
+import {
+  type MemberView,
+  majority,
+  nameList,
+  recoverOffer,
+} from '../../../core/cluster/status-sentence.ts'
 import { queuedMessage } from '../join-messages.ts'
 import type { PairingMember } from '../pairing-member.ts'
+import { hasRecoveredSince } from './next-step.ts'
 import { isLive, waitingDaysMax } from './queue-entries.ts'
 import type { QueueEntry } from './queue-file.ts'
 
@@ -34,6 +40,18 @@ function describe(entry: QueueEntry, member: PairingMember): Message | null {
     )
   }
   const voters = member.roster.members().filter(({ role }) => role === 'voter')
+  if (hasRecoveredSince(entry, member)) {
+    return message(
+      'queue.waits-for-joiner',
+      '{name} will be added when it is online together with this device.',
+      { name },
+    )
+  }
+  const outlook = describeMajority(name, voters)
+  return member.self.leaderId === null ? sentences(outlook, recoverOffer) : outlook
+}
+
+function describeMajority(name: string, voters: readonly MemberView[]): Message {
   const names = nameList(voters)
   const count = majority(voters.length)
   if (count === voters.length) {
@@ -72,7 +90,7 @@ function describeEnding({ notice, peer: { name } }: QueueEntry): Message | null 
     case 'host-left':
       return message(
         'queue.host-left',
-        '{name} wasn’t added, because this device left its group. Show a new code there to try again.',
+        '{name} wasn’t added, because this device left its group or started a new one. Show a new code there to try again.',
         { name },
       )
   }

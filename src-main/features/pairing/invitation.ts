@@ -1,0 +1,30 @@
+import type { ClusterId, DeviceId } from '../../../src-shared/basics/ids.ts'
+import { ancestorsOf, type Parent } from '../../core/data-dir/parent-file.ts'
+import { type Invitation, invitedAncestorsMax } from '../../network/identity/pairing.ts'
+import type { PairingMember } from './pairing-member.ts'
+
+export interface InvitationPorts {
+  /** This device's current addresses. */
+  readonly addresses: readonly string[]
+  readonly member: PairingMember
+  /** The group that ours was recovered from. */
+  readonly parent: Parent | null
+}
+
+/** What the host tells a joiner of its group. */
+export function invitationFor(
+  ports: InvitationPorts,
+  { id, present }: { readonly id: DeviceId; readonly present?: { readonly clusterId: ClusterId } },
+  bring: boolean,
+): Invitation {
+  const { member, addresses } = ports
+  // Our own addresses in the log may be from another network.
+  const members = member.roster
+    .addressBook()
+    .filter(({ isUnconfirmed }) => !isUnconfirmed)
+    .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
+  const all = ancestorsOf(ports.parent)
+  const parent = all.find((each) => each.clusterId === present?.clusterId) ?? all[0] ?? null
+  const ancestors = all.slice(0, invitedAncestorsMax)
+  return { clusterId: member.identity.clusterId, id, members, bring, parent, ancestors }
+}
