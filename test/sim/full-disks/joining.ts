@@ -9,8 +9,8 @@ import { SmallDisk } from './small-disk.ts'
 const largeDiskBytes = 20_000_000
 const noteBytes = 40_000
 const groupNotes = 8
-/** A join that succeeds makes about this many writes. */
-const joinWrites = 110
+/** The switch begins at about the twentieth write of a join. */
+const joinWrites = 30
 const tightSnapshots = { entries: 6, bytes: 2 ** 20, trailingEntries: 2, trailingBytes: 2 ** 20 }
 
 export interface JoinStory {
