@@ -99,18 +99,23 @@ function provenIndex(ours: NotesState, theirs: NotesState): number {
   for (const { id, addedAt } of ours.members.values()) {
     if (theirs.members.get(id)?.addedAt === addedAt) index = Math.max(index, addedAt, 1)
   }
+  // After their split, both may apply a carried edit that both held, and by chance at the same index.
+  const indexMax = Math.min(firstUnknownAddition(ours, theirs), firstUnknownAddition(theirs, ours))
   for (const mine of Array.from(ours.notes.values(), asLoaded)) {
     const other = loadedNote(theirs, mine.id)
     if (other === undefined || touchedAt(mine) <= index) continue
     const places = new Set(commandsOf(other).map(placeOf))
     const same = commandsOf(mine).filter((command) => places.has(placeOf(command)))
-    index = Math.max(
-      index,
-      mine.chain === other.chain ? mine.index : 0,
-      ...same.map((each) => each.index),
-    )
+    const shown = [mine.chain === other.chain ? mine.index : 0, ...same.map((each) => each.index)]
+    index = Math.max(index, ...shown.filter((each) => each <= indexMax))
   }
   return index
+}
+
+/** Where one side first added a member that the other does not know. A recovery adds its founder at the end of the old log. */
+function firstUnknownAddition({ members }: NotesState, other: NotesState): number {
+  const unknown = [...members.values()].filter(({ id }) => !other.members.has(id))
+  return Math.min(...unknown.map(({ addedAt }) => addedAt))
 }
 
 function commandsOf({ recent, seqs }: Note) {
