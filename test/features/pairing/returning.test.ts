@@ -1,5 +1,6 @@
 /** A device that comes back undoes nothing that was done meanwhile, and loses nothing that was done on it. */
-import { cp } from 'node:fs/promises'
+import { cp, rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
@@ -109,3 +110,21 @@ test.each(['the old laptop', 'the new laptop'])(
     await until('the file', async () => (await filesOf(old)).join() === 'receipt.txt')
   },
 )
+
+test('[E24] a note whose history is on neither side keeps the move and the tag change of a returning device', async () => {
+  const dirs = [await house.newDir(), await house.newDir()]
+  const before = [await house.start('Desk', dirs[0]), await house.start('Laptop', dirs[1])]
+  const bill = await create(before[0], 'Bill', { notebook: 'Inbox', tags: ['unpaid'] })
+  await house.pair(before[0], before[1])
+  await house.settled(before)
+  await recoverWithout(before[0], 'Desk', before[1])
+  const away = await house.start('Laptop', dirs[1])
+  await recoverWithout(away, 'Laptop', before[0])
+  await house.stop(away)
+  // As if the note had come to both in a snapshot, from a device that was lost before it passed the history on.
+  for (const dir of dirs) await rm(join(dir, 'history'), { recursive: true })
+  const desk = await house.start('Desk', dirs[0])
+  const laptop = await house.start('Laptop', dirs[1])
+  applied(await laptop.notes.edit(bill, { notebook: 'Done', tags: [] }, wait))
+  expect(await add(desk, laptop)).toMatchObject({ Bill: { notebook: 'Done', tags: [] } })
+})

@@ -119,6 +119,9 @@ function lastSharedRev(mine: NoteHistory, theirs: NoteHistory, index: number): n
     const text = textAt(theirs, version.rev)
     return text === null ? version.index <= index : text === textAt(mine, version.rev)
   }
+  // Without its history, a note that was never edited lists no version at all.
+  const { rev, body } = mine.note
+  if (mine.known.size === 0) return textAt(theirs, rev) === body ? rev : 0
   return versionsOf(mine).find(isShared)?.rev ?? 0
 }
 
