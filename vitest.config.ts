@@ -14,7 +14,7 @@ const own = [
   'test/sim/guests/covered-log.test.ts',
 ]
 /** These replace the timers during each simulated step. They share a process only with each other, where no real timer is left running. */
-const worlds = ['test/sim/{guests,joining}.test.ts', 'test/sim/guests/**/*.test.ts']
+const worlds = ['test/sim/{guests,household,joining}.test.ts', 'test/sim/guests/**/*.test.ts']
 /** `npm run test:unit`: logic that needs no build, no device and no browser. */
 const unit = [
   'test/{documents,tidy}.test.ts',

@@ -76,9 +76,14 @@ export async function group(
     minutes === undefined ? Number.MAX_SAFE_INTEGER : Date.now() + Number(minutes) * 60_000
   const started = performance.now()
   const totals = noTotals()
+  const counts: Record<string, number> = {}
   const onReport = (report: Report): void => {
     add(totals, report)
+    for (const [what, times] of Object.entries(report.counts ?? {}))
+      counts[what] = (counts[what] ?? 0) + times
     for (const violation of report.violations) console.log(`seed ${report.seed}: ${violation}`)
+    if (report.violations.length > 0 && !options.has('trace'))
+      console.log(`  npm run sim -- ${world} --seed ${report.seed} --trace`)
   }
   if (options.has('minimise') && world === 'group') {
     console.log(await minimizeSeed(first))
@@ -98,7 +103,8 @@ export async function group(
   const seconds = (performance.now() - started) / 1_000
   const eventsPerSecond = Math.round(totals.events / seconds)
   const rssMb = Math.round(process.memoryUsage().rss / 2 ** 20)
-  console.log(JSON.stringify({ ...totals, seconds: Math.round(seconds), eventsPerSecond, rssMb }))
+  const speed = { seconds: Math.round(seconds), eventsPerSecond, rssMb }
+  console.log(JSON.stringify({ ...totals, ...counts, ...speed }))
   return totals.violations === 0 ? 0 : 1
 }
 

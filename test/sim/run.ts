@@ -31,6 +31,8 @@ export interface Report {
   /** Notes whose history was too tangled to be judged. */
   readonly undecided: number
   readonly entries: number
+  /** What else has happened, and how often. */
+  readonly counts?: Readonly<Record<string, number>>
   readonly violations: readonly string[]
 }
 

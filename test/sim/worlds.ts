@@ -1,7 +1,7 @@
 import { runGuests } from './guests/run.ts'
+import { runYearAndStory } from './household/run.ts'
 import { runCopied } from './joining/copied.ts'
 import { runJoining } from './joining/run.ts'
-import { runTraveling } from './joining/traveling.ts'
 import { runReturning } from './returning/run.ts'
 import { runSeed } from './run.ts'
 
@@ -12,7 +12,7 @@ export const worlds = {
   guests: runGuests,
   joining: runJoining,
   returning: runReturning,
-  traveling: runTraveling,
+  traveling: runYearAndStory,
 } as const
 
 export type WorldName = keyof typeof worlds

@@ -21,9 +21,9 @@ export class Machine {
   /** Changes of its disk that still go well; then the power goes. */
   changesLeft = Number.POSITIVE_INFINITY
 
-  constructor(number: number, disk = new LyingDisk()) {
+  constructor(number: number, disk = new LyingDisk(), name = `device ${number}`) {
     this.number = number
-    this.name = `device ${number}`
+    this.name = name
     this.host = addressOf(number)
     this.disk = disk
   }

@@ -10,6 +10,7 @@ import type {
   Connected,
   SecureChannel,
 } from '../../../src-main/network/transport/channel.ts'
+import { unresolved } from '../../../src-main/network/transport/name-resolver.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Incarnation } from '../agenda.ts'
 import type { Dice } from '../editing/dice.ts'
@@ -40,6 +41,10 @@ export class Wires {
   #connections = 0
   /** Hears of every process that says something. */
   onActivity: (incarnation: Incarnation) => void = () => undefined
+  /** The IP address of a name. Null: it has none. */
+  lookUp: (name: string) => string | null = () => null
+  /** The host at which a dial ends. Null: it is dropped on the way. */
+  route: (from: string, to: string, port: number) => string | null = (_from, to) => to
 
   constructor(schedule: Schedule, dice: Dice) {
     this.#schedule = schedule
@@ -52,14 +57,19 @@ export class Wires {
     return {
       createServer: (options) => {
         const server = createServer(options)
-        return Object.assign(server, this.#port({ incarnation, server, pin, proofs }))
+        return Object.assign(server, this.#port({ incarnation, server, pin, proofs }, host))
       },
       accepted: (socket) => {
         const proof = proofs.get(socket)
         return proof === undefined ? fail('it presented no certificate') : ok(proof)
       },
-      connect: (to, _port, ms, onData) => {
-        const connecting = this.#connect({ incarnation, host, pin }, to, ms)
+      resolve: async (name) => {
+        const found = this.lookUp(name)
+        return found === null ? fail(unresolved) : ok([found])
+      },
+      connect: (to, toPort, ms, onData) => {
+        const routed = this.route(host, to, toPort)
+        const connecting = this.#connect({ incarnation, host, pin }, routed, ms)
         if (onData === undefined) return connecting
         return connecting.then((connected) => {
           if (connected.ok) connected.value.socket.on('data', onData)
@@ -104,13 +114,11 @@ export class Wires {
   }
 
   /** What a server does with a port. */
-  #port(local: Listening): Pick<Server, 'listen' | 'address' | 'close'> {
-    let address = ''
-    const listen = ({ host }: { host: string }, opened: () => void): Server => {
-      address = host
-      const before = this.#listening.get(host)
-      if (before?.incarnation.isAlive === true) throw new Error(`${host} is taken`)
-      this.#listening.set(host, local)
+  #port(local: Listening, address: string): Pick<Server, 'listen' | 'address' | 'close'> {
+    const listen = (_options: unknown, opened: () => void): Server => {
+      const before = this.#listening.get(address)
+      if (before?.incarnation.isAlive === true) throw new Error(`${address} is taken`)
+      this.#listening.set(address, local)
       process.nextTick(opened)
       return local.server
     }
@@ -124,7 +132,7 @@ export class Wires {
 
   #connect(
     local: { readonly incarnation: Incarnation; readonly host: string; readonly pin: string },
-    to: string,
+    to: string | null,
     ms: number,
   ): Promise<Outcome<Connected, string>> {
     return new Promise((settle) => {
@@ -137,7 +145,7 @@ export class Wires {
         end(fail('no answer in time')),
       )
       const knock = (): void => {
-        if (isOver || this.#isCut(local.host, to)) return
+        if (isOver || to === null || this.#isCut(local.host, to)) return
         const there = this.#listening.get(to)
         if (there?.incarnation.isAlive !== true) return end(fail('ECONNREFUSED'))
         end(ok(this.#connected(local, there, to)))
