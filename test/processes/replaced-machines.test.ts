@@ -64,10 +64,15 @@ test.for([nobody, 'Work', 'Home', 'Laptop'])(
     await home.end('SIGKILL')
     await join(work, laptop)
     // The last release removes the old laptop only after the new one has got Home's vote.
-    await until('the old laptop to be removed', async () => {
-      if (released === 'Work') await work.call('POST', '/v1/voters', { deviceId: laptop.deviceId })
-      return (await work.call('DELETE', `/v1/devices/${old.deviceId}`)).status < 300
-    }, 30_000)
+    await until(
+      'the old laptop to be removed',
+      async () => {
+        if (released === 'Work')
+          await work.call('POST', '/v1/voters', { deviceId: laptop.deviceId })
+        return (await work.call('DELETE', `/v1/devices/${old.deviceId}`)).status < 300
+      },
+      30_000,
+    )
     await old.end('SIGKILL')
     const minutes = await create(work, { body: 'Minutes\n' })
     await settled(work, laptop)

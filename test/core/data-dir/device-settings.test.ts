@@ -41,10 +41,10 @@ test('version 2 is written only while pictures are read, and is read back', asyn
 
 test('a newer or damaged settings file is rejected with an error that names it', async () => {
   const disk = new LyingDisk()
-  disk.tamper(settingsFile.path, bytes('{"version":3,"name":"x"}'))
+  disk.tamper(settingsFile.path, bytes('{"version":4,"name":"x"}'))
   expect(await readSettings(disk)).toEqual({
     ok: false,
-    error: { kind: 'newer', file: settingsFile.path, version: 3 },
+    error: { kind: 'newer', file: settingsFile.path, version: 4 },
   })
   for (const text of ['', '{', 'null', '{"version":1,"name":""}', '{"version":"1"}']) {
     disk.tamper(settingsFile.path, bytes(text))
