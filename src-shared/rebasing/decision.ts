@@ -122,9 +122,10 @@ function sharesScene({ text, ours, theirs }: Texted): boolean {
   )
 }
 
-/** Both changes reach a repeating task's line, and one does more than reword it. */
+/** Both changes reach or add a repeating task's line, and one does more than reword it. */
 function sharesRepeatingTask({ text, ours, theirs }: Texted): boolean {
-  const reachesRule = ({ from, to }: Edit) =>
+  const reachesRule = ({ from, to, insert }: Edit) =>
+    mayRepeat(insert) ||
     mayRepeat(text.slice(lineStart(text, from), text.indexOf('\n', to) + 1 || text.length))
   const sides = [ours, theirs]
   if (!sides.every((side) => editsOf(side).some(reachesRule))) return false

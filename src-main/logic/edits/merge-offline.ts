@@ -68,7 +68,8 @@ export function rebaseOnRemote(
   const rebased: NoteCommand[] = []
   const offlineMerges: EarlierMerge[] = []
   let { text, foreign, isGuess } = remote
-  const upTo = mergesLiveEdits(commands, remote) ? Number.POSITIVE_INFINITY : remote.offlineUpTo
+  const isAllMerged = mergesLiveEdits(commands, remote, known)
+  const upTo = isAllMerged ? Number.POSITIVE_INFINITY : remote.offlineUpTo
   for (let at = 0; at < commands.length; ) {
     const batch = batchAt(commands, at, upTo)
     const current = batch.length > 0 ? batch : commands.slice(at, at + 1)
@@ -90,14 +91,17 @@ export function rebaseOnRemote(
 /**
  * Whether live edits must be merged like offline edits: if mapping would garble their kind of text [D11], or if they need one of the steps
  * before a merge. Mapping would keep two restorations of one text, or leave a rewritten name in the place of a deleted link.
+ * The pending result of a merge is merged again, like that of offline edits.
  */
 function mergesLiveEdits(
   commands: readonly NoteCommand[],
   { text, foreign, offlineUpTo, source, rewrites, note }: RemoteChange,
+  known: readonly EarlierMerge[],
 ): boolean {
   const edits = commands.filter((each) => each.kind === 'note.change')
   const [first, ...rest] = edits.map(({ changes }) => changes)
   if (first === undefined || edits.every(({ seq }) => seq <= offlineUpTo)) return false
+  if (knownInputs(edits, known) !== null) return true
   const restorations = restorationsIn(note.fields, commands)
   const own = edits.flatMap((each) => restorationOf(each, restorations) ?? [])
   if (own.some((each) => concurrentWith(each, restorations).length > 0)) return true
@@ -140,7 +144,11 @@ function mergeBatch(
 ): MergedBatch & Pick<RebasedQueue, 'foreign'> {
   const { text, foreign, rewrites, note } = remote
   const edits = batch.filter((each) => each.kind === 'note.change')
-  const redone = knownInputs(edits, known)
+  const isLive = edits.every(({ seq }) => seq > remote.offlineUpTo)
+  const earlier = knownInputs(edits, known)
+  // Live commands are committed in turns with others'. An applied one may have kept a line in two versions, of which the rest removes
+  // one. Seen from the text as it was written, that line would be the other side's, and stay.
+  const redone = isLive && earlier?.isRemainder ? null : earlier
   const inputs = redone ?? newInputs(edits, remote)
   const versions = inputs.parts.map(({ written }, at) => ({
     command: edits[at] as ChangeNote,
@@ -148,7 +156,7 @@ function mergeBatch(
   }))
   const merged = mergeVersions(inputs.start, versions, splice(text, foreign), {
     kind: dataKindOf(note.fields),
-    isLive: edits.every(({ seq }) => seq > remote.offlineUpTo),
+    isLive,
     rewrites,
     restorations: restorationsIn(note.fields, batch),
   })

@@ -100,8 +100,12 @@ async function noteAfter(path: string, base: string, steps: Scene['steps']) {
   return stage.note
 }
 
+/** Postponements that agree in the end: too late; in time; beside checks. Equal checks of a task without a date. */
+const foundOnline = [91, 811, 522_870_178, 736]
+
 test.each(Object.keys(paths))('three writers: %s', async (path) => {
-  for (const seed of seedRange(6)) {
+  const found = path === 'online at the same moment' ? foundOnline : []
+  for (const seed of [...seedRange(6), ...found]) {
     const { base, steps, sides, faultIn } = routineOf(seed, 3)
     const { body, conflicts } = await noteAfter(path, base, steps)
     expect

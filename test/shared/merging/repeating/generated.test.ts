@@ -26,3 +26,17 @@ test.each(kinds)('[M6] two or three devices %s apart', (kind) => {
   if (isRunCountGiven) console.info(`${kind}: ${listed} of ${chosen.length} list a conflict`)
   expect(faults.slice(0, 3), `${faults.length} faults`).toEqual([])
 })
+
+test('the judge allows an outdated conflict of two postponements, and nothing beside it', () => {
+  // Two devices postpone to different times, and then to the same. The other checks twice.
+  const { base, sides, faultIn } = routineOf(522870178, 3)
+  const merged = merge(base, sides[0], sides[1], null).text
+  const [next, , , postponed] = `${merged}${sides[0]}`.match(/.*🔁.*\n/gu)
+  const doubled = merged + postponed
+  expect(faultIn(doubled, 1)).toBeNull()
+  expect(faultIn(doubled, 1, false)).toBe('a conflict')
+  expect(faultIn(doubled, 0)).toBe('other lines')
+  expect(faultIn(doubled + next, 1)).toBe('other lines')
+  expect(faultIn(doubled.replace(next, ''), 1)).toMatch(/is lost/)
+  expect(faultIn(doubled.replaceAll('22:12', '22:10'), 1)).toMatch(/is lost/)
+})

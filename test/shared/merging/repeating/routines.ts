@@ -108,6 +108,29 @@ function isPostponedTwice(versions: readonly string[]): boolean {
 
 const withoutSnoozes = (text: string): string => text.replace(/ 💤 \S+ \S+/gu, '')
 
+/** The same for an occurrence's open, postponed and done line. */
+const occurrenceOf = (line: string): string => withoutSnoozes(line).replace(/^.*?\] | ✅.*/gu, '')
+
+/** The occurrences of a task that two devices had postponed to different times, in any of their versions. */
+function disputedIn(histories: readonly (readonly string[])[]): string[] {
+  const postponed = histories.map((history) => linesIn(history.join(''), /.*💤.*/u))
+  return postponed.flatMap((own, device) => {
+    const others = postponed.slice(device + 1).flat()
+    const isDisputed = (line: string) => others.some((other) => isPostponedTwice([line, other]))
+    return own.filter(isDisputed).map(occurrenceOf)
+  })
+}
+
+/** Null if the text has all expected lines, and further ones only of the disputed occurrences. */
+function faultBeside(disputed: readonly string[], text: string, expected: string): string | null {
+  const surplus = withoutSnoozes(text).split(/\r?\n/)
+  for (const line of expected.split(/\r?\n/)) {
+    if (!surplus.includes(line)) return `${line} is lost`
+    surplus.splice(surplus.indexOf(line), 1)
+  }
+  return surplus.every((line) => disputed.includes(occurrenceOf(line))) ? null : 'other lines'
+}
+
 /** `when done` gives two devices different days, whose done lines may stand in any order. */
 function comparable(text: string): string {
   const sorted = (run: string) => run.split(/\r?\n/).sort().join('\n')
@@ -145,24 +168,25 @@ export function routineOf(seed: number, devices = 2): Routine {
   const steps = histories.map((history) => history.map(write))
   const sides = steps.map((texts) => texts.at(-1))
   const faultIn = (text: string, conflicts: number, isByStep = true): string | null => {
-    if (conflicts === 0) {
+    const seen = parts.map((_, at) =>
+      histories.map((history) => history.slice(isByStep ? 0 : -1).map((tasks) => tasks[at])),
+    )
+    const isExact = kind !== 'do anything' && !(conflicts > 0 && versions.some(isPostponedTwice))
+    if (conflicts === 0 || isExact) {
       const sections = text.split(/## Anna|## Ben|At work:/)
-      const seen = histories.map((history) => (isByStep ? history : history.slice(-1)))
       let section = 0
       for (const [at, { above, lines }] of parts.entries()) {
         if (above !== '') section++
-        const lost = lostFromTask(
-          lines,
-          seen.map((history) => history.map((tasks) => tasks[at])),
-          sections[section],
-        )
+        const lost = lostFromTask(lines, seen[at], sections[section])
         if (lost !== undefined) return `${lost} is lost`
       }
     }
-    if (kind !== 'do anything' && !(conflicts > 0 && versions.some(isPostponedTwice))) {
-      if (conflicts > 0) return 'a conflict'
+    if (isExact) {
       const expected = write(versions.map(expectedLines))
-      return comparable(text) === comparable(expected) ? null : 'other lines'
+      if (conflicts === 0) return comparable(text) === comparable(expected) ? null : 'other lines'
+      // The last versions agree, but a merge may have met a time that was changed afterwards.
+      const disputed = seen.flatMap(disputedIn)
+      return disputed.length > 0 ? faultBeside(disputed, text, expected) : 'a conflict'
     }
     const lost = linesIn(sides.join('\n'), /typed\w+/).find((word) => !text.includes(word))
     if (lost !== undefined) return `${lost} is lost`
