@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import {
   cpSync,
   existsSync,
+  lstatSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -21,6 +22,13 @@ import { choosePart, sweepParts } from './schedule.ts'
 /** A test counts up from the seed, and the generators take 32 bits. */
 const seedMax = 2_000_000_000
 const nextPartFile = join(import.meta.dirname, 'next-part.txt')
+
+/** What failed browser tests have left, without the builds that lie beside it. */
+function keepEvidence(folder: string): void {
+  if (!existsSync(folder)) return
+  const filter = (path: string) => /\.(md|png)$/.test(path) || lstatSync(path).isDirectory()
+  cpSync(folder, join(root, 'test-results'), { recursive: true, filter })
+}
 
 const partCount = sweepParts().length
 let choice: ReturnType<typeof choosePart>
@@ -52,8 +60,7 @@ try {
 
   const results = readLastResults(resultsPath(copy))
   saveResults(results)
-  const pictures = join(copy, 'test-results')
-  if (existsSync(pictures)) cpSync(pictures, join(root, 'test-results'), { recursive: true })
+  if (code !== 0) keepEvidence(join(copy, 'test-results'))
   if (results.length > 0 && choice.next !== null) {
     writeFileSync(nextPartFile, `${choice.next}\n`)
     console.info(`Part ${choice.next} is next. Commit test/suites/next-part.txt.`)
