@@ -16,6 +16,8 @@ test('offline, Back saves every field, and an app that was ended offers its draf
   await phone.pair()
   await expect(phone.row('Attic')).toBeVisible()
   await phone.goOffline()
+  // The list draws only the rows near the screen, and the seed decides their order.
+  await phone.page.setViewportSize({ ...phone.page.viewportSize(), height: 1_400 })
   for (const each of cases) {
     await phone.row(`My ${each.field.name}`).click()
     await typeWords(phone.page, each)
