@@ -70,6 +70,13 @@ test('[E35] at work, the new laptop says already that Home needs a code, and Hom
   expect((await story.status(home)).sentence).not.toMatch(advisesCode)
 })
 
+test('[E35] Check connection on the new laptop says why Home rejects it', async () => {
+  const { world, laptop, home } = await atHome()
+  const { findings } = await world.ask(laptop.device.group.doctor(), 30_000)
+  const { detail } = findings.find(({ what }) => what === `Connection to ${home.name}`)
+  expect(detail).toMatch(/hasn’t met this device yet.*show a code/)
+})
+
 test('[E35] a device stops advising a code once a third has told the other of it', async () => {
   const story = await atWork()
   const { home, laptop, oldLaptop } = story

@@ -25,7 +25,7 @@ export interface Membership
   extends Pick<Core, 'selfId' | 'identity' | 'self' | 'machine' | 'files' | 'history' | 'notices'>,
     Pick<Core, 'clock' | 'offload' | 'conditions' | 'outdatedGuests'>,
     Pick<ReplicationParts, 'replica' | 'roster' | 'peers' | 'network' | 'replication' | 'isAlone'>,
-    Pick<ReplicationParts, 'unconfirmed'>,
+    Pick<ReplicationParts, 'unconfirmed' | 'unmet'>,
     Omit<NoteParts, keyof ReplicationParts>,
     Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
     Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived'>,

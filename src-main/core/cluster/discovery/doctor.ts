@@ -57,6 +57,8 @@ export interface MemberInfo {
   readonly isOnline: boolean
   /** Discovery currently sees this member. */
   readonly isDiscovered: boolean
+  /** It has been away since before this device was added [E35]. */
+  readonly isUnmet: boolean
   readonly tried: readonly { readonly address: string; readonly result: Probed }[]
   /** How far the member's clock is ahead of ours; null if unknown. */
   readonly clockAheadMs: number | null
@@ -183,10 +185,11 @@ function multicast({ multicast, networks }: DoctorInput): Result {
 }
 
 function connection(
-  { name, dialsNames, isOnline, isDiscovered, tried }: MemberInfo,
+  { name, dialsNames, isOnline, isDiscovered, isUnmet, tried }: MemberInfo,
   { networks, publicAddress, firewall }: DoctorInput,
 ): Result {
   if (isOnline) return connected(name, dialsNames, publicAddress)
+  if (isUnmet && tried.some(({ result }) => result === 'turns-away')) return bad(unmetAdvice(name))
   const [first, ...others] = tried.map(({ address, result }) =>
     sentences(
       message('doctor.address-result', '{address}: {result}', { address, result: results[result] }),
@@ -211,6 +214,14 @@ function connected(name: string, dialsNames: boolean, address: string | null): R
     { name, address },
   )
   return warn(sentences(text, advice))
+}
+
+function unmetAdvice(name: string): Message {
+  return message(
+    'doctor.unmet',
+    '{name} hasn’t met this device yet, so it rejects it. On {name}, show a code under Devices, Advanced. Enter it here under Add a device.',
+    { name },
+  )
 }
 
 const blockedResults: ReadonlySet<Probed> = new Set(['silent', 'refused', 'no-way', 'no-name'])

@@ -8,6 +8,7 @@ import { localNetworks } from '../../../storage/host/local-hosts.ts'
 import { failureText } from '../failure.ts'
 import type { LocalMember } from '../local-member.ts'
 import type { Roster } from '../roster.ts'
+import type { UnmetMembers } from '../unmet-members.ts'
 import { type DoctorInput, doctorReport, type MemberInfo } from './doctor.ts'
 import type { MemberAddresses } from './member-addresses.ts'
 
@@ -17,6 +18,7 @@ export interface DiagnosedMember {
   readonly roster: Pick<Roster, 'otherRecords'>
   readonly memberAddresses: Pick<MemberAddresses, 'of' | 'dialsNames'>
   readonly network: Pick<PeerNetwork, 'isOnline' | 'clocksRead' | 'probe'>
+  readonly unmet: Pick<UnmetMembers, 'has'>
 }
 
 /** Most addresses probed per member. The probes run in parallel; each takes up to a few seconds. */
@@ -33,7 +35,7 @@ export interface DiagnosisInput
 
 /** Probes the offline members and gathers the facts for the connection report. */
 export async function diagnose(
-  { self, roster, memberAddresses, network }: DiagnosedMember,
+  { self, roster, memberAddresses, network, unmet }: DiagnosedMember,
   { clock, loss, isDiscovered, ...device }: DiagnosisInput,
 ): Promise<DoctorReport> {
   const probing = roster.otherRecords().map(async (record): Promise<MemberInfo> => {
@@ -47,7 +49,15 @@ export async function diagnose(
     })
     const tried = isOnline ? [] : await Promise.all(known.map(probe))
     const dialsNames = memberAddresses.dialsNames(id)
-    return { name, dialsNames, isOnline, tried, clockAheadMs, isDiscovered: isDiscovered(record) }
+    return {
+      name,
+      dialsNames,
+      isOnline,
+      tried,
+      clockAheadMs,
+      isDiscovered: isDiscovered(record),
+      isUnmet: unmet.has(id),
+    }
   })
   const members = await Promise.all(probing)
   return doctorReport({

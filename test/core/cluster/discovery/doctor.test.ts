@@ -24,6 +24,7 @@ const nas: MemberInfo = {
   dialsNames: true,
   isOnline: true,
   isDiscovered: false,
+  isUnmet: false,
   tried: [],
   clockAheadMs: 0,
 }
@@ -220,4 +221,17 @@ test('a device with a public name says which members cannot dial it', () => {
   expect(
     found({ publicAddress: 'home.example.net:4711' }, 'Incoming connections')?.detail,
   ).toContain('home.example.net:4711')
+})
+
+test('[E35] a rejection by a member that has not met this device is explained, with the remedy', () => {
+  const detailOf = (result: Probed, isUnmet: boolean) => {
+    const tried = [{ address: '192.168.1.9:4711', result }]
+    const members = [{ ...nas, isOnline: false, isUnmet, tried }]
+    return found({ members }, 'Connection to NAS')?.detail
+  }
+  expect(detailOf('turns-away', true)).toBe(
+    'NAS hasn’t met this device yet, so it rejects it. On NAS, show a code under Devices, Advanced. Enter it here under Add a device.',
+  )
+  expect(detailOf('turns-away', false)).toContain('may have been removed')
+  expect(detailOf('refused', true)).toContain('The port is closed')
 })
