@@ -1,3 +1,4 @@
+import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { unsentMessage, unsentOf } from '../../notes/unsent-edits.ts'
 import { memberState } from '../../ui/member-state.ts'
@@ -10,4 +11,14 @@ export function cardState(member: MemberStatus, status: Status | null, now: numb
   return unsent === null
     ? memberState(member, status?.notes.total ?? 0, now)
     : unsentMessage(unsent, now)
+}
+
+/** A learner that is joining or catching up says that instead, since it may be about to vote. An offline one is doing neither. */
+export function isShownAsNonVoting(member: MemberStatus, notes: number): boolean {
+  if (member.role !== 'learner' || member.isJoining) return false
+  return isOffline(member) || !isCatchingUp(member, notes)
+}
+
+export function isOffline({ online, isSelf }: MemberStatus): boolean {
+  return online !== true && !isSelf
 }

@@ -9,7 +9,7 @@ import { useCommands } from '../../commands/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
 import { useNow } from '../../ui/time.ts'
-import { cardState } from './card-state.ts'
+import { cardState, isOffline, isShownAsNonVoting } from './card-state.ts'
 import { changesDisabledReason } from './devices-store.ts'
 import { MemberAddress } from './member-address.tsx'
 import { InlineForm, Problem, SyncProgress } from './parts.tsx'
@@ -25,7 +25,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
   const [problem, setProblem] = useState<string | null>(null)
   const blocked = changesDisabledReason(status)
   const isBehind = isCatchingUp(member, notes)
-  const isNonVoting = member.role === 'learner' && !isBehind && !member.isJoining
+  const isNonVoting = isShownAsNonVoting(member, notes)
   const isAlone = status?.members.every(({ isSelf, removed }) => isSelf || removed)
   const promote = async (call: 'devices/lead' | 'devices/vote'): Promise<void> =>
     setProblem(await errorMessageOf(bridge.call(call, { id: member.id })))
@@ -137,10 +137,6 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
 const learnerExplanation = t(
   'It keeps a full copy, and starts voting when another device is removed or offline for a day.',
 )
-
-function isOffline({ online, isSelf }: MemberStatus): boolean {
-  return online !== true && !isSelf
-}
 
 function leadDisabledReason(member: MemberStatus, isBehind: boolean): string | null {
   if (isBehind) return t('This device is still catching up.')

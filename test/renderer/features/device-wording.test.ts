@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cardState } from '../../../src-renderer/features/devices/card-state.ts'
+import { cardState, isShownAsNonVoting } from '../../../src-renderer/features/devices/card-state.ts'
 import { introText } from '../../../src-renderer/features/devices/intro-text.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 
@@ -27,4 +27,16 @@ test('this device is not called up to date while its edits wait for others', () 
   expect(cardState(other, status([self, other], true), 0)).toBe('Up to date')
   expect(cardState(self, status([self, other], false), 0)).toBe('Up to date')
   expect(cardState(self, status([self], true), 0)).toBe('Up to date')
+})
+
+test.each([
+  ['up to date', {}, true],
+  ['offline and behind', { online: false, holds: 3 }, true],
+  ['not heard of', { online: null, holds: null }, true],
+  ['catching up', { holds: 3 }, false],
+  ['joining', { online: false, isJoining: true }, false],
+  ['an offline voter', { online: false, role: 'voter' }, false],
+])('whether a card says Non-voting if the device is %s', (_, changes, isShown) => {
+  const member = { isSelf: false, online: true, role: 'learner', holds: 5, ...changes }
+  expect(isShownAsNonVoting(member, 5)).toBe(isShown)
 })
