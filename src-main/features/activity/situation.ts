@@ -25,8 +25,8 @@ export interface Situation {
   readonly mirror: { readonly failure: ActivityReason | null; readonly skips: boolean } | null
 }
 
-/** In a group up to this size every device votes, as soon as it has caught up. */
-const allVoteMax = 3
+/** In a group up to this size, the vote is part of the addition. A third device may wait days for its vote [E33]. */
+const allVoteMax = 2
 
 const reasonsByCode: Readonly<Record<string, ActivityReason>> = {
   'backup.unavailable': 'unavailable',

@@ -121,8 +121,13 @@ test('edits that arrive directly from a device have their own sentence', async (
 })
 
 test('a fourth device is reported as a voter only when it becomes one', async () => {
-  const [desktop, , , pi] = await house.group('Desktop', 'NAS', 'Laptop', 'Pi')
-  expect((await sentencesOn(desktop)).join()).not.toContain('voting')
+  const [desktop, nas, laptop, pi] = await house.group('Desktop', 'NAS', 'Laptop', 'Pi')
+  const third = 'Laptop became a voting device'
+  await shows(desktop, third)
+  for (const device of [desktop, nas, laptop]) {
+    const votes = (await sentencesOn(device)).filter((sentence) => sentence.includes('voting'))
+    expect(votes.filter((sentence) => sentence !== third)).toEqual([])
+  }
   value(await run(desktop, 'devices/vote', { id: pi.id }))
   await shows(desktop, 'Pi became a voting device')
   await until('another gives up its vote', async () =>

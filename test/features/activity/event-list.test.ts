@@ -92,7 +92,7 @@ test('the oldest event is dropped at the limit', () => {
   expect([list.all.length, list.all[0]?.device]).toEqual([activityEventsMax, '2'])
 })
 
-test('changes of voters are reported only in a group where not all vote', () => {
+test('changes of voters are reported from the third device on', () => {
   const group = (roles: string) => ({
     trouble: null,
     mirror: null,
@@ -103,7 +103,8 @@ test('changes of voters are reported only in a group where not all vote', () => 
       role: role === 'v' ? ('voter' as const) : ('learner' as const),
     })),
   })
-  expect(changesBetween(group('vvl'), group('vvv'))).toEqual([])
+  expect(changesBetween(group('vl'), group('vv'))).toEqual([])
+  expect(changesBetween(group('vvl'), group('vvv'))).toEqual([{ kind: 'voter', device: '3' }])
   expect(changesBetween(group('vvvl'), group('vvlv'))).toEqual([
     { kind: 'non-voter', device: '3' },
     { kind: 'voter', device: '4' },
