@@ -1,5 +1,6 @@
 /** The warning that is shown on quitting with edits that no other device has. */
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { WaitingChanges } from '../../../src-shared/ipc/status.ts'
 import { type MemberView, majority, nameList, onlyHere } from './status-sentence.ts'
 
 /** The edits that only this device has. A changed attachment counts as one. */
@@ -13,14 +14,25 @@ export function quitWarning(pending: number, members: number): string | null {
   return `${pending} ${pending === 1 ? 'edit is' : 'edits are'} only on this device.`
 }
 
-/** Shown after `quitWarning`: the devices that this one needs for a majority. */
-export function leavingDetail({ device, members, outbox }: LeavingStatus): Message {
+/** Shown after `quitWarning`: what the edits wait for. */
+export function leavingDetail(status: LeavingStatus): Message {
+  const { device, members, outbox, waitingChanges } = status
   const count = unsentCount(outbox)
   if (device.role === 'removed')
     return message(
       'quit.removed',
       '{count, plural, one {It is saved here. To sync it} other {They are saved here. To sync them}}, add this device to its group again.',
       { count },
+    )
+  const waiting = waitingChanges?.find(({ id }) => id === device.id)
+  if (waiting !== undefined)
+    return message(
+      'quit.waiting',
+      '{count, plural, one {It is} other {They are}} saved here. {reason}',
+      {
+        count,
+        reason: waiting.detailI18n ?? waiting.detail,
+      },
     )
   const voters = members.filter(({ role, removed }) => role === 'voter' && !removed)
   const others = voters.filter(({ isSelf }) => !isSelf)
@@ -46,7 +58,8 @@ export function leavingDetail({ device, members, outbox }: LeavingStatus): Messa
 }
 
 interface LeavingStatus {
-  readonly device: { readonly role: string }
+  readonly device: { readonly id: string; readonly role: string }
+  readonly waitingChanges?: readonly WaitingChanges[] | undefined
   readonly outbox: Parameters<typeof onlyHere>[0] & { readonly files?: number | undefined }
   readonly members: readonly (Pick<MemberView, 'name' | 'role' | 'isSelf'> & {
     readonly removed: boolean

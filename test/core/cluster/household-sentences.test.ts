@@ -1,6 +1,7 @@
 /** What a household with a device that is never on with the others is told. */
 import { expect, test } from 'vitest'
 import { listedChangesMax, waitingChangesOf } from '../../../src-main/app/api/status/waiting.ts'
+import { leavingDetail } from '../../../src-main/core/cluster/quit-warning.ts'
 import { removalConsequences } from '../../../src-main/core/cluster/removal.ts'
 import { votingOf } from '../../../src-main/core/cluster/voting.ts'
 
@@ -128,4 +129,19 @@ test('changes on another device are named until it is on with a majority', () =>
   const withPi = (pi: object) => waitingOn({ Laptop: {}, Work: {}, Pi: pi }, { leaderId: 'Work' })
   expect(withPi({ ...learner, ...off })).toMatchObject([{ id: 'Pi', count: 3, changes: [] }])
   expect(withPi(learner)).toEqual([])
+})
+
+test('on quitting, a device says what its own waiting changes wait for', () => {
+  const meeting = { ...apart, Laptop: {} }
+  const detailOn = (id: string) =>
+    leavingDetail({
+      device: { id, role: 'learner' },
+      members: membersOf(meeting),
+      outbox: { pending: 7 },
+      waitingChanges: waitingOn(meeting),
+    }).text
+  expect(detailOn('Home')).toBe(
+    'They are saved here. 7 changes wait until this device gets its vote, when Laptop and Work are next online together.',
+  )
+  expect(detailOn('Laptop')).not.toContain('vote')
 })
