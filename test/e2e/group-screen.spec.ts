@@ -52,6 +52,21 @@ test('adding a device by code reports a wrong code and asks about its existing n
   })
 })
 
+test('the code of a member connects it, and does not call it added', async ({ page, device }) => {
+  await device.add({ body: 'hello' })
+  device.proxy.responses['devices/nearby'] = () => [nearbyPi]
+  device.proxy.responses['devices/add'] = () => ok({ id: '44', reconnected: true })
+  await device.proxy.setStatus(groups.allHere)
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await page.getByRole('button', { name: 'Add…' }).click()
+  await page.keyboard.type('123 456')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('heading', { name: 'The devices are connected' })).toBeVisible()
+  await page.getByRole('button', { name: 'Done' }).click()
+  await expect(page.getByRole('dialog')).toBeHidden()
+})
+
 test('collections with different names are joined only after a confirmation', async ({
   page,
   device,

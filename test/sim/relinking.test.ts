@@ -43,7 +43,7 @@ test.each([
   expect((await story.status(laptop)).sentence).toMatch(/device 2 hasn’t met this device.*a code/)
   expect((await story.status(home)).sentence).toMatch(/An unknown device .* show a code here/)
   const linked = await story.enterCode(story[typist], story[shower], { host })
-  expect(linked).toMatchObject({ ok: true, wasAsked })
+  expect(linked).toMatchObject({ ok: true, value: { reconnected: true }, wasAsked })
   await story.level([home, laptop])
   expect([home.device.id, laptop.device.id]).toEqual(ids)
   expect(await story.travels.memberIdsOn(home)).toEqual(await story.travels.memberIdsOn(laptop))

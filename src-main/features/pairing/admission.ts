@@ -21,6 +21,8 @@ interface Added extends CollectionsText {
   readonly deviceId: DeviceId
   /** The addition waits for a majority. */
   readonly queued?: true
+  /** Both were members already, and nobody was added [E35]. */
+  readonly reconnected?: true
 }
 
 export type AddResult = Outcome<Added, ApiError>

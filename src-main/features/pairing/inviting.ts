@@ -149,7 +149,7 @@ async function relink(
   const agreed = await paired.linked({ id: member.selfId, name: side.name, bring: false }, from)
   if (!agreed.ok) return fail(toApiError(agreed.error))
   const linked = await finishRelink(member, relation, paired)
-  return linked.ok ? ok({ deviceId: relation.id }) : linked
+  return linked.ok ? ok({ deviceId: relation.id, reconnected: true }) : linked
 }
 
 /** Whether only the vote of a retired id is missing to add the joiner. */

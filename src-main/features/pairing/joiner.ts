@@ -199,7 +199,7 @@ export class Joiner {
       const linked = await finishRelink(member, relink, paired)
       if (linked.ok) this.#setState(pairingState('joined', messages.reconnectedMessage(host)))
       else this.#setState(pairingState('failed', causeOf(linked.error)))
-      return linked.ok ? ok({ deviceId: member.selfId }) : linked
+      return linked.ok ? ok({ deviceId: member.selfId, reconnected: true }) : linked
     }
     const { invitation } = response.value
     // A device with a leader came only to relink, and has no new key.

@@ -37,6 +37,7 @@ type Step =
   | { readonly kind: 'leaving'; readonly error: CallError }
   | { readonly kind: 'added'; readonly added: Added }
   | { readonly kind: 'queued'; readonly added: Added }
+  | { readonly kind: 'reconnected' }
 
 interface Choices {
   readonly bring: boolean
@@ -69,6 +70,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
       queue: true,
       ...choices,
     }).catch((error: unknown) => fail<CallError>({ kind: 'failed', message: errorMessage(error) }))
+    if (added.ok && added.value.reconnected) return setStep({ kind: 'reconnected' })
     if (added.ok)
       return setStep({ kind: added.value.queued ? 'queued' : 'added', added: added.value })
     if (added.error.kind === 'newcomer-has-notes')
@@ -85,6 +87,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   }
   if (step.kind === 'added') return <CatchingUp added={step.added} onClose={onClose} />
   if (step.kind === 'queued') return <Queued added={step.added} onClose={onClose} />
+  if (step.kind === 'reconnected') return <Reconnected onClose={onClose} />
   if (step.kind === 'mismatch') {
     return (
       <Dialog key="mismatch" title={t('These are different collections')} onClose={onClose}>
@@ -193,6 +196,24 @@ function Queued({ added, onClose }: AddedProps) {
         <CollectionsLine of={added} />
         {addition === undefined ? null : <p>{fieldText(addition, 'detail')}</p>}
         <p>{t('You won’t need another code.')}</p>
+      </div>
+      <DialogActions>
+        <Button variant="main" {...first} onClick={onClose}>
+          {t('Done')}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  )
+}
+
+function Reconnected({ onClose }: DialogProps) {
+  return (
+    <Dialog title={t('The devices are connected')} onClose={onClose}>
+      <div className="dialog-body" role="status">
+        <p className="success">
+          <CircleCheck size={18} aria-hidden />{' '}
+          {t('Both were in this group already. They now sync with each other.')}
+        </p>
       </div>
       <DialogActions>
         <Button variant="main" {...first} onClick={onClose}>

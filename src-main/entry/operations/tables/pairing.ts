@@ -84,6 +84,7 @@ export const pairingOperations = [
     output: object(() => ({
       deviceId: string,
       queued: z.literal(true).optional(),
+      reconnected: z.literal(true).optional(),
       ...collectionsFields(),
     })),
     isCreated: true,

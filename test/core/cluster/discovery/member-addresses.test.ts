@@ -77,7 +77,7 @@ test('entering the code of a lost member reconnects it with its name and vote', 
   const { code, address } = value(await b.pairing.open())
   // Their collections have different names, but nothing is merged.
   const request = { ref: null, address, code: code ?? '', bring: false, checkCollections: true }
-  expect(value(await a.pairing.add(request))).toEqual({ deviceId: before })
+  expect(value(await a.pairing.add(request))).toEqual({ deviceId: before, reconnected: true })
   await house.settled([a, b])
   expect(b.id).toBe(before)
   expect(await b.pairing.state()).toMatchObject({
