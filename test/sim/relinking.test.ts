@@ -40,7 +40,9 @@ test.each([
   const story = await atHome()
   const { world, home, laptop, work } = story
   const ids = [home.device.id, laptop.device.id]
-  expect((await story.status(laptop)).sentence).toMatch(/device 2 hasn’t met this device.*a code/)
+  expect((await story.status(laptop)).sentence).toMatch(
+    /device 2 hasn’t met this device.*a code.*under Add a device/,
+  )
   expect((await story.status(home)).sentence).toMatch(/An unknown device .* show a code here/)
   const linked = await story.enterCode(story[typist], story[shower], { host })
   expect(linked).toMatchObject({ ok: true, value: { reconnected: true }, wasAsked })

@@ -85,7 +85,7 @@ function codeAdvice(group: GroupView): Message | null {
   if (unmet.length > 0) {
     return message(
       'status.unmet',
-      '{names} {count, plural, one {hasn’t} other {haven’t}} met this device yet. If they don’t connect, show a code there under Devices, Advanced, and enter it here.',
+      '{names} {count, plural, one {hasn’t} other {haven’t}} met this device yet. If they don’t connect, show a code there under Devices, Advanced, and enter it here under Add a device.',
       subjectParameters(unmet),
     )
   }

@@ -377,7 +377,7 @@ export class Joiner {
     if (member.self.isRemoved || others.length === 0) return null
     return message(
       'joining.will-leave',
-      'If you enter this code in another group, this device leaves its group with {names} and brings its notes to the new one.',
+      'On a device of this group, this code only reconnects the two. If you enter it in another group, this device leaves its group with {names} and brings its notes to the new one.',
       { names: nameList(others) },
     )
   }

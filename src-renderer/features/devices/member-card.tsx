@@ -69,7 +69,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
         {member.isUnmet ? (
           <p className="member-card-state">
             {t(
-              'It hasn’t met this device yet. If they don’t connect, show a code on it under Advanced, and enter it here.',
+              'It hasn’t met this device yet. If they don’t connect, show a code on it under Advanced, and enter it here under Add a device.',
             )}
           </p>
         ) : null}

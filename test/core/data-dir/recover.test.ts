@@ -107,6 +107,7 @@ test('a member of the old group is rejected, rejoins by code, and its unsent edi
   expect((await b.status()).cluster.leaderId).toBe(null)
   expect((await a.status()).members.filter(({ removed }) => !removed)).toHaveLength(1)
   const { detail } = value(await b.pairing.open())
+  expect(detail).toContain('On a device of this group, this code only reconnects the two.')
   expect(detail).toContain('leaves its group with A and C')
   await house.pair(a, b, true)
   await house.settled([a, b])
