@@ -75,7 +75,7 @@ test('[E33] the desktop at home gets its vote while it is off, and its permanent
   await meet(laptop, work)
   expect(await votersOn(work)).toBe('Home,Laptop,Work')
   expect((await status(work)).sentence).toContain(
-    '1 change on Home waits until it is online together with one of Laptop and Work.',
+    '1 change on Home waits until it is online together with Laptop or Work.',
   )
   await meet(laptop, home)
   await meet(laptop, work)

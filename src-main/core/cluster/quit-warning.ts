@@ -1,7 +1,7 @@
 /** The warning that is shown on quitting with edits that no other device has. */
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { WaitingChanges } from '../../../src-shared/ipc/status.ts'
-import { type MemberView, majority, nameList, onlyHere } from './status-sentence.ts'
+import { type MemberView, majority, onlyHere, someOf } from './status-sentence.ts'
 
 /** The edits that only this device has. A changed attachment counts as one. */
 export function unsentCount(outbox: LeavingStatus['outbox']): number {
@@ -37,23 +37,16 @@ export function leavingDetail(status: LeavingStatus): Message {
   const voters = members.filter(({ role, removed }) => role === 'voter' && !removed)
   const others = voters.filter(({ isSelf }) => !isSelf)
   const needed = majority(voters.length) - (voters.length - others.length)
-  const names = nameList(others)
   if (needed === 0)
     return message(
       'quit.needs-none',
       '{count, plural, one {It is} other {They are}} saved here and will sync the next time Quire runs.',
       { count },
     )
-  if (needed === others.length)
-    return message(
-      'quit.needs-all',
-      '{count, plural, one {It is} other {They are}} saved here and will sync the next time Quire connects to {names}.',
-      { count, names },
-    )
   return message(
-    'quit.needs-some',
-    '{count, plural, one {It is} other {They are}} saved here and will sync the next time Quire connects to {needed, plural, one {one} other {#}} of {names}.',
-    { count, needed, names },
+    'quit.needs-all',
+    '{count, plural, one {It is} other {They are}} saved here and will sync the next time Quire connects to {names}.',
+    { count, names: someOf(others, needed) },
   )
 }
 

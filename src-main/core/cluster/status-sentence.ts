@@ -354,3 +354,17 @@ export function subjectParameters(members: readonly { readonly name: string }[])
 export function nameList(members: readonly { readonly name: string }[]): Text {
   return listOf(members.map((member) => member.name).sort())
 }
+
+/** Any `needed` of the members: "A and B", "A or B", "2 of A, B and C". */
+export function someOf(members: readonly { readonly name: string }[], needed: number): Text {
+  const names = nameList(members)
+  if (needed >= members.length) return names
+  if (members.length === 2) {
+    const [first = '', second = ''] = members.map(({ name }) => name).sort()
+    return message('text.or', '{first} or {second}', { first, second })
+  }
+  return message('waiting.some-of', '{needed, plural, one {one} other {#}} of {names}', {
+    needed,
+    names,
+  })
+}

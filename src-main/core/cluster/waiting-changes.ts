@@ -1,7 +1,7 @@
 /** The changes that no other device can carry, and what they wait for. Pure. */
 import { quoteName, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import { type MemberView, majority, nameList } from './status-sentence.ts'
+import { type MemberView, majority, nameList, someOf } from './status-sentence.ts'
 
 export type WaitingChange =
   | { readonly kind: 'purge' | 'forget' | 'trash' | 'restore' | 'replace'; readonly name: string }
@@ -51,13 +51,7 @@ export function waitingSentence(
           { count, name, names },
         )
   }
-  const partners =
-    needed >= others.length
-      ? names
-      : message('waiting.some-of', '{needed, plural, one {one} other {#}} of {names}', {
-          needed,
-          names,
-        })
+  const partners = someOf(others, needed)
   return isSelf
     ? message(
         'waiting.here',

@@ -223,7 +223,7 @@ test('names data that no other device holds', () => {
 
 test.each([
   ['voter', 'Desktop', 'connects to Desktop.'],
-  ['voter', 'NAS Desktop', 'connects to one of Desktop and NAS.'],
+  ['voter', 'NAS Desktop', 'connects to Desktop or NAS.'],
   ['learner', 'NAS Desktop Pi', 'connects to 2 of Desktop, NAS and Pi.'],
   ['learner', 'NAS Desktop', 'connects to Desktop and NAS.'],
   ['voter', '', 'the next time Quire runs.'],
