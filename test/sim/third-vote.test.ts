@@ -149,7 +149,7 @@ test.each([
     isAfter
       ? [
           'Home is offline, so its vote first moves to New.',
-          'Home gets a vote again after it has synced.',
+          'Home must then meet New and sync. It gets a vote again when New and Work are next online together after that.',
         ]
       : [],
   )

@@ -72,7 +72,8 @@ export function removalConsequences(view: RemovalView): Consequences {
   ])
 }
 
-function moveLines({ members }: RemovalView, { from, to }: VoteMove): (Message | null)[] {
+function moveLines({ members, targetId }: RemovalView, { from, to }: VoteMove): (Message | null)[] {
+  const remaining = members.filter(({ id }) => id !== targetId && id !== from.id)
   const isThirdAgain = to.length === 1 && members.filter(isVoter).length === 3
   return [
     message(
@@ -81,9 +82,15 @@ function moveLines({ members }: RemovalView, { from, to }: VoteMove): (Message |
       { name: from.name, ...subjectParameters(to) },
     ),
     isThirdAgain && !members.some(({ isOlder }) => isOlder)
-      ? message('removal.vote-returns', '{name} gets a vote again after it has synced.', {
-          name: from.name,
-        })
+      ? message(
+          'removal.vote-returns',
+          '{name} must then meet {next} and sync. It gets a vote again when {voters} are next online together after that.',
+          {
+            name: from.name,
+            next: nameList(to),
+            voters: nameList([...remaining.filter(isVoter), ...to]),
+          },
+        )
       : null,
   ]
 }

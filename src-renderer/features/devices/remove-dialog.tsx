@@ -49,7 +49,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
         {problem === null ? null : <p className="problem">{problem}</p>}
         {member.role === 'voter' && learners.length > 0 ? (
           <label className="successor">
-            {t('Replace with')}
+            {t('Give the vote to')}
             <select
               value={successor ?? ''}
               onChange={(event) => setSuccessor(event.target.value || null)}

@@ -35,7 +35,15 @@ const moves = 'Home is offline, so its vote first moves to New.'
 const stalls = 'Without Laptop, too few devices would be online to sync. Bring Home online first.'
 
 test.each([
-  ['Home is off', {}, true, [moves, 'Home gets a vote again after it has synced.']],
+  [
+    'Home is off',
+    {},
+    true,
+    [
+      moves,
+      'Home must then meet New and sync. It gets a vote again when New and Work are next online together after that.',
+    ],
+  ],
   ['Home is on', { Home: {} }, true, ['New will vote in its place.']],
   ['Work needs an update', { Work: older }, true, [moves]],
   ['the user gave Home its vote', { Home: { ...off, isChosen: true } }, false, [stalls]],
