@@ -118,6 +118,8 @@ export class Upkeep {
 
   async #onRefusal(host: Computer, joiner: Computer, message: string): Promise<void> {
     if (/still in a group|Leave that group/.test(message)) return this.#leave(joiner)
+    // Where no majority can ever come, an addition does not wait for one.
+    this.#recoversFirst = true
     await this.#world.run(10_000)
     if (++this.#refusals > refusalsMax)
       this.#world.fail('a code works when used as told', `${message} ${describe([host, joiner])}`)
