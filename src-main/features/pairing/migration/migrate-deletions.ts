@@ -25,6 +25,9 @@ export async function judgeDeleted({ from, split }: Migration, purged: Purged): 
 function judge(side: NoteSide, { seqs, index, client, seq }: Purged, split: Split): Verdict {
   const writes = writesAfter(side, split.index)
   const isUnseen = (write: (typeof writes)[number]): boolean => {
+    // A backup may hold the creation as unsent, and a recovery sends it again under another id.
+    if (write.isCreation && Object.values(seqs ?? {}).some(({ at }) => at === write.at))
+      return false
     if (seqs !== undefined) return !hasSeq({ seqs }, write)
     const isLater = write.index > Math.min(split.indexMax, index - 1)
     return isLater || (write.client === client && write.seq >= seq)
