@@ -10,6 +10,7 @@ const years: readonly (readonly [story: string, seed: number, happened: readonly
   ['computers are put back and die, behind a name', 4, ['codes through the port', 'deaths']],
   ['a server names its public address', 17, ['fourth devices', 'changes of address']],
   ['a fourth device is bought, and a computer dies', 23, ['fourth devices', 'deaths']],
+  ['a deleted note is still unsent in an old backup', 1001, ['restores', 'recoveries']],
 ]
 
 async function play(seed: number) {

@@ -94,8 +94,8 @@ export class Changes {
   async rename(author: Computer, everyone: readonly Computer[]): Promise<void> {
     const from = notebookOn(author)
     const renames = this.all.filter((change) => change.kind === 'rename')
-    const isOnItsWay = (rename: Rename) => everyone.some((each) => !this.hasArrived(rename, each))
-    if (from === null || renames.slice(-1).some(isOnItsWay)) return
+    const hasLast = (each: Computer) => notebookOn(each) === `Trips ${renames.length}`
+    if (from === null || (renames.length > 0 && !everyone.every(hasLast))) return
     const number = renames.length + 1
     const to = `Trips ${number}`
     const texts = author.notes.filter(({ notebook }) => notebook === from).map(({ body }) => body)

@@ -132,7 +132,6 @@ export class Meetings {
     if (leaving === null || household.isMember(leaving)) return
     await this.#world.switchOff(leaving)
     household.retire(leaving)
-    this.#changes.onLoss(leaving, household.computers)
     this.#world.count('replacements')
   }
 
