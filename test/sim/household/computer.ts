@@ -33,6 +33,8 @@ export class Computer extends Machine {
   /** A kill restarts only a computer that is switched on. */
   isOn = false
   status: Status | null = null
+  /** The name of the device that is going to add it. */
+  awaitedHost: string | null = null
   notes: readonly ShownNote[] = []
   /** Every id that it has had in a group. */
   readonly ids = new Set<string>()
@@ -65,7 +67,7 @@ export class Computer extends Machine {
 
   /** The addition that it waits for, with the name of its host. */
   get awaited(): QueuedAddition | undefined {
-    const host = this.device?.pairing.queue.awaitedHost
+    const host = this.awaitedHost
     return this.status?.queuedAdditions?.find(
       ({ name, state }) => name === host && state !== 'ended',
     )

@@ -44,7 +44,7 @@ export class Household {
     const isIn = (each: Computer) => each.status?.cluster.id === this.groupId && !each.isStopped
     const hasRemovedIt = ({ status }: Computer) =>
       status?.members.some(({ id, removed }) => id === computer.id && removed)
-    return isIn(computer) && !this.computers.filter(isIn).some(hasRemovedIt)
+    return isIn(computer) && !computer.awaited && !this.computers.filter(isIn).some(hasRemovedIt)
   }
 
   /** The forwarded port goes to the successor of a server. */

@@ -256,7 +256,10 @@ export class Upkeep {
       this.#world.fail('who needs a code says so', describe([newcomer, unaware]))
     const both = { host: newcomer, joiner: unaware }
     const answer = await enterCode(household, both, this.#killPercent())
-    if (answer.kind === 'accepted') this.#world.count('relinks')
+    await this.#world.readStatus(unaware)
+    // An older copy is not connected, but added anew.
+    if (unaware.awaited) household.forgetAddresses(unaware)
+    else if (answer.kind === 'accepted') this.#world.count('relinks')
     if (answer.kind === 'refused') await this.#onRefusal(newcomer, unaware, answer.message)
   }
 

@@ -150,6 +150,7 @@ export class HouseholdWorld extends JoiningWorld {
 
   async readStatus(computer: Computer): Promise<void> {
     computer.status = (await this.call(computer, (device) => device.status())) ?? computer.status
+    if (computer.device !== null) computer.awaitedHost = computer.device.pairing.queue.awaitedHost
   }
 
   async readNotes(computer: Computer): Promise<void> {
