@@ -196,11 +196,12 @@ export class HouseholdWorld extends JoiningWorld {
 
 async function shownNotes({ notes }: Device): Promise<ShownNote[]> {
   const shown: ShownNote[] = []
-  for (const { id, notebook, trashed, durability } of await notes.all()) {
+  for (const { id, notebook, trashed, durability, pending } of await notes.all()) {
     const read = await notes.read(id, { linearizable: false })
     if (!read.ok) continue
     const body = read.value.draft ?? read.value.body
-    const isSafe = ['safe', 'all'].includes(durability.state)
+    // A badge ignores the last second, so that it does not flicker during typing.
+    const isSafe = ['safe', 'all'].includes(durability.state) && pending === 0
     shown.push({ id, body, notebook, isTrashed: trashed, isSafe })
   }
   return shown
