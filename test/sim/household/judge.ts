@@ -36,10 +36,12 @@ export class Judge {
     if (new Set(members.map(({ status }) => status?.cluster.appliedIndex)).size > 1)
       return about('members that meet become level')
     if (!household.areMajority(members)) return null
+    // A joiner that has canceled may be unable to tell its host.
+    const isAwaited = (id: string) => household.computers.some(({ awaited }) => awaited?.id === id)
     const isIdle = ({ status }: Computer) =>
       status?.cluster.leaderId !== null &&
       status?.outbox.pending === 0 &&
-      !status.queuedAdditions?.some(({ state }) => state === 'waiting')
+      !status.queuedAdditions?.some(({ id, state }) => state === 'waiting' && isAwaited(id))
     return members.every(isIdle) ? null : about('nothing is pending where a majority meets')
   }
 
