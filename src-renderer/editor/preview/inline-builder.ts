@@ -1,5 +1,5 @@
 /** Draws the visible part of a note: one walk over the syntax tree that hands each node to its constructs. */
-import { syntaxTree } from '@codemirror/language'
+import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import type { EditorState, Extension, Line, Range, Transaction } from '@codemirror/state'
 import {
   Decoration,
@@ -128,11 +128,16 @@ class Drawing implements InlineDraw {
   }
 }
 
-function walk(drawing: Drawing, part: Span, visible: readonly Span[]): void {
+function walk(
+  drawing: Drawing,
+  part: Span,
+  visible: readonly Span[],
+  tree = syntaxTree(drawing.state),
+): void {
   const constructs = drawing.state.facet(construct)
   let next = 0
   drawing.part = part
-  syntaxTree(drawing.state).iterate({
+  tree.iterate({
     from: part.from,
     to: part.to,
     enter: (cursor) => {
@@ -205,12 +210,16 @@ function without(set: DecorationSet, { from, to }: Span): DecorationSet {
 
 /** How far before a position the opening tag of an HTML pair is looked for. Other marks are found at any distance. */
 export const openingTagDistanceMax = 2_000
+/** How long a move of the cursor waits for its line to be parsed. */
+const parseMsMax = 100
 
 /** The hidden marks that hold the position, from the inside out. */
 export function enclosuresAround(state: EditorState, at: number): Enclosure[] {
   const drawing = new Drawing(state, (from) => state.doc.lineAt(from).to)
   const part = { from: Math.max(state.doc.lineAt(at).from, at - openingTagDistanceMax), to: at }
-  walk(drawing, part, [part])
+  // On a busy machine, the parser may not have finished with the last key.
+  const tree = ensureSyntaxTree(state, state.doc.lineAt(at).to, parseMsMax) ?? syntaxTree(state)
+  walk(drawing, part, [part], tree)
   return drawing.enclosures.filter(({ outer }) => outer.from < at && at < outer.to).reverse()
 }
 

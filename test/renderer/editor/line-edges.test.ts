@@ -1,6 +1,6 @@
-import { ensureSyntaxTree } from '@codemirror/language'
+import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import { EditorState } from '@codemirror/state'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
 import { openingTagDistanceMax } from '../../../src-renderer/editor/preview/inline-builder.ts'
 import { livePreview } from '../../../src-renderer/editor/preview/live-preview.ts'
@@ -83,4 +83,18 @@ test('an opening tag is found up to the limit', () => {
   const behind = (length: number) => select(`see <u>${'a'.repeat(length)}‸</u>`).slice(-5)
   expect(behind(openingTagDistanceMax)).toBe('</u>‸')
   expect(behind(openingTagDistanceMax + 1)).toBe('‸</u>')
+})
+
+test('the cursor leaves the marks of a line that the parser has not reached', () => {
+  // Without time passing, no parse gives up on a busy machine.
+  vi.spyOn(Date, 'now').mockReturnValue(0)
+  onTestFinished(() => vi.restoreAllMocks())
+  const doc = `${'A line.\n\n'.repeat(500)}- buy **milk**`
+  const state = EditorState.create({ doc, extensions })
+  expect(syntaxTree(state).length).toBeLessThan(doc.length - 100)
+  const clicked = state.update({
+    selection: { anchor: doc.length - 2 },
+    userEvent: 'select.pointer',
+  })
+  expect(clicked.state.selection.main.head).toBe(doc.length)
 })
