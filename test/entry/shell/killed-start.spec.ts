@@ -60,7 +60,9 @@ async function killAt(machine: Machine, moment: Moment, delayMs: number, word: s
   if (moment === 'saved') rmSync(join(machine.profile, 'Local Storage'), { recursive: true })
   const app = startWatched(machine)
   const typing = typeOnceShown(machine, app, word)
-  await app.until(moment, () => new RegExp(`^${moment}`, 'm').test(app.stdout))
+  // The window may also push steps that have no letter of this word.
+  const line = moment === 'saved' ? `^saved .*[${word}]` : `^${moment}`
+  await app.until(moment, () => new RegExp(line, 'm').test(app.stdout))
   await wait(delayMs)
   process.kill(-Number(app.child.pid), 'SIGKILL')
   await typing
