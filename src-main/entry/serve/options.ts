@@ -4,7 +4,7 @@ import { homedir, hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { DeviceOptions, RestoreOptions } from '../../app/device/open-device.ts'
-import { parseAddress } from '../../network/transport/address.ts'
+import { splitAddress } from '../../network/transport/address-syntax.ts'
 import { collectionOptions } from '../collections/device-options.ts'
 
 /** Options of `quire serve` and the desktop app. Port 0 means any free port. */
@@ -171,7 +171,7 @@ function port(text: string | undefined): number | null {
 const noAddress = 'none'
 
 function isPublicAddress(text: string): boolean {
-  const parsed = parseAddress(text)
+  const parsed = splitAddress(text)
   return parsed.ok ? !everywhere.has(parsed.value.host) : text === noAddress
 }
 

@@ -1,44 +1,22 @@
 import { isIP, isIPv4, isIPv6 } from 'node:net'
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import { addressLengthMax } from '../../../src-shared/members/member.ts'
+import { type Address, type AddressFault, splitAddress } from './address-syntax.ts'
 
-export interface Address {
-  /** A literal IPv4 or IPv6 address (with `%interface` where it is link-local), or a name. */
-  readonly host: string
-  readonly port: number
+const faultMessages: Readonly<Record<AddressFault, Message>> = {
+  malformed: message(
+    'address.malformed',
+    'Enter an address like 192.168.1.7:4711 or [fe80::1%eth0]:4711.',
+  ),
+  port: message('address.port', 'The port must be a number from 1 to 65535.'),
+  ipv6: message('address.ipv6', 'The part in brackets isn’t a valid IPv6 address.'),
+  host: message('address.host', 'This isn’t a valid IP address or host name.'),
 }
-
-const addressPattern = /^(?:\[([^\]]+)\]|([^:[\]]+)):([0-9]{1,5})$/
-/** Containers have names with underscores, and a VPN's tools print theirs with a final dot. */
-const name = /^[A-Za-z0-9]([\w.-]{0,251}[A-Za-z0-9])?\.?$/
-const scoped = /^(fe80:[0-9a-f:]+)%([A-Za-z0-9_.-]{1,64})$/i
 
 /** Parses "HOST:PORT", with IPv6 in brackets. The error is shown to the user. */
 export function parseAddress(text: string): Outcome<Address, Message> {
-  const parts = text.length <= addressLengthMax ? addressPattern.exec(text) : null
-  if (parts === null)
-    return fail(
-      message(
-        'address.malformed',
-        'Enter an address like 192.168.1.7:4711 or [fe80::1%eth0]:4711.',
-      ),
-    )
-  const [, six, other, digits] = parts
-  const port = Number(digits)
-  if (port < 1 || port > 65_535)
-    return fail(message('address.port', 'The port must be a number from 1 to 65535.'))
-  if (six !== undefined) {
-    return isSix(six)
-      ? ok({ host: six, port })
-      : fail(message('address.ipv6', 'The part in brackets isn’t a valid IPv6 address.'))
-  }
-  const host = other ?? ''
-  // Digits and dots that are not four bytes are a mistyped address, never a name.
-  const isHost = isIPv4(host) || (name.test(host) && !/^[0-9.]+$/.test(host))
-  return isHost
-    ? ok({ host, port })
-    : fail(message('address.host', 'This isn’t a valid IP address or host name.'))
+  const split = splitAddress(text)
+  return split.ok ? split : fail(faultMessages[split.error])
 }
 
 export function formatAddress(address: Address): string {
@@ -88,8 +66,4 @@ export function maskAddress(text: string): string {
   if (!parsed.ok) return '…'
   const last = parsed.value.host.split(/[.:]/).at(-1) ?? ''
   return `…${last}:${parsed.value.port}`
-}
-
-function isSix(host: string): boolean {
-  return scoped.test(host) ? isIPv6(host.replace(/%.*$/, '')) : isIPv6(host) && !host.includes('%')
 }

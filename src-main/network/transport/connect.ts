@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import type { Address } from './address.ts'
+import type { Address } from './address-syntax.ts'
 import type { Connected, SecureChannel } from './channel.ts'
 
 export interface Connection extends Connected {

@@ -1,6 +1,7 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
-import { type Address, formatAddress, parseAddress } from './address.ts'
+import { formatAddress, parseAddress } from './address.ts'
+import type { Address } from './address-syntax.ts'
 import {
   addressesMax,
   dialsInFlightMax,

@@ -1,6 +1,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { RepeatedLines } from '../../consensus/replica/repeated-lines.ts'
-import { type Address, formatAddress, maskAddress } from './address.ts'
+import { formatAddress, maskAddress } from './address.ts'
+import type { Address } from './address-syntax.ts'
 import { encodeFrame } from './frame.ts'
 import type { Bye, Hello } from './hello.ts'
 import { judgeHello } from './hello-verdict.ts'

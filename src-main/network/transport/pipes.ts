@@ -1,6 +1,7 @@
 import type { Duplex } from 'node:stream'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
-import { type Address, hostHeader } from './address.ts'
+import { hostHeader } from './address.ts'
+import type { Address } from './address-syntax.ts'
 import { connectTo } from './connect.ts'
 import { handshakeMs } from './limits.ts'
 import type { PeerNetworkOptions } from './network.ts'
