@@ -1,5 +1,5 @@
 /** A laptop and a desktop, of which one is off at a time. */
-import { onTestFinished } from 'vitest'
+import { onTestFinished, vi } from 'vitest'
 import type { Device } from '../../../../src-main/app/device/open-device.ts'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
 import { run } from '../../../app/support/operations.ts'
@@ -49,15 +49,20 @@ export class Pair {
 
   /** The desktop's edits are committed first, so that the laptop's are merged and renumbered. */
   async meetBehindDesktop(): Promise<void> {
-    const { proposer } = await this.laptop.member()
+    const { proposer, carrier } = await this.laptop.member()
+    // If the election takes long, the desktop would get the laptop's edits as parcels, and commit them first.
+    const carrying = vi.spyOn(carrier, 'tick').mockReturnValue()
     const setMayPropose = proposer.setMayPropose.bind(proposer)
     proposer.setMayPropose = () => undefined
     await this.startDesktop()
-    const { documents } = await this.desktop.member()
+    const { documents, carrier: desktopCarrier } = await this.desktop.member()
+    const carryingBack = vi.spyOn(desktopCarrier, 'tick').mockReturnValue()
     await until('the desktop has no edits left', () => [...documents.withPending()].length === 0)
     proposer.setMayPropose = setMayPropose
     setMayPropose(true)
     await atRest(this.laptop, this.desktop)
+    carrying.mockRestore()
+    carryingBack.mockRestore()
   }
 
   async meet(): Promise<void> {
