@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { MemoryStorage } from '../../../src-main/consensus/raft/log/memory-storage.ts'
 import { newMessage } from '../../../src-main/consensus/raft/message.ts'
 import {
   heldMessagesMax,
@@ -17,12 +18,13 @@ import {
   readLogSamples,
   samplesFile,
   samplesMax,
+  tailSamplesMax,
 } from '../../../src-main/core/cluster/forks/log-samples.ts'
 import { applyNote } from '../../../src-main/logic/replicated/apply.ts'
 import { newState } from '../../../src-main/logic/replicated/state.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import { writeAll } from '../../../src-main/storage/disk/durable.ts'
-import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import { fail } from '../../../src-shared/basics/outcome.ts'
 import { turns } from '../../app/support/desk.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -32,14 +34,15 @@ const silent = { debug() {}, info() {}, warn() {}, error() {} }
 /** An entry: `NOTE CLIENT SECOND` creates or retitles a note, `purge NOTE` deletes it, and a number is the first of that term. */
 type Line = string | number
 
-/** A device that has applied these entries, and compacted them all. */
-function logOf(lines: readonly Line[], disk = new LyingDisk()) {
+/** A device that has applied `lines`, and has only stored `unapplied`. */
+function logOf(lines: readonly Line[], { disk = new LyingDisk(), unapplied = [] } = {}) {
   const state = newState()
   const steps = new Map<string, object[]>()
-  const terms = [0]
-  const storage = {
-    term: (index: number) => ok(terms[index]),
-    entries: (index: number) => ok([{ data: Buffer.from(String(lines[index - 1])) }]),
+  const storage = new MemoryStorage()
+  let term = 0
+  for (const [at, line] of [...lines, ...unapplied].entries()) {
+    if (typeof line === 'number') term = line
+    storage.append([{ type: 'EntryNormal', index: at + 1, term, data: Buffer.from(String(line)) }])
   }
   const samples = new LogSamples({
     disk,
@@ -49,8 +52,7 @@ function logOf(lines: readonly Line[], disk = new LyingDisk()) {
     storage,
   })
   for (const [at, line] of lines.entries()) {
-    const position = { index: at + 1, term: typeof line === 'number' ? line : terms[at] }
-    terms.push(position.term)
+    const position = { index: at + 1, term: storage.term(at + 1).value }
     samples.onApplied(position)
     if (typeof line === 'number') continue
     const command = commandOf(state, line)
@@ -58,7 +60,8 @@ function logOf(lines: readonly Line[], disk = new LyingDisk()) {
     const step = { kind: 'step', ...position, command }
     steps.set(command.noteId, [...(steps.get(command.noteId) ?? []), step])
   }
-  return { state, samples, index: lines.length, frames: async (id) => steps.get(id) ?? [] }
+  const frames = async (id) => steps.get(id) ?? []
+  return { state, samples, storage, index: lines.length, frames }
 }
 
 function commandOf(state, line: string) {
@@ -159,7 +162,7 @@ test(`the newest ${samplesMax} samples outlast a restart, and damaged ones count
   const disk = new LyingDisk()
   await disk.makeDir('identity')
   const terms = Array.from({ length: samplesMax + 1 }, (_, at) => at + 1)
-  await logOf(terms, disk).samples.close()
+  await logOf(terms, { disk }).samples.close()
   const stored = await readLogSamples(disk)
   expect([stored.length, stored[0][0]]).toEqual([samplesMax, 2])
   const text = String(disk.files().get(samplesFile.path))
@@ -167,16 +170,29 @@ test(`the newest ${samplesMax} samples outlast a restart, and damaged ones count
   expect(await readLogSamples(disk)).toEqual([])
 })
 
+interface Side {
+  readonly lines: readonly Line[]
+  readonly unapplied?: readonly Line[]
+  readonly backing?: string
+  readonly isOlder?: boolean
+  /** Its applied entries are still in its log. */
+  readonly isUncompacted?: boolean
+}
+
 /** Two connected devices without histories, as after a snapshot. */
-function meeting(...sides: { lines: readonly Line[]; backing?: string; isOlder?: boolean }[]) {
+function meeting(...sides: Side[]) {
   const world = { isLinked: false, isCut: false, sessions: ['a', 'a'], sent: [] }
-  const devices = sides.map(({ lines, backing = 'none', isOlder }, self) => {
-    const device = { log: logOf(lines), delivered: [], isOutvoted: false }
+  const devices = sides.map((side, self) => {
+    const { lines, unapplied, backing = 'none', isOlder, isUncompacted } = side
+    const device = { log: logOf(lines, { unapplied }), delivered: [], isOutvoted: false }
+    if (!isUncompacted) device.log.storage.compact(lines.length)
     const peers = new Peers({
       online: () => [String(1 - self)],
       request: async (to, name, body) => {
         if (world.isCut) return fail({ kind: 'lost' })
         world.sent.push(body)
+        // Both learn of a link before a request arrives on it.
+        await Promise.resolve()
         const response = await devices[Number(to)].peers.handle(String(self), name, body)
         return response.ok ? response : fail({ kind: 'rejected', error: response.error })
       },
@@ -187,6 +203,8 @@ function meeting(...sides: { lines: readonly Line[]; backing?: string; isOlder?:
       terms: { term: () => fail('compacted'), snapshotMetadata: () => ({ index: 0, term: 0 }) },
       samples: {
         upTo: (index) => device.log.samples.upTo(index),
+        tailFrom: (index) => device.log.samples.tailFrom(index),
+        hasRivalOf: (samples) => device.log.samples.hasRivalOf(samples),
         offer: (samples) => device.log.samples.offer(samples),
       },
       local: () => ({ ...device.log, frames: async () => [] }),
@@ -263,6 +281,53 @@ test('[E34] of two forked logs of one length, exactly one gives way', async () =
   const { devices, tick } = meeting({ lines: atWork }, { lines: atHome.slice(0, -1) })
   await tick()
   expect(devices.filter(({ isOutvoted }) => isOutvoted)).toHaveLength(1)
+})
+
+const elected = [...common, 2]
+const alike = ['a 1 4', 'a 1 5']
+
+test.each([
+  ['has applied and compacted', ['purge b'], { lines: atHome }],
+  ['has only stored too', ['purge b'], { lines: elected, unapplied: ['a 1 5'] }],
+  [
+    'has applied between two samples',
+    [...alike, 'purge b'],
+    { lines: [...elected, ...alike, 'a 1 6', 'a 1 7'], isUncompacted: true },
+  ],
+])(
+  '[E34] an entry that is only stored shows a fork if the other %s another of its index and term',
+  async (_, unapplied, other) => {
+    const { devices, tick } = meeting({ lines: elected, unapplied }, other)
+    devices[0].logs.holds(heartbeat(6))
+    await tick()
+    expect(devices.map(({ isOutvoted }) => isOutvoted)).toEqual([true, false])
+    expect([devices[0].logs.isMatched('1'), devices[1].logs.isMatched('0')]).toEqual([false, false])
+    expect(devices[0].delivered).toEqual([])
+  },
+)
+
+test.each([
+  ['has applied', { lines: [...elected, ...alike] }],
+  ['has not got', { lines: common }],
+  ['has replaced in a later term', { lines: [...elected, 3, 'purge b'], isUncompacted: true }],
+  ['has replaced and compacted', { lines: [...elected, 'a 1 4', 3, 'purge b'] }],
+  ['is about to replace', { lines: common, unapplied: [3, 'purge b'] }],
+])('[E34] entries that are only stored show no fork if the other %s them', async (_, other) => {
+  const { devices, tick } = meeting({ lines: common, unapplied: [2, ...alike] }, other)
+  await tick()
+  expect([devices[0].logs.isMatched('1'), devices[1].logs.isMatched('0')]).toEqual([true, true])
+})
+
+test(`a comparison has ${tailSamplesMax} entries from the last applied one on`, async () => {
+  const unapplied = Array.from({ length: tailSamplesMax }, (_, at) => `a 1 ${at}`)
+  const { world, devices, tick } = meeting(
+    { lines: common, unapplied, isUncompacted: true },
+    { lines: common },
+  )
+  await tick()
+  const [{ tail }] = world.sent
+  expect([tail.length, tail[0][0]]).toEqual([tailSamplesMax, common.length])
+  expect(devices[0].logs.isMatched('1')).toBe(true)
 })
 
 test('[E34] no snapshot replaces a log that has forked since the two connected', async () => {

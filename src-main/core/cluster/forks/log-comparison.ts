@@ -32,6 +32,8 @@ const requestSchema = sideSchema.extend({
   term: countSchema.nullable(),
   marks: marksSchema,
   samples: samplesSchema,
+  /** The entries from `index` on. After a loss of power, a device may not know that they were committed. */
+  tail: samplesSchema.default([]),
   /** The response is to have the samples from `index` on. */
   isBeforeSnapshot: z.boolean(),
 })
@@ -43,7 +45,7 @@ export interface LogComparisonPorts {
   readonly selfId: DeviceId
   readonly peers: Peers
   readonly terms: TermSource
-  readonly samples: Pick<LogSamples, 'upTo' | 'offer'>
+  readonly samples: Pick<LogSamples, 'upTo' | 'tailFrom' | 'hasRivalOf' | 'offer'>
   local(): LocalLog
   backing(): LogSide['backing']
   /** Names the peer's run. */
@@ -87,6 +89,7 @@ export class LogComparison {
       const isForked =
         hasOtherTerm ||
         contradictsSamples(own, [...other.samples, ...end]) ||
+        ports.samples.hasRivalOf([...other.samples, ...other.tail]) ||
         (await contradictsMarks(local, other))
       if (isForked) this.#onForked(from, side, other)
       const samples = other.isBeforeSnapshot ? own.filter(([each]) => each >= index) : []
@@ -157,6 +160,7 @@ export class LogComparison {
       ...markLog(state, index),
       term: term.ok ? term.value : null,
       samples: samples.upTo(index).slice(-sentSamplesMax),
+      tail: samples.tailFrom(index),
       isBeforeSnapshot,
     }
     const ms = link.isSlow ? slowRequestMs : requestMs

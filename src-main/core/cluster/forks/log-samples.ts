@@ -14,8 +14,10 @@ import type { FilePorts } from '../file-ports.ts'
 
 /** About a dozen for each term: some months of a laptop's daily trips. */
 export const samplesMax = 4_096
+/** Entries are applied in order, so the first that are not show where two logs part. */
+export const tailSamplesMax = 64
 
-/** An applied entry: its index, its term, and the CRC-32 of its data if that is known. */
+/** An entry: its index, its term, and the CRC-32 of its data if that is known. */
 export type LogSample = readonly [index: number, term: number, crc: number | null]
 
 export const samplesSchema = z
@@ -88,6 +90,23 @@ export class LogSamples {
     return this.#samples.filter(([index]) => index <= last)
   }
 
+  /** The entries in the log from `first` on. They may be uncommitted, so they are only for `hasRivalOf`. */
+  tailFrom(first: number): readonly LogSample[] {
+    return Array.from({ length: tailSamplesMax }, (_, at) => this.#read(first + at)).flat()
+  }
+
+  /**
+   * Whether this log has another entry with the index and term of one of theirs. A term has one leader, so that proves a fork even
+   * if neither is committed. Raft would take the two for the same (paper §5.3), and each device would apply its own.
+   */
+  hasRivalOf(theirs: readonly LogSample[]): boolean {
+    return theirs.some((sample) => {
+      const [index, term] = sample
+      const ours = [...this.#read(index), ...this.#samples.filter(([each]) => each === index)]
+      return ours.some((own) => own[1] === term && contradictsSamples([own], [sample]))
+    })
+  }
+
   onApplied({ index, term }: LogPosition): void {
     const { storage } = this.#ports
     if (index <= this.#lastIndex) return
@@ -96,9 +115,7 @@ export class LogSamples {
     if (offset > 0 && !Number.isInteger(Math.log2(offset))) return
     const previous = storage.term(index - 1)
     if (previous.ok && previous.value < term) this.#add([[index - 1, previous.value, null]])
-    const entries = storage.entries(index, index + 1, Number.POSITIVE_INFINITY)
-    const entry = entries.ok ? entries.value[0] : undefined
-    this.#add([[index, term, entry ? crc32(entry.data ?? '') : null]])
+    this.#add([this.#read(index)[0] ?? [index, term, null]])
   }
 
   /** They count once that peer's snapshot is installed. */
@@ -117,6 +134,14 @@ export class LogSamples {
 
   get #lastIndex(): number {
     return this.#samples.at(-1)?.[0] ?? 0
+  }
+
+  /** Empty if the entry is not in the log. */
+  #read(index: number): readonly LogSample[] {
+    const { storage } = this.#ports
+    if (!storage.term(index).ok) return []
+    const entries = storage.entries(index, index + 1, Number.POSITIVE_INFINITY)
+    return entries.ok ? entries.value.map(({ term, data }) => [index, term, crc32(data ?? '')]) : []
   }
 
   #add(samples: readonly LogSample[]): void {
