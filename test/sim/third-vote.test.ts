@@ -182,7 +182,7 @@ test('[E33] without a new laptop, the old one stays: the desktops would never me
 })
 
 /** The laptop writes at work, is put back from a backup, and writes more at home. Both majorities write in one note, and only it. */
-async function forked(options: object, linesAtHome: number) {
+async function forked(options: object, linesAtHome: number, { isPowerCut = false } = {}) {
   const story = await household(options)
   const { world, laptop, home, work, ask, meet } = story
   await meet(laptop, work)
@@ -193,6 +193,10 @@ async function forked(options: object, linesAtHome: number) {
   const append = (text: string) => ask(laptop.device.notes.appendText(id, text, committed))
   await meet(laptop, work)
   await append('Written at work.\n')
+  if (isPowerCut) {
+    world.end(work, false)
+    work.disk = work.disk.crash(() => false)
+  }
   await world.run(1_000)
   await meet()
   laptop.disk = backup
@@ -269,6 +273,24 @@ test.each(forks)(
     for (const machine of [laptop, home, work]) await story.expectAllWords(machine)
   },
 )
+
+test('[E34] a desktop that lost power before it stored a commit stops too, and returns with its words', async () => {
+  const story = await forked({}, 3, { isPowerCut: true })
+  const { world, laptop, home, work, status, meet } = story
+  for (let starts = 0; starts < 2; starts++) {
+    world.end(laptop, false)
+    await meet(laptop, home)
+  }
+  await meet(work)
+  expect(await story.textOn(work), 'the entry is only stored').toBe('Diary\n')
+  await meet(laptop, work)
+  expect((await status(work)).copy).toBe('forked')
+  expect(await story.textOn(work), 'it has applied nothing since').toBe('Diary\n')
+  await meet(laptop, home, work)
+  expect(await world.ask(world.pair(home, work), 60_000)).toBe(true)
+  await world.run(stayMs)
+  for (const machine of [laptop, home, work]) await story.expectAllWords(machine)
+})
 
 test.each(forks)(
   '[E34] a desktop that never learned of the fork brings its words to a recovered group ($by)',
