@@ -5,7 +5,7 @@ import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
-import { notesOn, run } from '../../app/support/operations.ts'
+import { notesOn, run, versionsOf } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -128,3 +128,72 @@ test('[E24] a note whose history is on neither side keeps the move and the tag c
   applied(await laptop.notes.edit(bill, { notebook: 'Done', tags: [] }, wait))
   expect(await add(desk, laptop)).toMatchObject({ Bill: { notebook: 'Done', tags: [] } })
 })
+
+const shopping = (items: string) => `Shopping\n\n${items.replaceAll(' ', '\n\n')}\n`
+
+/** Each list has the successive versions of one note, which starts with bread. */
+const sharedEdits = [
+  { name: 'has nothing else', result: 'bread milk tea jam' },
+  {
+    name: 'has written more',
+    second: ['bread jam rice', 'bread jam rice oil'],
+    result: 'bread milk tea jam rice oil',
+  },
+  {
+    name: 'and the first have written more',
+    first: ['bread jam salt'],
+    second: ['bread jam rice'],
+    result: 'bread milk tea jam salt rice',
+  },
+  { name: 'has deleted it', second: ['bread'], result: 'bread milk tea' },
+  {
+    name: 'returns after the group has deleted it',
+    between: ['bread milk tea'],
+    second: ['bread jam rice'],
+    result: 'bread milk tea rice',
+  },
+  {
+    name: 'has changed a line that the group has changed too',
+    between: ['rolls milk tea jam'],
+    second: ['toast jam'],
+    result: 'rolls toast milk tea jam',
+    conflicts: 1,
+  },
+]
+
+test.each(sharedEdits)(
+  '[E24] an edit that two returning devices hold is merged once if the second $name',
+  async ({ first = [], second = [], between = [], result, conflicts = 0 }) => {
+    const dirs = [await house.newDir(), await house.newDir(), await house.newDir()]
+    const before = [
+      await house.start('Work', dirs[0]),
+      await house.start('Laptop', dirs[1]),
+      await house.start('Home', dirs[2]),
+    ]
+    const id = await create(before[0], shopping('bread'))
+    const write = async (device: Device, versions: string[], waiting = wait) => {
+      for (const items of versions)
+        value(await device.notes.putText(id, { baseRev: null, body: shopping(items) }, waiting))
+    }
+    for (const joiner of before.slice(1)) await house.pair(before[0], joiner)
+    await house.settled(before)
+    await house.stop(before[0])
+    await write(before[1], ['bread jam'])
+    await until('Home has it', async () => (await textOf(before[2], id)) === shopping('bread jam'))
+    for (const device of before.slice(1)) await house.stop(device)
+    const work = await house.start('Work', dirs[0])
+    await until('it may recover', async () => (await work.group.recovering()).allowed)
+    value(await work.group.recover('Work'))
+    await write(work, ['bread milk', 'bread milk tea'])
+
+    const laptop = await house.start('Laptop', dirs[1])
+    await write(laptop, first, { ms: 0 })
+    await add(work, laptop)
+    await write(laptop, between)
+    const home = await house.start('Home', dirs[2])
+    await write(home, second, { ms: 0 })
+    const [text] = Object.keys(await add(work, home))
+    expect(text.split(/\s+/).sort()).toEqual(shopping(result).split(/\s+/).sort())
+    expect(value(await versionsOf(home).reviews(id))).toHaveLength(conflicts)
+  },
+)

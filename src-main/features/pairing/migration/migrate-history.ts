@@ -29,6 +29,7 @@ import {
 } from '../../../storage/history-files/note-history.ts'
 import type { LastState } from './last-state.ts'
 import { type LocalNote, localNote } from './local-versions.ts'
+import { skipMergedVersions } from './merged-versions.ts'
 import { restoringEdited } from './migrate-deletions.ts'
 import type { MigratedNote, Migration, Sides } from './migration.ts'
 import {
@@ -86,8 +87,9 @@ export async function migrateDiverged(
   const descended =
     commonVersion(local.versions, history) ?? versionAtRev(local.versions, sharedRev)
   const mayShareFile = isFromFile(migrated) && !isOlder
-  const common = descended ?? (mayShareFile ? commonFirstVersion(local.versions, history) : null)
-  if (common === null) return false
+  const same = descended ?? (mayShareFile ? commonFirstVersion(local.versions, history) : null)
+  if (same === null) return false
+  const common = skipMergedVersions(local.versions, history, same)
   // Without a common version, the notes were created independently from one file. The exception is a canvas or a view spec that related
   // groups have each converted from their shared attachment: it counts as one note, which either may have deleted.
   const isIndependent =

@@ -37,6 +37,8 @@ export interface CommonVersion {
   /** Its number in the new group. */
   readonly rev: number
   readonly text: string
+  /** The group has it only merged with changes of its own. `rev` is then an earlier version, with another text. */
+  readonly isMerged?: true
 }
 
 /** Limits the search, because each comparison rebuilds two texts. Versions with equal times nearly always match at the first try. */
@@ -145,7 +147,8 @@ export function replaySince(
   const later = text === note.body && !isTakenBack ? [] : local.slice(common.count)
   const revs = new Map<number, number>()
   const offset = common.rev - (local[common.count - 1] as LocalVersion).rev
-  for (const { rev } of local.slice(0, common.count)) revs.set(rev, rev + offset)
+  const shared = common.isMerged ? [] : local.slice(0, common.count)
+  for (const { rev } of shared) revs.set(rev, rev + offset)
   const isBehind = later.length > 0 && common.text !== note.body
   const { versions, conflict } = isBehind
     ? mergeVersions(target, later, group, isTakenBack)
@@ -189,7 +192,9 @@ function mergeVersions(
   })
   const start = { base: common.rev, baseText: common.text, sentCount: 0 }
   const pending = { noteId: target.noteId, ...start, commands }
-  const result = openDocument({ ...target, note, pending, version: 0 })
+  // The group's recent changes do not lead from a merged version to its text, so the two are compared instead.
+  const recent = common.isMerged ? [] : note.recent
+  const result = openDocument({ ...target, note: { ...note, recent }, pending, version: 0 })
   if (result.text === note.body && !isTakenBack) return { versions: [] }
   // The merge has dropped the commands that became empty.
   const merged = result.pending.commands.filter((each) => each.kind === 'note.change')
@@ -199,7 +204,10 @@ function mergeVersions(
     return { rev, at, author, changes: command?.changes ?? [] }
   })
   assert(next === merged.length, 'a merge keeps the times and the order of its commands')
-  return { versions, conflict: merged.find(({ receipt }) => receipt !== undefined)?.receipt }
+  const conflict = merged.find(({ receipt }) => receipt !== undefined)?.receipt
+  // A record's changes must fit the text at its base.
+  const hasSides = conflict === undefined || !common.isMerged
+  return { versions, conflict: hasSides ? conflict : { ...conflict, changes: null } }
 }
 
 /** The state before the first of some versions. `revs` maps the old group's revisions to the new group's, and is extended. */
