@@ -131,6 +131,31 @@ test('[E24] a note whose history is on neither side keeps the move and the tag c
 
 const shopping = (items: string) => `Shopping\n\n${items.replaceAll(' ', '\n\n')}\n`
 
+/** Laptop and Home have added jam to a list and are off. Work has recovered without it. */
+async function leftWithJam() {
+  const dirs = [await house.newDir(), await house.newDir(), await house.newDir()]
+  const before = [
+    await house.start('Work', dirs[0]),
+    await house.start('Laptop', dirs[1]),
+    await house.start('Home', dirs[2]),
+  ]
+  const id = await create(before[0], shopping('bread'))
+  const write = async (device: Device, versions: string[], waiting = wait) => {
+    for (const items of versions)
+      value(await device.notes.putText(id, { baseRev: null, body: shopping(items) }, waiting))
+  }
+  for (const joiner of before.slice(1)) await house.pair(before[0], joiner)
+  await house.settled(before)
+  await house.stop(before[0])
+  await write(before[1], ['bread jam'])
+  await until('Home has it', async () => (await textOf(before[2], id)) === shopping('bread jam'))
+  for (const device of before.slice(1)) await house.stop(device)
+  const work = await house.start('Work', dirs[0])
+  await until('it may recover', async () => (await work.group.recovering()).allowed)
+  value(await work.group.recover('Work'))
+  return { dirs, id, work, write }
+}
+
 /** Each list has the successive versions of one note, which starts with bread. */
 const sharedEdits = [
   { name: 'has nothing else', result: 'bread milk tea jam' },
@@ -164,26 +189,7 @@ const sharedEdits = [
 test.each(sharedEdits)(
   '[E24] an edit that two returning devices hold is merged once if the second $name',
   async ({ first = [], second = [], between = [], result, conflicts = 0 }) => {
-    const dirs = [await house.newDir(), await house.newDir(), await house.newDir()]
-    const before = [
-      await house.start('Work', dirs[0]),
-      await house.start('Laptop', dirs[1]),
-      await house.start('Home', dirs[2]),
-    ]
-    const id = await create(before[0], shopping('bread'))
-    const write = async (device: Device, versions: string[], waiting = wait) => {
-      for (const items of versions)
-        value(await device.notes.putText(id, { baseRev: null, body: shopping(items) }, waiting))
-    }
-    for (const joiner of before.slice(1)) await house.pair(before[0], joiner)
-    await house.settled(before)
-    await house.stop(before[0])
-    await write(before[1], ['bread jam'])
-    await until('Home has it', async () => (await textOf(before[2], id)) === shopping('bread jam'))
-    for (const device of before.slice(1)) await house.stop(device)
-    const work = await house.start('Work', dirs[0])
-    await until('it may recover', async () => (await work.group.recovering()).allowed)
-    value(await work.group.recover('Work'))
+    const { dirs, id, work, write } = await leftWithJam()
     await write(work, ['bread milk', 'bread milk tea'])
 
     const laptop = await house.start('Laptop', dirs[1])
@@ -197,3 +203,15 @@ test.each(sharedEdits)(
     expect(value(await versionsOf(home).reviews(id))).toHaveLength(conflicts)
   },
 )
+
+test.each([
+  { name: 'once', second: [], result: ['bread jam'] },
+  { name: 'again with new words', second: ['bread rice'], result: ['bread jam', 'bread rice'] },
+])('[E25] a deleted note that two devices have edited returns $name', async (story) => {
+  const { dirs, id, work, write } = await leftWithJam()
+  value(await notesOn(work).purge(id, wait))
+  await add(work, await house.start('Laptop', dirs[1]))
+  const home = await house.start('Home', dirs[2])
+  await write(home, story.second, { ms: 0 })
+  expect(Object.keys(await add(work, home)).sort()).toEqual(story.result.map(shopping))
+})

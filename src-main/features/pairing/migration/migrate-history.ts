@@ -19,7 +19,7 @@ import { authorIn } from '../../../logic/edits/parcels/authors.ts'
 import { authoredCommands } from '../../../logic/edits/parcels/handover.ts'
 import { restorationFields } from '../../../logic/edits/restorations/records.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
-import type { Author } from '../../../storage/history-files/authors.ts'
+import { type Author, authorField, broughtField } from '../../../storage/history-files/authors.ts'
 import {
   type HistoryVersion,
   historyWith,
@@ -41,8 +41,28 @@ import {
 } from './replay.ts'
 
 /** The id of a note that comes to a group which has deleted it permanently. */
-export function revivedId({ to }: Sides, id: NoteId): NoteId {
-  return sha256Hex(`brought ${id} ${to.selfId}`).slice(0, 32)
+export function revivedId({ to }: Sides, id: NoteId, joiner: DeviceId = to.selfId): NoteId {
+  return sha256Hex(`brought ${id} ${joiner}`).slice(0, 32)
+}
+
+/** Whether an earlier joiner has brought back this deleted note, with our text, title, tags and fields. */
+export async function wasRevived(migration: Migration, migrated: MigratedNote): Promise<boolean> {
+  const { to, known } = migration
+  const { text, title, tags } = migrated
+  const fields = Object.entries(migrated.fields).filter(
+    ([field]) => field !== authorField && field !== broughtField,
+  )
+  for (const joiner of [...to.machine.state.members.keys()]) {
+    const id = revivedId(migration, migrated.id, joiner)
+    const note = await to.texts.note(id)
+    if (note === undefined) continue
+    const hasMetadata =
+      note.title === title &&
+      tags.every((tag) => note.tags.includes(tag)) &&
+      fields.every(([field, value]) => note.fields[field] === value)
+    if (hasMetadata && (note.body === text || (await known.hadText(id, text)))) return true
+  }
+  return false
 }
 
 /**

@@ -21,7 +21,7 @@ import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf, type OldGroup } from './last-state.ts'
 import { DataMigration } from './migrate-data-notes.ts'
 import { judgeDeleted, keptOutOfTrash, migratePurges } from './migrate-deletions.ts'
-import { migrateDiverged, migrateWhole, revivedId } from './migrate-history.ts'
+import { migrateDiverged, migrateWhole, revivedId, wasRevived } from './migrate-history.ts'
 import { addMissingMetadata, wasMigrated } from './migrate-metadata.ts'
 import type { MigratedNote, Migration, Sides } from './migration.ts'
 import type { NewGroup } from './new-group.ts'
@@ -130,6 +130,7 @@ async function migrateNote(
   }
   if (migrated.purged || isBlank(from, migrated)) return
   if (to.machine.state.notes.has(id)) return mergeNote(migration, migrated, relinked)
+  if (to.machine.state.purged.has(id) && (await wasRevived(migration, relinked))) return
   if (!wasMigrated(to, id))
     await migrateAsNew(migration, {
       ...relinked,
