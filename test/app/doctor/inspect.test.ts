@@ -184,7 +184,7 @@ test('files of a newer version are not damage, and the advice is to update', asy
     [/^wal\/reserve/, newerWal],
     [/^snap\//, newerWal],
     [/^outbox\//, newerOutbox],
-    [/^settings/, () => bytes('{"version":3,"name":"x"}')],
+    [/^settings/, () => bytes('{"version":4,"name":"x"}')],
     [/^identity/, () => bytes('{"format":"quire-device","version":9}')],
   ]
   const disk = await used()
