@@ -17,7 +17,7 @@ export const recordedCosts: Costs = JSON.parse(readFileSync(costsFile, 'utf8'))
 
 /** A cheaper file of the quick suite is not recorded, and counts as their average. */
 const recordedSecondsMin = 1
-const defaultSeconds = { quick: 0.2, slow: 10 }
+const defaultSeconds = { quick: 0.15, slow: 10 }
 
 export function fullSeconds(file: string, costs = recordedCosts): number {
   return (
