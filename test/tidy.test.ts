@@ -528,7 +528,7 @@ const rules: Readonly<Record<string, Rule>> = {
       ...apiModules,
       'src-main/storage/disk',
       'src-main/storage/host',
-      'src-main/network/transport/address.ts',
+      'src-main/network/transport/address-syntax.ts',
       'src-main/consensus/replica/ports.ts',
     ],
     packages: ['hono', '@hono/node-server', 'ws', 'zod', 'node:*'],
