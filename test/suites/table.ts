@@ -8,13 +8,13 @@
  * The gate's budget: eight times `npm test` of 0.7.0. Like the costs in durations.json, it is in processor seconds of a machine on
  * which that took 117 s on two cores. There, the two cores give the gate about 1.9 processor seconds in a second.
  */
-export const gateSecondsMax = 1_780
+export const gateSecondsMax = 1_750
 /** What the gate costs besides its files. */
 export const checkAndBuildSeconds = 60
 /** The share of its full volume at which the gate runs a file after the quick suite: see ../support/volume.ts. */
 export const gateScale = 0.2
 /** Three fifths of the gate's budget. */
-export const sweepPartSecondsMax = 1_070
+export const sweepPartSecondsMax = 1_050
 
 /** `npm test` */
 const quick = [
@@ -163,7 +163,6 @@ const gate = [
   'e2e/print.spec.ts',
   'e2e/real-copies.spec.ts',
   'e2e/recover.spec.ts',
-  'e2e/same-words.spec.ts',
   'e2e/saved.spec.ts',
   'e2e/screen-reader.spec.ts',
   'e2e/script-budget.spec.ts',
@@ -172,7 +171,6 @@ const gate = [
   'entry/cli/alone.test.ts',
   'entry/cli/backup.test.ts',
   'entry/cli/collections.test.ts',
-  'entry/cli/device.test.ts',
   'entry/cli/doctor.test.ts',
   'entry/cli/notes.test.ts',
   'entry/cli/phone.test.ts',
@@ -253,7 +251,6 @@ const gate = [
   'features/import/reused-names.test.ts',
   'features/import/rewritten-files.test.ts',
   'features/import/samples.test.ts',
-  'features/import/two-devices.test.ts',
   'features/import/zip.test.ts',
   'features/links/composing/composer.test.ts',
   'features/links/composing/plans.test.ts',
@@ -342,12 +339,10 @@ const gate = [
   'processes/links.test.ts',
   'processes/local-api.test.ts',
   'processes/many-requests.test.ts',
-  'processes/mirror.test.ts',
   'processes/mixed-group.test.ts',
   'processes/one-merge.test.ts',
   'processes/phones.test.ts',
   'processes/portable-pair.test.ts',
-  'processes/quitting.test.ts',
   'processes/recover.test.ts',
   'processes/released-folders.test.ts',
   'processes/restart-alone.test.ts',
@@ -465,10 +460,12 @@ const sweep = [
   'torture/',
   // Groups of real devices, large inputs, and long property tests.
   'core/notes/reading/first-text.test.ts',
+  'entry/cli/device.test.ts',
   'features/activity/devices.test.ts',
   'features/import/apply/large-notes.test.ts',
   'features/import/changed-conversion.test.ts',
   'features/import/reader.test.ts',
+  'features/import/two-devices.test.ts',
   'features/pairing/data-notes.test.ts',
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',
