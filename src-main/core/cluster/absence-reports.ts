@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { countSchema, deviceIdSchema, membersMax } from '../../network/identity/schemas.ts'
-import type { Peers } from '../../network/transport/peer-requests.ts'
+import { isUnknownRequest, type Peers } from '../../network/transport/peer-requests.ts'
 import { dayHours } from './roles.ts'
 import type { MemberView } from './status-sentence.ts'
 import { noticedHoursMin, type Uptime } from './uptime.ts'
@@ -72,7 +72,7 @@ export class AbsenceReports {
   async #report(to: DeviceId): Promise<void> {
     const { peers, hours, hasMet, leaderId } = this.#ports
     const response = await peers.request(to, absencesRequest, hours.absences(hasMet), requestMs)
-    if (response.ok || response.error.kind !== 'rejected') return
+    if (response.ok || !isUnknownRequest(response.error)) return
     if (to === leaderId()) this.#olderLeader ??= { id: to, dueTicks: 0 }
   }
 

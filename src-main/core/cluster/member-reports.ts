@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { countSchema, deviceIdSchema } from '../../network/identity/schemas.ts'
-import type { Peers } from '../../network/transport/peer-requests.ts'
+import { isUnknownRequest, type Peers } from '../../network/transport/peer-requests.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { type JsonFile, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
@@ -120,8 +120,8 @@ export class MemberReports {
     const reports = { ...this.#ofOthers, [selfId]: { boot, serial: ++this.#serial, ...own } }
     const response = await peers.request(to, reportsRequest, reports, requestMs)
     if (response.ok) return
-    if (response.error.kind !== 'rejected') this.#told.delete(to)
-    else if (response.error.error.kind === 'unknown-ask') this.#markOlder(to)
+    if (isUnknownRequest(response.error)) this.#markOlder(to)
+    else this.#told.delete(to)
   }
 
   #markOlder(id: DeviceId): void {

@@ -181,7 +181,7 @@ interface Side {
 
 /** Two connected devices without histories, as after a snapshot. */
 function meeting(...sides: Side[]) {
-  const world = { isLinked: false, isCut: false, sessions: ['a', 'a'], sent: [] }
+  const world = { isLinked: false, isCut: false, isBusy: false, sessions: ['a', 'a'], sent: [] }
   const devices = sides.map((side, self) => {
     const { lines, unapplied, backing = 'none', isOlder, isUncompacted } = side
     const device = { log: logOf(lines, { unapplied }), delivered: [], isOutvoted: false }
@@ -190,6 +190,7 @@ function meeting(...sides: Side[]) {
       online: () => [String(1 - self)],
       request: async (to, name, body) => {
         if (world.isCut) return fail({ kind: 'lost' })
+        if (world.isBusy) return fail({ kind: 'rejected', error: { kind: 'busy' } })
         world.sent.push(body)
         // Both learn of a link before a request arrives on it.
         await Promise.resolve()
@@ -246,6 +247,17 @@ test(`[E34] up to ${heldMessagesMax} messages wait for the comparison, which is 
   await tick()
   expect(delivered).toEqual(commits.slice(0, heldMessagesMax))
   expect(logs.holds(heartbeat(0))).toBe(false)
+})
+
+test('[E34] a busy peer is asked again, and not taken for a release that cannot compare', async () => {
+  const { world, devices, tick } = meeting({ lines: atWork }, { lines: atHome })
+  const [{ logs }] = devices
+  world.isBusy = true
+  await tick()
+  expect([logs.isMatched('1'), await logs.mayReplaceFrom('1')]).toEqual([false, false])
+  world.isBusy = false
+  await tick()
+  expect(devices[0].isOutvoted).toBe(true)
 })
 
 test('[E34] logs are compared again after a lost link, and after a restart of the peer', async () => {

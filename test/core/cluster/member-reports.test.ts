@@ -13,7 +13,7 @@ const work = '3'
 const log = { debug() {}, info() {}, warn() {}, error() {} }
 
 async function household() {
-  const world = { members: [home, laptop, work], isCut: false, requests: 0 }
+  const world = { members: [home, laptop, work], failure: null, requests: 0 }
   const devices = {}
   const start = async (selfId: string, { isOlder = false } = {}) => {
     const { disk = new LyingDisk(), boot = 0, reports: before } = devices[selfId] ?? {}
@@ -23,7 +23,7 @@ async function household() {
       online: () => [],
       request: async (to, name, body) => {
         world.requests++
-        if (world.isCut) return fail({ kind: 'lost' })
+        if (world.failure !== null) return fail(world.failure)
         const response = await devices[to].peers.handle(selfId, name, body)
         return response.ok ? response : fail({ kind: 'rejected', error: response.error })
       },
@@ -92,11 +92,14 @@ test('an older report does not replace a newer one, also of a later start', asyn
   for (const id of [laptop, work]) expect(devices[id].reports.of(home).waiting).toBe(0)
 })
 
-test('a report that was lost is sent again', async () => {
+test.each([
+  ['was lost', { kind: 'lost' }],
+  ['found the peer busy', { kind: 'rejected', error: { kind: 'busy' } }],
+])('a report that %s is sent again', async (_, failure) => {
   const { world, devices, tick, meet } = await household()
-  world.isCut = true
+  world.failure = failure
   await meet(home, laptop)
-  world.isCut = false
+  world.failure = null
   await tick(home, laptop)
   expect(devices[laptop].reports.of(home)).toMatchObject({ applied: 5 })
 })

@@ -8,7 +8,7 @@ import type { Journal, Log } from '../../../consensus/replica/ports.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
 import { judgeMessage } from '../../../network/transport/hello-verdict.ts'
-import type { PeersPorts } from '../../../network/transport/peer-requests.ts'
+import { isUnknownRequest, type PeersPorts } from '../../../network/transport/peer-requests.ts'
 import { AnsweringPeers } from '../answering-peers.ts'
 import { logRequest } from './log-server.ts'
 import { SnapshotFetcher } from './snapshot-fetcher.ts'
@@ -145,8 +145,7 @@ export class LogFetcher {
     if (!response.ok) {
       const { error } = response
       if (error.kind === 'timed-out') this.#slow.add(from)
-      const isOlderRelease = error.kind === 'rejected' && error.error.kind === 'unknown-ask'
-      if (isOlderRelease) this.#backOffUntil.set(from, Number.POSITIVE_INFINITY)
+      if (isUnknownRequest(error)) this.#backOffUntil.set(from, Number.POSITIVE_INFINITY)
       return false
     }
     this.#isLevel = response.value === null

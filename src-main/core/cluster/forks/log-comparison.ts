@@ -4,7 +4,7 @@ import { ok } from '../../../../src-shared/basics/outcome.ts'
 import type { Message } from '../../../consensus/raft/message.ts'
 import { countSchema } from '../../../network/identity/schemas.ts'
 import { passedOn } from '../../../network/transport/hello-verdict.ts'
-import type { Peers } from '../../../network/transport/peer-requests.ts'
+import { isUnknownRequest, type Peers } from '../../../network/transport/peer-requests.ts'
 import { contradictsLog, type TermSource } from './forked-log.ts'
 import { contradictsMarks, type LocalLog, markLog, marksSchema } from './log-marks.ts'
 import { contradictsSamples, type LogSamples, samplesSchema } from './log-samples.ts'
@@ -168,7 +168,7 @@ export class LogComparison {
     if (!response.ok) {
       link.isSlow ||= response.error.kind === 'timed-out'
       // An earlier release cannot compare, and syncs as it always has.
-      return response.error.kind === 'rejected' && this.#onMatched(id, link)
+      return isUnknownRequest(response.error) && this.#onMatched(id, link)
     }
     const other = responseSchema.safeParse(response.value).data
     if (other === undefined) return false

@@ -4,7 +4,7 @@ import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { keyOf, type Parcel } from '../../../logic/edits/parcels/parcel.ts'
-import type { Peers } from '../../../network/transport/peer-requests.ts'
+import { isUnknownRequest, type Peers } from '../../../network/transport/peer-requests.ts'
 import { commandLength } from '../../../storage/outbox/update.ts'
 import type { OpenNote } from '../documents/open-note.ts'
 import type { CarriedNotes } from './carried-notes.ts'
@@ -168,8 +168,7 @@ export class ParcelSender {
   async #request<T>(name: string, body: unknown, schema: z.ZodType<T>): Promise<T | null> {
     const reply = await this.#ports.peers.request(this.#peer, name, body, requestTimeoutMs)
     if (reply.ok) return schema.safeParse(reply.value).data ?? null
-    this.#isOlderRelease ||=
-      reply.error.kind === 'rejected' && reply.error.error.kind === 'unknown-ask'
+    this.#isOlderRelease ||= isUnknownRequest(reply.error)
     return null
   }
 }

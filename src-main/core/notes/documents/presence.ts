@@ -30,7 +30,11 @@ import {
 } from '../../../logic/edits/cursors.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { Coalesced } from '../../../logic/scheduling/coalesce.ts'
-import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
+import {
+  isUnknownRequest,
+  type PeerReply,
+  type Peers,
+} from '../../../network/transport/peer-requests.ts'
 
 export const presenceRequest = 'presence'
 /** The presence request for a note that has parcels. Earlier releases answer `unknown-ask`, and get the plain request instead. */
@@ -254,8 +258,7 @@ export class PresenceExchange {
       // Any other failure needs no retry: the renewal repeats the message before it expires.
       void this.#ports.peers.request(id, name, body, responseTimeoutMs).then((reply) => {
         this.#inFlight.delete(id)
-        const isUnknown =
-          !reply.ok && reply.error.kind === 'rejected' && reply.error.error.kind === 'unknown-ask'
+        const isUnknown = !reply.ok && isUnknownRequest(reply.error)
         if (isCarried && isUnknown) {
           this.#olderReleases.add(id)
           this.#unsent.add(id)
