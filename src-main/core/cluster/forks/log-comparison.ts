@@ -114,6 +114,7 @@ export class LogComparison {
     // These go only to a leader that their sender has matched.
     if (passedOn.has(message.type)) return false
     const from = String(message.from)
+    if (this.isMatched(from)) return false
     this.#begin(from)
     const { state, held } = this.#linkTo(from)
     if (state === 'unknown' && held.length < heldMessagesMax) held.push(message)

@@ -76,6 +76,8 @@ export class LogSamples {
   #samples: readonly LogSample[]
   /** Those of the peer whose snapshot is on its way. */
   #offered: readonly LogSample[] = []
+  /** No entry of this term is sampled before this index, so nearly all entries cost one comparison. */
+  #due: LogPosition | null = null
 
   constructor(ports: LogSamplesPorts) {
     this.#ports = ports
@@ -109,9 +111,12 @@ export class LogSamples {
 
   onApplied({ index, term }: LogPosition): void {
     const { storage } = this.#ports
+    if (this.#due?.term === term && index < this.#due.index) return
     if (index <= this.#lastIndex) return
     const before = this.#samples.findLastIndex((sample) => sample[1] < term)
     const offset = index - (this.#samples[before + 1]?.[0] ?? index)
+    const nextOffset = offset === 0 ? 1 : 2 ** (Math.floor(Math.log2(offset)) + 1)
+    this.#due = { term, index: index - offset + nextOffset }
     if (offset > 0 && !Number.isInteger(Math.log2(offset))) return
     const previous = storage.term(index - 1)
     if (previous.ok && previous.value < term) this.#add([[index - 1, previous.value, null]])
@@ -126,6 +131,7 @@ export class LogSamples {
   onRestored(last: number): void {
     this.#add(this.#offered.filter(([index]) => index <= last))
     this.#offered = []
+    this.#due = null
   }
 
   close(): Promise<void> {
