@@ -1,4 +1,4 @@
-/** The leader's side of all membership changes, each together with its preconditions. */
+/** The leader's side of all membership changes: their preconditions, and the steps that each one takes. */
 
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
@@ -11,27 +11,15 @@ import {
   copyRemover,
   type MemberEntry,
 } from '../../../src-shared/members/member.ts'
-import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../../consensus/raft/entry.ts'
-import {
-  encodeMemberContext,
-  isDeviceName,
-  type MemberContext,
-} from '../../logic/replicated/members/context.ts'
+import { isDeviceName } from '../../logic/replicated/members/context.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import { deviceIdSchema } from '../../network/identity/schemas.ts'
-import type { PeerError } from '../../network/transport/member-messages.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 import { failWith } from '../requests/errors.ts'
 import { AwaitedMembers } from './awaited-members.ts'
+import { LeaderSteps, type LeaderStepsPorts, notLeader } from './leader-steps.ts'
 import { removalBlocker, type VoteMove, voteMoveBefore } from './removal.ts'
-import {
-  changeToVote,
-  type GroupRoles,
-  nextRoleChange,
-  type RoleChange,
-  replacementFor,
-  stepsIn,
-} from './roles.ts'
+import { changeToVote, type GroupRoles, nextRoleChange, replacementFor, stepsIn } from './roles.ts'
 import type { MemberView } from './status-sentence.ts'
 
 /** What both sides of a group change need. */
@@ -50,23 +38,13 @@ export interface GroupAccess {
   choose(id: DeviceId): void
 }
 
-export interface GroupChangesPorts extends GroupAccess {
-  /** Only while this member leads. */
-  roles(): GroupRoles | null
+export interface GroupChangesPorts extends GroupAccess, LeaderStepsPorts {
   /** Resolves ok once a majority has confirmed that this member leads, and all it committed is applied. */
   read(ticksMax: number): Promise<Outcome<unknown, unknown>>
-  propose(change: ConfChangeV2): Promise<Outcome<unknown, { readonly kind: string }>>
-  transferTo(id: DeviceId): void
 }
 
 /** How long a majority may take to confirm that a change can commit, in ticks. */
 const confirmTicks = 20
-/** Timeout from proposing a change until it is applied. */
-export const changeMs = 5_000
-export const transferMs = 3_000
-/** Attempts at a leadership transfer, and the wait for each. The wait exceeds the leader's election timeout. */
-const transferTries = 3
-export const transferTryMs = 1_200
 /** A learner that was chosen to vote, and seems not ready, is looked at again so often, after so long. */
 const readinessChecksMax = 4
 export const readinessCheckMs = 400
@@ -91,22 +69,13 @@ const removalSchema = z.strictObject({
 
 export type NewMember = z.infer<typeof joinerSchema>
 
-/** The device that a change is about, and the one that asked for it. */
-type Subject = Pick<MemberContext, 'id' | 'by'> & Partial<NewMember>
-
-/** `next` replaces `id` as voter, at the request of `by`. */
-interface Exchange {
-  readonly id: DeviceId
-  readonly next: DeviceId
-  readonly by: DeviceId
-}
-
 /**
  * Runs membership changes on the leader, one at a time (thesis §4.1). Only the leader proposes them, because only the leader has
  * the facts to check their preconditions.
  */
 export class GroupChanges {
   readonly #ports: GroupChangesPorts
+  readonly #steps: LeaderSteps
   readonly #awaited = new AwaitedMembers()
   readonly #lock = new Lock()
   /** Changes queued or in progress. A role change decided meanwhile would be out of date when its turn came. */
@@ -114,6 +83,7 @@ export class GroupChanges {
 
   constructor(ports: GroupChangesPorts) {
     this.#ports = ports
+    this.#steps = new LeaderSteps(ports)
     this.#on('group/can-change', z.null(), () => this.#confirm())
     this.#on('group/add', joinerSchema, (member, from) => this.#add(member, from))
     this.#on('group/remove', removalSchema, (going, from) =>
@@ -121,7 +91,7 @@ export class GroupChanges {
     )
     this.#on('group/vote', memberSchema, ({ id }, from) => this.#letVote(id, from))
     this.#on('group/lead', memberSchema, async ({ id }) => {
-      if (await this.#handOverTo(id)) return ok(null)
+      if (await this.#steps.handOverTo(id)) return ok(null)
       return failWith(
         'not-now',
         message(
@@ -153,26 +123,17 @@ export class GroupChanges {
     if (roles === null || this.#pending > 0) return
     const { selfId } = this.#ports
     const silent = this.#awaited.tick(roles.members)
-    if (silent !== null) return void this.#oneAtATime(() => this.#removeMember(silent, selfId))
+    if (silent !== null)
+      return void this.#oneAtATime(() => this.#steps.removeMember(silent, selfId))
     const change = nextRoleChange(roles)
-    if (change !== null) void this.#oneAtATime(() => this.#changeRole(change, selfId))
-  }
-
-  #changeRole(change: RoleChange, by: DeviceId): Promise<PeerReply> {
-    const { id, kind } = change
-    if (kind === 'hand-over') return this.#handOver()
-    if (kind === 'exchange') return this.#exchange({ id, next: change.by, by })
-    const isPromoted = kind === 'promote'
-    const type = isPromoted ? 'ConfChangeAddNode' : 'ConfChangeAddLearnerNode'
-    const isDone = () => this.#isMember(id) && this.#votes(id) === isPromoted
-    return this.#propose([step(type, id)], { id, by }, isDone)
+    if (change !== null) void this.#oneAtATime(() => this.#steps.changeRole(change, selfId))
   }
 
   #add(member: NewMember, by: DeviceId): Promise<PeerReply> {
     return this.#oneAtATime(async () => {
       const confirmed = await this.#confirm()
       if (!confirmed.ok) return confirmed
-      if (this.#isMember(member.id)) return ok(null)
+      if (this.#steps.isMember(member.id)) return ok(null)
       if (this.#ports.record(member.id) !== undefined) {
         return failWith(
           'removed',
@@ -180,8 +141,7 @@ export class GroupChanges {
         )
       }
       if (this.#ports.members().length >= membersMax) return failWith('not-now', groupFull)
-      const steps = [step('ConfChangeAddLearnerNode', member.id)]
-      return this.#propose(steps, { ...member, by }, () => this.#isMember(member.id))
+      return this.#steps.addLearner({ ...member, by })
     })
   }
 
@@ -193,7 +153,7 @@ export class GroupChanges {
       if (before !== null && this.#voteMoveBefore(id) === null) return failWith('not-now', before)
       const confirmed = await this.#confirm()
       if (!confirmed.ok) return confirmed
-      if (!this.#isMember(id)) return ok(null)
+      if (!this.#steps.isMember(id)) return ok(null)
       const moved = await this.#moveVoteBefore(id, successor)
       if (!moved.ok) return moved
       const reason = this.#removalBlocker(id)
@@ -201,12 +161,14 @@ export class GroupChanges {
       const members = this.#ports.members()
       if (members.length === 1)
         return failWith('not-now', message('group.only-device', 'This is the only device.'))
-      if (id === selfId) return this.#handOver()
+      if (id === selfId) return this.#steps.handOver()
       const next = await this.#whenReady(successor, (roles) => stepsIn(roles, id, successor))
-      if (successor !== null && next === null && !this.#votes(successor)) {
+      if (successor !== null && next === null && !this.#steps.votes(successor)) {
         return failWith('not-now', this.#promotionBlocker(successor))
       }
-      return next === null ? this.#removeMember(id, by) : this.#replace({ id, next, by })
+      return next === null
+        ? this.#steps.removeMember(id, by)
+        : this.#steps.replace({ id, next, by })
     })
   }
 
@@ -217,7 +179,7 @@ export class GroupChanges {
     const { id } = move.from
     const chosen = successor ?? (move.to.length === 1 ? (move.to[0]?.id ?? null) : null)
     const next = await this.#whenReady(chosen, (roles) => replacementFor(roles, id, chosen))
-    if (next !== null) return this.#exchange({ id, next, by: this.#ports.selfId })
+    if (next !== null) return this.#steps.exchange({ id, next, by: this.#ports.selfId })
     return chosen === null ? ok(null) : failWith('not-now', this.#promotionBlocker(chosen))
   }
 
@@ -231,7 +193,8 @@ export class GroupChanges {
   #letVote(id: DeviceId, by: DeviceId): Promise<PeerReply> {
     return this.#oneAtATime(async () => {
       const confirmed = await this.#confirm()
-      const result = !confirmed.ok || this.#votes(id) ? confirmed : await this.#promote(id, by)
+      const result =
+        !confirmed.ok || this.#steps.votes(id) ? confirmed : await this.#promote(id, by)
       if (result.ok) this.#ports.choose(id)
       return result
     })
@@ -239,7 +202,7 @@ export class GroupChanges {
 
   async #promote(id: DeviceId, by: DeviceId): Promise<PeerReply> {
     const change = await this.#whenReady(id, (roles) => changeToVote(roles, id))
-    if (change !== null) return this.#changeRole(change, by)
+    if (change !== null) return this.#steps.changeRole(change, by)
     return failWith('not-now', this.#choiceBlocker(id) ?? this.#promotionBlocker(id))
   }
 
@@ -291,34 +254,6 @@ export class GroupChanges {
     return removalBlocker({ members, leaderId: this.#ports.selfId }, target)
   }
 
-  #removeMember(id: DeviceId, by: DeviceId): Promise<PeerReply> {
-    return this.#propose([step('ConfChangeRemoveNode', id)], { id, by }, () => !this.#isMember(id))
-  }
-
-  #replace(how: Exchange): Promise<PeerReply> {
-    return this.#replaceVoter(how, 'ConfChangeRemoveNode', () => !this.#isMember(how.id))
-  }
-
-  /** The replaced voter stays in the group as a learner. */
-  #exchange(how: Exchange): Promise<PeerReply> {
-    return this.#replaceVoter(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))
-  }
-
-  /** One joint change (thesis §4.3): at no moment are there fewer voters than before. */
-  #replaceVoter(
-    { id, next, by }: Exchange,
-    type: ConfChangeType,
-    isRemoved: () => boolean,
-  ): Promise<PeerReply> {
-    // Done when the joint configuration is left again: until then nothing else can be changed.
-    const isDone = () => isRemoved() && this.#votes(next) && this.#ports.roles() !== null
-    return this.#propose([step('ConfChangeAddNode', next), step(type, id)], { id, by }, isDone)
-  }
-
-  #votes(id: DeviceId): boolean {
-    return this.#ports.members().some((member) => member.id === id && member.role === 'voter')
-  }
-
   #promotionBlocker(id: DeviceId): Message {
     const member = this.#ports.members().find((each) => each.id === id)
     if (member === undefined)
@@ -335,34 +270,6 @@ export class GroupChanges {
     )
   }
 
-  /** A leader that is to lose its vote transfers leadership first, to avoid an election timeout. The new leader makes the change. */
-  async #handOver(): Promise<PeerReply> {
-    const roles = this.#ports.roles()
-    const best = roles?.members
-      .filter((each) => each.role === 'voter' && each.active && each.id !== this.#ports.selfId)
-      .sort((a, b) => b.match - a.match)[0]
-    if (best === undefined)
-      return failWith(
-        'not-now',
-        message('group.no-successor', 'No other device can take over as leader right now.'),
-      )
-    if (await this.#handOverTo(best.id)) return fail(notLeader)
-    return failWith(
-      'not-now',
-      message('group.successor-timeout', 'No other device took over as leader in time. Try again.'),
-    )
-  }
-
-  /** Retries, because Raft aborts a transfer after an election timeout and a new voter may not know its role yet. */
-  async #handOverTo(id: DeviceId): Promise<boolean> {
-    const hasMoved = () => this.#ports.leaderId() !== this.#ports.selfId
-    for (let tries = 0; tries < transferTries; tries++) {
-      this.#ports.transferTo(id)
-      if (await this.#ports.conditions.until(hasMoved, transferTryMs)) return true
-    }
-    return false
-  }
-
   /**
    * A linearizable read proves that a majority is reachable, so a proposal can commit. It also ensures that all committed
    * entries are applied: the member table of a leader that has just started may still be empty.
@@ -372,35 +279,11 @@ export class GroupChanges {
     return read.ok ? ok(null) : failWith('not-now', tooFewOnline)
   }
 
-  async #propose(
-    changes: ConfChangeSingle[],
-    subject: Subject,
-    isDone: () => boolean,
-  ): Promise<PeerReply> {
-    // The proposal must not be forwarded to another leader, which has not made these checks.
-    if (this.#ports.leaderId() !== this.#ports.selfId) return fail(notLeader)
-    const context = encodeMemberContext({ name: null, addresses: null, pin: null, ...subject })
-    const transition = 'ConfChangeTransitionAuto'
-    const proposed = await this.#ports.propose({ kind: 'v2', transition, changes, context })
-    if (!proposed.ok) return fail(notLeader)
-    if (await this.#ports.conditions.until(isDone, changeMs)) return ok(null)
-    return failWith(
-      'not-now',
-      message('group.change-timeout', 'Your devices didn’t confirm the change in time. Try again.'),
-    )
-  }
-
   #oneAtATime(change: () => Promise<PeerReply>): Promise<PeerReply> {
     this.#pending++
     return this.#lock.run(change).finally(() => this.#pending--)
   }
-
-  #isMember(id: DeviceId): boolean {
-    return this.#ports.members().some((member) => member.id === id)
-  }
 }
-
-export const notLeader: PeerError = { kind: 'not-leader', message: 'This device isn’t the leader.' }
 
 export const groupFull = message('group.full', 'A group can have at most {max} devices.', {
   max: membersMax,
@@ -410,7 +293,3 @@ export const tooFewOnline = message(
   'group.too-few-online',
   'Not enough devices are online to make this change. Try again when more of them are back.',
 )
-
-function step(type: ConfChangeType, id: DeviceId): ConfChangeSingle {
-  return { type, nodeId: BigInt(id) }
-}

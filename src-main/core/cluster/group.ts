@@ -9,14 +9,8 @@ import { hasSpoken } from '../../logic/replicated/members/table.ts'
 import type { PeerError } from '../../network/transport/member-messages.ts'
 import type { PeerReply } from '../../network/transport/peer-requests.ts'
 import { type ApiError, failWith } from '../requests/errors.ts'
-import {
-  changeMs,
-  type GroupAccess,
-  type NewMember,
-  notLeader,
-  tooFewOnline,
-  transferMs,
-} from './group-changes.ts'
+import { type GroupAccess, type NewMember, tooFewOnline } from './group-changes.ts'
+import { changeMs, notLeader, transferMs } from './leader-steps.ts'
 import { voteMoveBefore } from './removal.ts'
 
 export interface GroupPorts extends GroupAccess {

@@ -4,60 +4,52 @@
  * device joins with a new id and key. A code is "burnt" when wrong guesses have used it up.
  */
 
-import { type DeviceId, newDeviceId } from '../../../src-shared/basics/ids.ts'
+import { newDeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import {
-  causeOf,
-  englishOf,
-  sentences,
-  type Text,
-  textField,
-  userError,
-} from '../../../src-shared/i18n/fields.ts'
+import { causeOf, englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { JoiningProgress, PairingState } from '../../../src-shared/ipc/devices.ts'
 import { withFirst } from '../../core/cluster/discovery/member-addresses.ts'
 import { announcedFormat } from '../../core/cluster/format-notice.ts'
-import { nameList } from '../../core/cluster/status-sentence.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { type Credential, newCredential } from '../../network/identity/credential.ts'
-import { updateFirst, wrongCode, wrongInvitation } from '../../network/identity/error-messages.ts'
+import { wrongInvitation } from '../../network/identity/error-messages.ts'
 import {
   type Host,
-  type Invitation,
-  type JoinerInfo,
   joiningMs,
   type PairingWindowState,
-  type Side,
-  triesMax,
   windowMs,
 } from '../../network/identity/pairing.ts'
 import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import type { AddResult } from './admission.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
-import { collectionsText, describeJoin, mismatchWarning, type Sides } from './collection-names.ts'
+import { collectionsText, type Sides } from './collection-names.ts'
 import { type JoinByCode, mayJoin } from './inviting.ts'
 import * as messages from './join-messages.ts'
+import {
+  describeJoiner,
+  isMemberOf,
+  type JoinerInfoPorts,
+  leaveFirst,
+  otherNames,
+  questionBeforeJoining,
+} from './joiner-info.ts'
+import { hostOf, type JoinerStatePorts, toPairingState } from './joiner-state.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { ActiveJoin, JoinRequest } from './pairing-member.ts'
 import type { AdditionQueue } from './queue/addition-queue.ts'
 import {
-  admitRelink,
-  claimOf,
+  acceptRelink,
   finishRelink,
   isRelink,
   notMemberMessage,
-  type OtherDevice,
   type Relation,
   type Relink,
   relationTo,
 } from './relinking.ts'
 
-export interface JoinerPorts extends CodePorts {
-  /** The shell command that opens this machine's firewall for Quire; null if no firewall is known to be on. */
-  firewallCommand(): string | null
-  hasNotes(): boolean
+export interface JoinerPorts extends CodePorts, JoinerInfoPorts, JoinerStatePorts {
   isQuitting(): boolean
   /** True while this device is adding another device. */
   isAdding(): boolean
@@ -74,22 +66,6 @@ export interface JoinerPorts extends CodePorts {
   readonly queue: Pick<AdditionQueue, 'enqueue' | 'awaitedHost'>
   /** The join that continues in the background, if any. */
   activeJoin(): ActiveJoin | null
-}
-
-/** What the user must agree to before this device asks to join; null if nothing. */
-function questionBeforeJoining(
-  { paired: { joiner: host }, bring, checkCollections, checkLeaving }: JoinByCode,
-  joiner: JoinerInfo,
-  leaving: Message | null,
-): ApiError | null {
-  const mismatch = checkCollections ? mismatchWarning(joiner, host) : null
-  if (mismatch !== null) return userError('to-confirm', mismatch)
-  const collections = collectionsText({ joiner, host })
-  if (checkLeaving && leaving !== null)
-    return { ...userError('to-confirm', leaving), ...textField('leaving', leaving), ...collections }
-  if (bring || !joiner.hasNotes) return null
-  const text = sentences(messages.hasLocalNotes, describeJoin({ joiner, host }), leaving)
-  return { ...userError('newcomer-has-notes', text), ...collections }
 }
 
 /** Shows a pairing code. Any device that knows the code may add this device to its group. */
@@ -137,14 +113,16 @@ export class Joiner {
       pin: credential.pin,
       isLong,
       pairingBlocker: () => this.#joinBlocker()?.text ?? null,
-      describe: () => this.#describeSelf(id, credential.pin, true),
+      describe: () => describeJoiner(this.#ports, { id, pin: credential.pin, mayQueue: true }),
       join: async (invitation, { id: hostId, name: host }) => {
-        if (this.#isMemberOf(invitation, hostId)) return fail(messages.alreadyMemberMessage(host))
+        if (isMemberOf(this.#ports.member(), invitation, hostId))
+          return fail(messages.alreadyMemberMessage(host))
         const joined = await this.#join(invitation, { id: hostId, name: host }, credential)
         if (!joined.ok || invitation.queueToken !== undefined) void this.#showJoinResult()
         return joined
       },
-      relink: (host, from) => this.#relink({ name: host.name, ...from }),
+      relink: (host, from) =>
+        acceptRelink(this.#ports.member(), { name: host.name, ...from }, this.#ports.name()),
       isQuitting: this.#ports.isQuitting,
       changed: (state) => {
         if (this.#window === window) this.#onWindowChange(state)
@@ -167,7 +145,8 @@ export class Joiner {
     // The protocol calls the device that shows the code `joiner`. Here that is the host.
     const { id: hostId, name: host } = paired.joiner
     const member = this.#ports.member()
-    const info = this.#describeSelf(newDeviceId(this.#ports.random), credential.pin, queue)
+    const id = newDeviceId(this.#ports.random)
+    const info = describeJoiner(this.#ports, { id, pin: credential.pin, mayQueue: queue })
     const relation = relationTo(member, paired.joiner)
     const isRelinking = isRelink(relation) || (info.present?.others.includes(hostId) ?? false)
     const error = this.#typedCodeBlocker(relation, host)
@@ -176,7 +155,7 @@ export class Joiner {
       return failWith('not-now', error)
     }
     const leaving =
-      info.present === undefined ? null : messages.leavingMessage(this.#otherNames(), host)
+      info.present === undefined ? null : messages.leavingMessage(otherNames(member), host)
     const question = isRelinking ? null : questionBeforeJoining(entry, info, leaving)
     if (question !== null) {
       paired.postpone(this.#ports.side())
@@ -204,7 +183,7 @@ export class Joiner {
     const { invitation } = response.value
     // A device with a leader came only to relink, and has no new key.
     if (credential.pin === member.identity.credential.pin) {
-      const text = this.#leaveFirst()
+      const text = leaveFirst(member)
       paired.joined(text.text)
       this.#setState(pairingState('failed', text))
       return failWith('not-now', text)
@@ -224,18 +203,6 @@ export class Joiner {
     this.#setState(pairingState('failed', joined.error))
     void this.#showJoinResult()
     return failWith('not-now', joined.error)
-  }
-
-  /** Another member has typed this device's code. */
-  async #relink(other: OtherDevice): Promise<Outcome<null, Text>> {
-    const member = this.#ports.member()
-    const relation = relationTo(member, other)
-    // This device has not noticed yet that its link is dead, or the hello will show a copy.
-    if (relation.kind === 'duplicate') return ok(null)
-    if (!isRelink(relation)) return fail(notMemberMessage(other.name, this.#ports.name()))
-    const admitted = await admitRelink(member, relation)
-    if (admitted.ok) void member.memberAddresses.link(relation.id, other.addresses)
-    return admitted
   }
 
   /** Why this device may not go on with the code that a host shows, or null. */
@@ -335,7 +302,8 @@ export class Joiner {
 
   /** Why this device may not start to join a group, or null. */
   #pairingBlocker(): Message | null {
-    return this.#busyBlocker() ?? (mayJoin(this.#ports.member()) ? null : this.#leaveFirst())
+    const member = this.#ports.member()
+    return this.#busyBlocker() ?? (mayJoin(member) ? null : leaveFirst(member))
   }
 
   #busyBlocker(): Message | null {
@@ -345,62 +313,6 @@ export class Joiner {
     return awaitedHost === null ? null : messages.stillQueuedMessage(awaitedHost)
   }
 
-  #leaveFirst(): Message {
-    return message(
-      'joining.leave-first',
-      'This device is in a group with {names}. Leave that group before you join another.',
-      { names: this.#otherNames() },
-    )
-  }
-
-  #otherNames(): Text {
-    const { roster } = this.#ports.member()
-    return nameList(roster.members().filter(({ isSelf }) => !isSelf))
-  }
-
-  /**
-   * True if this device and the host already list each other as members. Rejoining under a new id would lose this device's vote,
-   * and a group of two could never commit again. A clone that never connected to the host counts as a different device.
-   */
-  #isMemberOf({ members }: Invitation, hostId: DeviceId): boolean {
-    const { selfId, roster, self } = this.#ports.member()
-    const { isRemoved, isFenced } = self
-    const isOurs = hostId !== selfId && roster.memberIds().includes(hostId)
-    if (!isOurs || isRemoved || isFenced) return false
-    return members.some(({ id, removedAt }) => id === selfId && removedAt === null)
-  }
-
-  /** Warns the user that joining means leaving the current group. */
-  #leaveWarning(): Message | null {
-    const member = this.#ports.member()
-    const others = member.roster.members().filter(({ isSelf }) => !isSelf)
-    if (member.self.isRemoved || others.length === 0) return null
-    return message(
-      'joining.will-leave',
-      'On a device of this group, this code only reconnects the two. If you enter it in another group, this device leaves its group with {names} and brings its notes to the new one.',
-      { names: nameList(others) },
-    )
-  }
-
-  /** A device that is still in a group does not wait for another: its own may get a majority again meanwhile. */
-  #describeSelf(id: DeviceId, pin: string, mayQueue: boolean): JoinerInfo {
-    const { side, listener, hasNotes } = this.#ports
-    const guests = this.#ports.member().outdatedGuests()
-    const notes = {
-      hasNotes: hasNotes(),
-      reads: announcedFormat(guests),
-      ...(guests[0] && { outdatedPhone: guests[0].name }),
-    }
-    const info = { id, ...side(), addresses: listener.advertised, pin, ...notes }
-    const { selfId, identity, roster, self } = this.#ports.member()
-    const { isRemoved, isFenced } = self
-    const claim = claimOf(this.#ports.member())
-    const others = roster.memberIds().filter((each) => each !== selfId)
-    if (others.length === 0 || isRemoved || isFenced) return mayQueue ? { ...info, mayQueue } : info
-    const present = { clusterId: identity.clusterId, id: selfId, others }
-    return { ...info, present, ...(claim && { member: claim }) }
-  }
-
   #onWindowChange(state: PairingWindowState): void {
     // Keep listening until a burnt code would have expired, so that a device that tries it learns why it fails.
     const isOpen = state.kind === 'waiting' || state.kind === 'joining' || state.kind === 'burnt'
@@ -408,57 +320,15 @@ export class Joiner {
     const isOver = !isOpen || state.kind === 'burnt'
     if (isOver) this.#ports.setGuessedAt(this.#window?.isGuessedAt ?? false)
     this.#ports.log.info(`app: pairing ${state.kind}`)
-    const host = this.#hostOf(state)
+    const host = hostOf(state)
     this.#sides = host && { joiner: this.#ports.side(), host }
-    this.#setState(this.#toPairingState(state))
+    this.#setState(toPairingState(this.#ports, state))
     this.#ports.onChange()
-  }
-
-  #hostOf(state: PairingWindowState): Side | null {
-    if (state.kind === 'waiting') return state.postponedBy ?? null
-    if (state.kind === 'linked') return null
-    return 'host' in state ? state.host : null
   }
 
   #setState(state: PairingState): void {
     const sides = state.state === 'closed' || state.state === 'failed' ? null : this.#sides
     this.#state = { ...state, ...collectionsText(sides, state.state === 'joined') }
     this.#ports.emit(this.#state)
-  }
-
-  #toPairingState(state: PairingWindowState): PairingState {
-    const [address = null, ...otherAddresses] = this.#ports.addresses()
-    const withAddress = (name: PairingState['state'], detail: Text | null): PairingState => ({
-      ...pairingState(name, detail),
-      address,
-    })
-    switch (state.kind) {
-      case 'waiting': {
-        const { code, expiresAt, triesLeft, outdated } = state
-        const isUntried = triesLeft === null || triesLeft === triesMax
-        const usual = isUntried ? this.#leaveWarning() : wrongCode(triesLeft)
-        const detail = outdated === undefined ? usual : updateFirst(outdated)
-        const command = this.#ports.firewallCommand()
-        const more = command === null ? { otherAddresses } : { otherAddresses, opening: command }
-        return { ...withAddress('waiting', detail), code, expiresAt, ...more }
-      }
-      case 'joining':
-        return withAddress('joining', messages.addingMessage(state.host.name))
-      case 'joined':
-        return withAddress('joined', messages.joinedMessage(state.host.name))
-      case 'queued':
-        return pairingState('queued', messages.queuedMessage(state.host.name))
-      case 'linked':
-        return withAddress('joined', messages.reconnectedMessage(state.host.name))
-      case 'burnt':
-        return withAddress('burnt', messages.burntMessage(state.hosts))
-      case 'expired':
-        return withAddress('expired', messages.expired)
-      case 'failed':
-        return withAddress('failed', state.reason)
-      case 'closed':
-      case 'asked': // occurs only on a hosting member
-        return pairingState('closed')
-    }
   }
 }

@@ -1,9 +1,18 @@
-/** Opens and closes the port for other devices, and reopens it when the TLS key to listen with changes. */
+/** Opens and closes the port for other devices, reopens it when the TLS key to listen with changes, and replaces one that is taken. */
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Credential } from '../../network/identity/credential.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
 import type { CodePorts } from './code-ports.ts'
 
-export interface ListeningPorts extends Pick<CodePorts, 'clock' | 'log' | 'listener'> {
+export interface PortChoice {
+  /** The user has not configured a peer port, so any free one may be used. */
+  readonly isPortAutomatic: boolean
+  /** `port` itself if it is free, else another. */
+  findFreePort(port: number): Promise<Outcome<number, unknown>>
+  onPortChange(): void
+}
+
+export interface ListeningPorts extends PortChoice, Pick<CodePorts, 'clock' | 'log' | 'listener'> {
   readonly channel: ChannelOf
   /** The key to listen with; null if the port should be closed. */
   credential(): Credential | null
@@ -31,6 +40,40 @@ export class Listening {
 
   get isOpen(): boolean {
     return this.#openWith !== null
+  }
+
+  /** The port is open, or should be. */
+  get expectsPeers(): boolean {
+    return this.isOpen || this.#ports.credential() !== null
+  }
+
+  /** Opens the port if it is needed. */
+  async start(): Promise<void> {
+    await this.refresh()
+    // The port was probed only on loopback at startup, so another program may still hold it on the network.
+    if (this.expectsPeers && !this.isOpen) await this.switchPort()
+  }
+
+  /** Switches to another free port. False if the user has chosen this one, or no other can be opened. */
+  async switchPort(): Promise<boolean> {
+    if (!this.#ports.isPortAutomatic) return false
+    this.#ports.listener.setPort(0)
+    if (!(await this.refreshNow())) return false
+    this.#ports.onPortChange()
+    return true
+  }
+
+  /**
+   * A lone device does not hold its port, so another program may have taken it since startup. If that is the device to pair with,
+   * each would take the other's address for its own, and neither would dial.
+   */
+  async replaceTakenPort(): Promise<void> {
+    const { isPortAutomatic, listener, findFreePort } = this.#ports
+    if (!isPortAutomatic || this.expectsPeers) return
+    const free = await findFreePort(listener.port)
+    if (!free.ok || free.value === listener.port || this.expectsPeers) return
+    listener.setPort(free.value)
+    this.#ports.onPortChange()
   }
 
   /** Call when `credential` may have changed. Does not wait for a delayed close or retry. */

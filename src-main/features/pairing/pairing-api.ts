@@ -18,7 +18,7 @@ import { Hosting } from './hosting.ts'
 import { type InvitingPorts, invite } from './inviting.ts'
 import { stillQueuedMessage } from './join-messages.ts'
 import { Joiner } from './joiner.ts'
-import { Listening } from './listening.ts'
+import { Listening, type PortChoice } from './listening.ts'
 import { hasNotes } from './migration/migrate-notes.ts'
 import type { NewGroup } from './migration/new-group.ts'
 import type { ActiveJoin, JoinRequest, PairingMember } from './pairing-member.ts'
@@ -57,14 +57,10 @@ interface Memberships extends Pick<InvitingPorts, 'parent'> {
 
 export interface PairingPorts
   extends Omit<CodePorts, 'addresses' | 'member' | 'onChange' | 'side'>,
-    Pick<AdditionQueuePorts, 'disk' | 'onQueueChange' | 'redirectJoin'> {
+    Pick<AdditionQueuePorts, 'disk' | 'onQueueChange' | 'redirectJoin'>,
+    PortChoice {
   /** Null: the collection has no name. */
   collectionName(): string | null
-  /** The user has not configured a peer port, so any free one may be used. */
-  readonly isPortAutomatic: boolean
-  /** `port` itself if it is free, else another. */
-  findFreePort(port: number): Promise<Outcome<number, unknown>>
-  onPortChange(): void
   readonly channel: ChannelOf
   readonly memberships: Memberships
   join(joining: JoinRequest): Promise<Outcome<null, Text>>
@@ -80,7 +76,7 @@ const beingAdded: ApiError = userError(
   ),
 )
 
-/** Passes each call to the joining or the adding side, and decides when the peer port is open and with which key. */
+/** Passes each call to the joining or the adding side, and chooses the key for the peer port. */
 export class PairingApi {
   readonly queue: AdditionQueue
   readonly #ports: PairingPorts
@@ -142,36 +138,12 @@ export class PairingApi {
   async start(): Promise<void> {
     await this.queue.start()
     this.#joiner.resume()
-    await this.#listening.refresh()
-    // The port was probed only on loopback at startup, so another program may still hold it on the network.
-    if (this.expectsPeers && !this.#listening.isOpen && this.#ports.isPortAutomatic)
-      await this.#switchPort()
-  }
-
-  /** Switches to another free port. Returns false if none can be opened. */
-  async #switchPort(): Promise<boolean> {
-    this.#ports.listener.setPort(0)
-    if (!(await this.#listening.refreshNow())) return false
-    this.#ports.onPortChange()
-    return true
-  }
-
-  /**
-   * A lone device does not hold its port, so another program may have taken it since startup. If that is the device to pair with,
-   * each would take the other's address for its own, and neither would dial.
-   */
-  async #replaceTakenPort(): Promise<void> {
-    const { isPortAutomatic, listener, findFreePort } = this.#ports
-    if (!isPortAutomatic || this.expectsPeers) return
-    const free = await findFreePort(listener.port)
-    if (!free.ok || free.value === listener.port || this.expectsPeers) return
-    listener.setPort(free.value)
-    this.#ports.onPortChange()
+    await this.#listening.start()
   }
 
   /** The peer port is open, or should be. */
   get expectsPeers(): boolean {
-    return this.#listening.isOpen || this.#listenCredential() !== null
+    return this.#listening.expectsPeers
   }
 
   /** Invalidates all pairing codes. */
@@ -255,12 +227,10 @@ export class PairingApi {
     const now = await this.state()
     if (isListening || now.code !== opened.value.code) return ok(now)
     // Another program has taken the port since startup. A device without peers can switch ports, because nobody relies on its address.
-    if (this.#ports.isPortAutomatic && this.#ports.memberships.current.isAlone()) {
-      if (await this.#switchPort()) {
-        // The address that is shown with the code has changed, so show a new code. Its new key needs the port to be reopened.
-        const reopened = open()
-        if (!reopened.ok || (await this.#listening.refreshNow())) return reopened
-      }
+    if (this.#ports.memberships.current.isAlone() && (await this.#listening.switchPort())) {
+      // The address that is shown with the code has changed, so show a new code. Its new key needs the port to be reopened.
+      const reopened = open()
+      if (!reopened.ok || (await this.#listening.refreshNow())) return reopened
     }
     this.stop()
     const at = this.#ports.listener.addresses[0] ?? ''
@@ -316,7 +286,7 @@ export class PairingApi {
     if (!found.ok) return found
     const addresses = found.value
     return this.#runAddition(async () => {
-      await this.#replaceTakenPort()
+      await this.#listening.replaceTakenPort()
       const discoveredName = discovery.nameAt(addresses)
       return invite(this.#invitingPorts(member), {
         addresses,

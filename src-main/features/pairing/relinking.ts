@@ -11,7 +11,7 @@ import { isOlderCopy } from '../../network/transport/hello-verdict.ts'
 import type { PairingMember } from './pairing-member.ts'
 
 /** What a device has said about itself, after the code was proven. */
-export type OtherDevice = Pick<JoinerInfo, 'name' | 'addresses' | 'present' | 'member'>
+type OtherDevice = Pick<JoinerInfo, 'name' | 'addresses' | 'present' | 'member'>
 
 /** What the other device is to this one's group. */
 export type Relation =
@@ -101,6 +101,21 @@ export async function admitRelink(
       }),
     )
   }
+}
+
+/** On a device that shows a joiner's code, and is called `name`: another member has typed it. */
+export async function acceptRelink(
+  member: PairingMember,
+  other: OtherDevice,
+  name: string,
+): Promise<Outcome<null, Message>> {
+  const relation = relationTo(member, other)
+  // This device has not noticed yet that its link is dead, or the hello will show a copy.
+  if (relation.kind === 'duplicate') return ok(null)
+  if (!isRelink(relation)) return fail(notMemberMessage(other.name, name))
+  const admitted = await admitRelink(member, relation)
+  if (admitted.ok) void member.memberAddresses.link(relation.id, other.addresses)
+  return admitted
 }
 
 /** The last step on the device where the code was typed, after the other has agreed. */

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest'
 import type { ConfChangeV2 } from '../../../src-main/consensus/raft/entry.ts'
 import {
-  changeMs,
   GroupChanges,
   membersMax,
   readinessCheckMs,
-  transferTryMs,
 } from '../../../src-main/core/cluster/group-changes.ts'
+import { changeMs, transferTryMs } from '../../../src-main/core/cluster/leader-steps.ts'
 import { dayHours, type GroupRoles } from '../../../src-main/core/cluster/roles.ts'
 import type { MemberView } from '../../../src-main/core/cluster/status-sentence.ts'
 import { ConditionWaiter } from '../../../src-main/logic/scheduling/condition-waiter.ts'

@@ -85,7 +85,7 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'a member is let into its own group under a second name',
-    file: 'src-main/features/pairing/joiner.ts',
+    file: 'src-main/features/pairing/joiner-info.ts',
     from: 'if (!isOurs || isRemoved || isFenced) return false',
     to: "if (hostId !== '') return false",
     tests,

@@ -44,8 +44,8 @@ export const memberMutants: readonly Mutant[] = [
   {
     name: 'a leader that has just started says who belongs to the group',
     file: 'src-main/core/cluster/group-changes.ts',
-    from: '      const confirmed = await this.#confirm()\n      if (!confirmed.ok) return confirmed\n      if (!this.#isMember(id)) return ok(null)\n',
-    to: '      if (!this.#isMember(id)) return ok(null)\n',
+    from: '      const confirmed = await this.#confirm()\n      if (!confirmed.ok) return confirmed\n      if (!this.#steps.isMember(id)) return ok(null)\n',
+    to: '      if (!this.#steps.isMember(id)) return ok(null)\n',
     tests: ['test/core/cluster/group-changes.test.ts'],
   },
   {

@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts'
 
 const roles = 'src-main/core/cluster/roles.ts'
 const hours = 'src-main/core/cluster/uptime.ts'
-const changes = 'src-main/core/cluster/group-changes.ts'
+const changes = 'src-main/core/cluster/leader-steps.ts'
 const stories = ['test/sim/scenarios/voters.test.ts']
 const household = ['test/sim/third-vote.test.ts']
 
@@ -11,15 +11,15 @@ export const votersMutants: readonly Mutant[] = [
   {
     name: 'who gives its place away does so before anybody takes it',
     file: changes,
-    from: "    if (kind === 'exchange') return this.#exchange({ id, next: change.by, by })\n",
+    from: "    if (kind === 'exchange') return this.exchange({ id, next: change.by, by })\n",
     to: '',
     tests: stories,
   },
   {
     name: 'who was away for a day is removed from the group',
     file: changes,
-    from: "return this.#replaceVoter(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))",
-    to: "return this.#replaceVoter(how, 'ConfChangeRemoveNode', () => !this.#votes(how.id))",
+    from: "return this.#replaceVoter(how, 'ConfChangeAddLearnerNode', () => !this.votes(how.id))",
+    to: "return this.#replaceVoter(how, 'ConfChangeRemoveNode', () => !this.votes(how.id))",
     tests: stories,
   },
   {

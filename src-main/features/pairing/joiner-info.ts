@@ -1,0 +1,104 @@
+/** What a joiner says about itself: to the host, and to its own user about the notes and the group that it has. */
+
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { sentences, type Text, textField, userError } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { announcedFormat } from '../../core/cluster/format-notice.ts'
+import { nameList } from '../../core/cluster/status-sentence.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
+import type { Invitation, JoinerInfo } from '../../network/identity/pairing.ts'
+import type { CodePorts } from './code-ports.ts'
+import { collectionsText, describeJoin, mismatchWarning } from './collection-names.ts'
+import type { JoinByCode } from './inviting.ts'
+import { hasLocalNotes } from './join-messages.ts'
+import type { PairingMember } from './pairing-member.ts'
+import { claimOf } from './relinking.ts'
+
+export interface JoinerInfoPorts extends Pick<CodePorts, 'side' | 'listener' | 'member'> {
+  hasNotes(): boolean
+}
+
+/** The id and the key that this device would have as a member. */
+interface Candidacy {
+  readonly id: DeviceId
+  readonly pin: string
+  readonly mayQueue: boolean
+}
+
+/** A device that is still in a group does not wait for another: its own may get a majority again meanwhile. */
+export function describeJoiner(
+  ports: JoinerInfoPorts,
+  { id, pin, mayQueue }: Candidacy,
+): JoinerInfo {
+  const { side, listener, hasNotes } = ports
+  const member = ports.member()
+  const guests = member.outdatedGuests()
+  const notes = {
+    hasNotes: hasNotes(),
+    reads: announcedFormat(guests),
+    ...(guests[0] && { outdatedPhone: guests[0].name }),
+  }
+  const info = { id, ...side(), addresses: listener.advertised, pin, ...notes }
+  const { selfId, identity, roster, self } = member
+  const { isRemoved, isFenced } = self
+  const claim = claimOf(member)
+  const others = roster.memberIds().filter((each) => each !== selfId)
+  if (others.length === 0 || isRemoved || isFenced) return mayQueue ? { ...info, mayQueue } : info
+  const present = { clusterId: identity.clusterId, id: selfId, others }
+  return { ...info, present, ...(claim && { member: claim }) }
+}
+
+/**
+ * True if this device and the host already list each other as members. Rejoining under a new id would lose this device's vote,
+ * and a group of two could never commit again. A clone that never connected to the host counts as a different device.
+ */
+export function isMemberOf(
+  member: PairingMember,
+  { members }: Invitation,
+  hostId: DeviceId,
+): boolean {
+  const { selfId, roster, self } = member
+  const { isRemoved, isFenced } = self
+  const isOurs = hostId !== selfId && roster.memberIds().includes(hostId)
+  if (!isOurs || isRemoved || isFenced) return false
+  return members.some(({ id, removedAt }) => id === selfId && removedAt === null)
+}
+
+/** What the user must agree to before this device asks to join; null if nothing. */
+export function questionBeforeJoining(
+  { paired: { joiner: host }, bring, checkCollections, checkLeaving }: JoinByCode,
+  joiner: JoinerInfo,
+  leaving: Message | null,
+): ApiError | null {
+  const mismatch = checkCollections ? mismatchWarning(joiner, host) : null
+  if (mismatch !== null) return userError('to-confirm', mismatch)
+  const collections = collectionsText({ joiner, host })
+  if (checkLeaving && leaving !== null)
+    return { ...userError('to-confirm', leaving), ...textField('leaving', leaving), ...collections }
+  if (bring || !joiner.hasNotes) return null
+  const text = sentences(hasLocalNotes, describeJoin({ joiner, host }), leaving)
+  return { ...userError('newcomer-has-notes', text), ...collections }
+}
+
+/** Warns the user that joining means leaving the current group. */
+export function leaveWarning(member: PairingMember): Message | null {
+  const others = member.roster.members().filter(({ isSelf }) => !isSelf)
+  if (member.self.isRemoved || others.length === 0) return null
+  return message(
+    'joining.will-leave',
+    'On a device of this group, this code only reconnects the two. If you enter it in another group, this device leaves its group with {names} and brings its notes to the new one.',
+    { names: nameList(others) },
+  )
+}
+
+export function leaveFirst(member: PairingMember): Message {
+  return message(
+    'joining.leave-first',
+    'This device is in a group with {names}. Leave that group before you join another.',
+    { names: otherNames(member) },
+  )
+}
+
+export function otherNames({ roster }: PairingMember): Text {
+  return nameList(roster.members().filter(({ isSelf }) => !isSelf))
+}
