@@ -27,7 +27,7 @@ export function GroupPanel() {
   const isLost = useStore(useBridge().connection).kind === 'lost'
   const notSaved = useStore(useUnconfirmed().notSaved)
   const isOpen = useStore(showsDevices)
-  const { state, sentence } = useSummary(status, isLost) ?? checking
+  const { state, sentence, topic } = useSummary(status, isLost) ?? checking
   // A draft may wait for days, and must not hide trouble.
   const unsaved = state === 'trouble' && notSaved?.isOnlyDrafts ? null : notSaved
   const isEditing = unsaved !== null && unsaved.edited.size === unsaved.notes.size
@@ -35,7 +35,7 @@ export function GroupPanel() {
   const warning = unsaved && t('Not saved yet. {reason}', { reason: unsaved.reason })
   const text = isEditing ? editing.label : (warning ?? sentence)
   const [kept, keep] = useState(noRoom)
-  const room = roomFor({ state, sentence: state === 'trouble' ? text : sentence }, kept)
+  const room = roomFor({ state, topic, sentence: state === 'trouble' ? text : sentence }, kept)
   if (room !== kept) keep(room)
   const lines = status === null ? [] : linesOf(status)
   const isRemoved = status?.device.role === 'removed'

@@ -1,5 +1,5 @@
 /** Decides how much of the group's status the sidebar shows by default, and how much height it reserves for it. */
-import { fieldText, translateText } from '../../../src-shared/i18n/fields.ts'
+import { fieldText, type Text, translateText } from '../../../src-shared/i18n/fields.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 
 /** `syncing` is transient and comes with ordinary typing; `trouble` needs the user's attention. */
@@ -8,6 +8,8 @@ export type GroupState = 'well' | 'syncing' | 'trouble'
 export interface Summary {
   readonly state: GroupState
   readonly sentence: string
+  /** See `topicOf`. */
+  readonly topic?: string | undefined
 }
 
 export function groupStateOf(status: Status): GroupState {
@@ -32,13 +34,39 @@ export function sentenceOf({ steady }: Status): string {
     : fieldText(steady, 'sentence')
 }
 
+/** The parts of the sentence that come and go while the user types. */
+const typingCodes: ReadonlySet<string> = new Set([
+  'status.syncing',
+  'status.syncing-count',
+  'status.on-all',
+  'status.text-on-all',
+  'status.safe',
+  'status.text-safe',
+  'status.saved-here',
+  'status.catching-up',
+  'status.files-syncing',
+])
+
+/** Names what the sentence is about. Typing does not change that. */
+export function topicOf({ steady }: Status): string {
+  return codesOf(steady.sentenceI18n)
+    .filter((code) => !typingCodes.has(code))
+    .join()
+}
+
+function codesOf(text: Text | number | undefined): readonly string[] {
+  if (typeof text !== 'object') return []
+  if (text.code !== 'text.sentences') return [text.code]
+  return [...codesOf(text.params?.before), ...codesOf(text.params?.next)]
+}
+
 function isAway({ isSelf, online, isApart, isJoining }: MemberStatus): boolean {
   return !isSelf && !isJoining && (online === false || isApart === true)
 }
 
 /**
  * The summary whose height is reserved, so that the rows below do not move while the user types. Syncing reuses the height of the
- * last good state, and during trouble the height only grows.
+ * last good state, and during trouble the height only grows until the topic changes. A household always has a device offline.
  */
 export function roomFor(next: Summary, kept: Summary): Summary {
   if (next.state === 'syncing') return kept.state === 'trouble' ? noRoom : kept
@@ -46,7 +74,7 @@ export function roomFor(next: Summary, kept: Summary): Summary {
   const isKept =
     next.state === 'well'
       ? next.sentence === kept.sentence
-      : next.sentence.length <= kept.sentence.length
+      : next.topic === kept.topic && next.sentence.length <= kept.sentence.length
   return isKept ? kept : next
 }
 

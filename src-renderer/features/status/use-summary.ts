@@ -3,12 +3,12 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { useSettled } from '../../ui/use-settled.ts'
 import {
-  type GroupState,
   groupStateOf,
   isContradicted,
   presenceOf,
   type Summary,
   sentenceOf,
+  topicOf,
 } from './group-state.ts'
 
 /**
@@ -36,11 +36,12 @@ export function useSummary(status: Status | null, isLost: boolean): Summary | nu
     if (visible === sentence && safety !== null) setDisplayedSafety(safety)
   }, [visible, sentence, safety])
   const state = status === null || isLost ? 'trouble' : groupStateOf(status)
-  // The state belongs to the sentence, and waits with it.
-  const [lastState, setLastState] = useState<GroupState>(state)
-  const visibleState = visible === sentence ? state : lastState
-  if (visibleState !== lastState) setLastState(visibleState)
-  return visible === null ? null : { state: visibleState, sentence: visible }
+  const topic = status === null || isLost ? '' : topicOf(status)
+  // The state and the topic belong to the sentence, and wait with it.
+  const [shown, setShown] = useState<Omit<Summary, 'sentence'>>({ state, topic })
+  const isOutdated = visible === sentence && (state !== shown.state || topic !== shown.topic)
+  if (isOutdated) setShown({ state, topic })
+  return visible === null ? null : { ...(isOutdated ? { state, topic } : shown), sentence: visible }
 }
 
 /** How many devices have every note; less for edits that wait. Null during an election, which is usually over in a moment. */

@@ -8,6 +8,7 @@ import {
   presenceOf,
   roomFor,
   sentenceOf,
+  topicOf,
 } from '../../../src-renderer/features/status/group-state.ts'
 import { leaderLabel } from '../../../src-renderer/features/status/member-label.ts'
 import { textField } from '../../../src-shared/i18n/fields.ts'
@@ -68,6 +69,22 @@ test('syncing keeps the reserved height, and during trouble it only grows', () =
     expect(kept.sentence).toBe(room)
     expect(roomFor({ state, sentence }, kept), 'settled').toBe(kept)
   }
+})
+
+test('during trouble, the height is kept while the user types, and shrinks when a notice goes', () => {
+  const summaryOf = (pending: number, needsCode: boolean) => {
+    const members = [
+      { id: 'a', name: 'Laptop', isSelf: true, online: true, holdsAll: true },
+      { id: 'b', name: 'Home', isSelf: false, online: false, holdsAll: false, needsCode },
+    ]
+    const group = { members, leaderId: 'a', pending, failure: null, removed: null }
+    const status = { steady: textField('sentence', sentence(group)) } as Status
+    return { state: 'trouble', sentence: sentenceOf(status), topic: topicOf(status) } as const
+  }
+  const typing = summaryOf(12, true)
+  expect(roomFor(summaryOf(0, true), typing)).toBe(typing)
+  const connected = summaryOf(0, false)
+  expect(roomFor(connected, typing)).toBe(connected)
 })
 
 test('the sentence is debounced, unless a device joins, has joined, or returns to a group with a leader', () => {
