@@ -97,10 +97,18 @@ export function listOf(items: readonly Text[], visibleMax = items.length): Text 
   const all = [...items.slice(0, visibleMax), ...rest]
   const last = all.pop() ?? ''
   if (all.length === 0) return last
-  const others = all.reduce((before, next) =>
-    message('text.comma', '{before}, {next}', { before, next }),
-  )
-  return message('text.and', '{others} and {last}', { others, last })
+  return message('text.and', '{others} and {last}', { others: withCommas(all), last })
+}
+
+/** "A", "A or B", "A, B or C". */
+export function alternativesOf(items: readonly Text[]): Text {
+  const last = items.at(-1) ?? ''
+  if (items.length <= 1) return last
+  return message('text.or', '{others} or {last}', { others: withCommas(items.slice(0, -1)), last })
+}
+
+function withCommas(items: readonly Text[]): Text {
+  return items.reduce((before, next) => message('text.comma', '{before}, {next}', { before, next }))
 }
 
 export function quoteName(name: Text): Message {

@@ -34,9 +34,11 @@ export function leavingDetail(status: LeavingStatus): Message {
         reason: waiting.detailI18n ?? waiting.detail,
       },
     )
-  const voters = members.filter(({ role, removed }) => role === 'voter' && !removed)
-  const others = voters.filter(({ isSelf }) => !isSelf)
-  const needed = majority(voters.length) - (voters.length - others.length)
+  const present = members.filter(({ removed }) => !removed)
+  const voters = present.filter(({ role }) => role === 'voter')
+  const needed = majority(voters.length) - Number(voters.some(({ isSelf }) => isSelf))
+  // Where one voter is no majority, `waiting` has all that needs one. Any device carries the rest.
+  const partners = (needed === 1 ? voters : present).filter(({ isSelf }) => !isSelf)
   if (needed === 0)
     return message(
       'quit.needs-none',
@@ -46,7 +48,7 @@ export function leavingDetail(status: LeavingStatus): Message {
   return message(
     'quit.needs-all',
     '{count, plural, one {It is} other {They are}} saved here and will sync the next time Quire connects to {names}.',
-    { count, names: someOf(others, needed) },
+    { count, names: someOf(partners, 1) },
   )
 }
 

@@ -13,7 +13,7 @@ import {
   majority,
   nameList,
   offlineSentence,
-  subjectParameters,
+  someOf,
   unsyncedSentence,
 } from './status-sentence.ts'
 
@@ -56,31 +56,41 @@ export function removalConsequences(view: RemovalView): Consequences {
   if (error !== null && move === null) return consequences(false, [error])
   if (move?.leaders.length === 0) return consequences(false, [error, updateLine(view, move)])
   const learners = others.filter(({ role, online }) => role === 'learner' && online === true)
-  const replacement = message(
-    'removal.replacement',
-    '{count, plural, one {{names}} other {One of {names}}} will vote in its place.',
-    subjectParameters(learners),
-  )
   const oneRemains = message('removal.one-remains', 'Your notes will then be on one device only.')
   return consequences(true, [
     ...(target.isSelf ? leaveLines(view) : removeLines(target)),
     ...(move === null ? [] : moveLines(view, move)),
-    target.role === 'voter' && learners.length > (move === null ? 0 : 1) ? replacement : null,
+    target.role === 'voter' ? replacementLine(target, learners, move) : null,
     others.length === 1 ? oneRemains : null,
     lostNotesLine(view.heldNowhereElse),
     lostFilesLine(view.filesNowhereElse),
   ])
 }
 
+/** A move takes one of the learners first. */
+function replacementLine(
+  { name }: MemberView,
+  learners: readonly MemberView[],
+  move: VoteMove | null,
+): Message | null {
+  if (learners.length <= (move === null ? 0 : 1)) return null
+  if (move === null)
+    return message('removal.replacement', '{names} will vote in its place.', {
+      names: someOf(learners, 1),
+    })
+  return message('removal.second-replacement', 'Another of them then gets the vote of {name}.', {
+    name,
+  })
+}
+
 function moveLines({ members, targetId }: RemovalView, { from, to }: VoteMove): (Message | null)[] {
   const remaining = members.filter(({ id }) => id !== targetId && id !== from.id)
   const isThirdAgain = to.length === 1 && members.filter(isVoter).length === 3
   return [
-    message(
-      'removal.moves-vote',
-      '{name} is offline, so its vote first moves to {count, plural, one {{names}} other {one of {names}}}.',
-      { name: from.name, ...subjectParameters(to) },
-    ),
+    message('removal.moves-vote', '{name} is offline, so its vote first moves to {names}.', {
+      name: from.name,
+      names: someOf(to, 1),
+    }),
     isThirdAgain && !members.some(({ isOlder }) => isOlder)
       ? message(
           'removal.vote-returns',
@@ -219,8 +229,8 @@ export function removalBlocker(
   const away = left.filter((member) => !isOnline(member))
   return message(
     'removal.would-stall',
-    'Without {name}, too few devices would be online to sync. Bring {count, plural, one {{names}} other {one of {names}}} online first.',
-    { name, names: nameList(away), count: away.length },
+    'Without {name}, too few devices would be online to sync. Bring {names} online first.',
+    { name, names: someOf(away, 1) },
   )
 }
 

@@ -1,5 +1,5 @@
 /** The status sentences, as pure functions. They avoid "quorum", "term" and "learner". */
-import { listOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
+import { alternativesOf, listOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { RoomShortage } from '../../../src-shared/ipc/status.ts'
 import { roomSentence } from './room-sentence.ts'
@@ -241,7 +241,7 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
   return sentences(sharing, first, ...rest)
 }
 
-export const recoverOffer = message(
+const recoverOffer = message(
   'status.recover-offer',
   'If a device is lost for good, choose “Recover with this copy” under Devices, Advanced.',
 )
@@ -355,16 +355,10 @@ export function nameList(members: readonly { readonly name: string }[]): Text {
   return listOf(members.map((member) => member.name).sort())
 }
 
-/** Any `needed` of the members: "A and B", "A or B", "2 of A, B and C". */
+/** Any `needed` of the members: "A and B", "A, B or C", "2 of A, B and C". */
 export function someOf(members: readonly { readonly name: string }[], needed: number): Text {
+  if (needed === 1) return alternativesOf(members.map(({ name }) => name).sort())
   const names = nameList(members)
   if (needed >= members.length) return names
-  if (members.length === 2) {
-    const [first = '', second = ''] = members.map(({ name }) => name).sort()
-    return message('text.or', '{first} or {second}', { first, second })
-  }
-  return message('waiting.some-of', '{needed, plural, one {one} other {#}} of {names}', {
-    needed,
-    names,
-  })
+  return message('waiting.some-of', '{needed, number} of {names}', { needed, names })
 }

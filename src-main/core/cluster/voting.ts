@@ -4,7 +4,13 @@ import type { Voting } from '../../../src-shared/ipc/status.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
 import type { HoursOn } from '../../network/transport/member-messages.ts'
 import { dayHours } from './roles.ts'
-import { type MemberView, majority, nameList, subjectParameters } from './status-sentence.ts'
+import {
+  type MemberView,
+  majority,
+  nameList,
+  someOf,
+  subjectParameters,
+} from './status-sentence.ts'
 import { isAlwaysOn } from './uptime.ts'
 
 type Voter = Pick<MemberView, 'name' | 'role' | 'online' | 'isChosen' | 'isOlder'> & {
@@ -29,8 +35,8 @@ function updateSentence(members: readonly Voter[]): Message | null {
   if (older.length === 0) return null
   return message(
     'voting.needs-update',
-    '{count, plural, one {{names}} other {One of {names}}} gets a vote once Quire is updated on {older}, or when it is online together with {voters}.',
-    { ...subjectParameters(learners), older: nameList(older), voters: nameList(voters) },
+    '{names} gets a vote once Quire is updated on {older}, or when it is online together with {voters}.',
+    { names: someOf(learners, 1), older: nameList(older), voters: nameList(voters) },
   )
 }
 

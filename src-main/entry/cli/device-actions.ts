@@ -91,6 +91,10 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
       })
   const added = await reportingStalls({ api, context }, add(isGuided(context)))
   if (added.collections !== undefined) context.out.notice(added.collections)
+  if (added.reconnected)
+    return context.out.result(added, [
+      'Both devices were in this group already, and are connected again.',
+    ])
   // The device is added, also if its name cannot be had.
   const status = await api.call('GET /v1/status').catch(() => null)
   if (added.queued) {

@@ -1,3 +1,4 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { unsentMessage, unsentOf } from '../../notes/unsent-edits.ts'
@@ -17,6 +18,18 @@ export function cardState(member: MemberStatus, status: Status | null, now: numb
 export function isShownAsNonVoting(member: MemberStatus, notes: number): boolean {
   if (member.role !== 'learner' || member.isJoining) return false
   return isOffline(member) || !isCatchingUp(member, notes)
+}
+
+/** When a learner gets a vote. In a group of up to three, no other device has to make room for it. */
+export function learnerExplanation(status: Pick<Status, 'members'> | null): string {
+  const present = status?.members.filter(({ removed }) => !removed) ?? []
+  return present.length <= 3
+    ? t(
+        'It keeps a full copy, and gets a vote once it has synced and the voting devices are online together.',
+      )
+    : t(
+        'It keeps a full copy, and starts voting when another device is removed or offline for a day.',
+      )
 }
 
 export function isOffline({ online, isSelf }: MemberStatus): boolean {

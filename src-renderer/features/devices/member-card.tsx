@@ -2,14 +2,14 @@ import { Crown, LogOut, Pencil, Trash2, Vote } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
-import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
+import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
 import { useNow } from '../../ui/time.ts'
-import { cardState, isOffline, isShownAsNonVoting } from './card-state.ts'
+import { cardState, isOffline, isShownAsNonVoting, learnerExplanation } from './card-state.ts'
 import { changesDisabledReason } from './devices-store.ts'
 import { MemberAddress } from './member-address.tsx'
 import { InlineForm, Problem, SyncProgress } from './parts.tsx'
@@ -59,7 +59,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
             {member.isSelf ? <span> {t('this device')}</span> : null}
             {member.isLeader && !isAlone ? <span className="is-leader">{t('Leader')}</span> : null}
             {isNonVoting ? (
-              <span className="copy" title={learnerExplanation}>
+              <span className="copy" title={learnerExplanation(status)}>
                 {t('Non-voting')}
               </span>
             ) : null}
@@ -93,7 +93,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
         {member.isLeader ? null : (
           <IconButton
             label={t('Make {name} the leader', { name: member.name })}
-            blocked={blocked ?? leadDisabledReason(member, isBehind)}
+            blocked={blocked ?? leadDisabledReason(member, isBehind, status)}
             onClick={() => void promote('devices/lead')}
           >
             <Crown size={16} aria-hidden />
@@ -133,14 +133,13 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
   )
 }
 
-/** Explains learners. */
-const learnerExplanation = t(
-  'It keeps a full copy, and starts voting when another device is removed or offline for a day.',
-)
-
-function leadDisabledReason(member: MemberStatus, isBehind: boolean): string | null {
+function leadDisabledReason(
+  member: MemberStatus,
+  isBehind: boolean,
+  status: Status | null,
+): string | null {
   if (isBehind) return t('This device is still catching up.')
-  if (member.role === 'learner') return learnerExplanation
+  if (member.role === 'learner') return learnerExplanation(status)
   return isOffline(member) ? t('This device is offline.') : null
 }
 

@@ -53,8 +53,8 @@ test.each([
     { Pi: learner },
     true,
     [
-      'Home is offline, so its vote first moves to one of New and Pi.',
-      'One of New and Pi will vote in its place.',
+      'Home is offline, so its vote first moves to New or Pi.',
+      'Another of them then gets the vote of Laptop.',
     ],
   ],
   [

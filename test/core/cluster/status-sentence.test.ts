@@ -201,9 +201,7 @@ test('names the learner that replaces a voter when that is certain', () => {
   const noteOn = (...copies: MemberView[]) =>
     removal([...three, ...copies], 'NAS').lines.filter((line) => line.includes('in its place'))
   expect(noteOn(copy('Old'), copy('Tablet', away))).toEqual(['Old will vote in its place.'])
-  expect(noteOn(copy('Old'), copy('Tablet'))).toEqual([
-    'One of Old and Tablet will vote in its place.',
-  ])
+  expect(noteOn(copy('Old'), copy('Tablet'))).toEqual(['Old or Tablet will vote in its place.'])
   expect(noteOn(copy('Old', away))).toEqual([])
 })
 
@@ -224,8 +222,8 @@ test('names data that no other device holds', () => {
 test.each([
   ['voter', 'Desktop', 'connects to Desktop.'],
   ['voter', 'NAS Desktop', 'connects to Desktop or NAS.'],
-  ['learner', 'NAS Desktop Pi', 'connects to 2 of Desktop, NAS and Pi.'],
-  ['learner', 'NAS Desktop', 'connects to Desktop and NAS.'],
+  ['learner', 'NAS Desktop Pi', 'connects to Desktop, NAS, Pi or Tablet.'],
+  ['learner', 'NAS Desktop', 'connects to Desktop, NAS or Tablet.'],
   ['voter', '', 'the next time Quire runs.'],
   ['removed', 'Desktop', 'add this device to its group again.'],
 ] as const)(

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import type { Device } from '../../../src-main/app/device/open-device.ts'
+import type { Device, DeviceOptions } from '../../../src-main/app/device/open-device.ts'
 import { exitCodes } from '../../../src-main/entry/cli/command.ts'
 import { joiningLines } from '../../../src-main/entry/cli/device-lines.ts'
 import { removeApiFile, writeApiFile } from '../../../src-main/entry/serve/api-file.ts'
@@ -27,8 +27,15 @@ interface Served {
 }
 
 async function served(name: string, collection: string | null = null): Promise<Served> {
-  const dir = await house.newDir()
-  const device = await house.start(name, dir, { collectionName: () => collection })
+  return servedFrom(await house.newDir(), name, { collectionName: () => collection })
+}
+
+async function servedFrom(
+  dir: string,
+  name: string,
+  options: Partial<DeviceOptions>,
+): Promise<Served> {
+  const device = await house.start(name, dir, options)
   const server = await startServer({
     device,
     port: 0,
@@ -115,6 +122,22 @@ test('a terminal is asked about collections with different names, and a script i
     code: exitCodes.done,
     lines: [expect.stringMatching(/^Added the device “C”/)],
     stderr: 'The collection “Work” on C has joined “Private” on A.\n',
+  })
+})
+
+test('a code between two members says that they are connected, and not that one was added', async () => {
+  const a = await served('A')
+  const b = await served('B')
+  await house.pair(a.device, b.device)
+  await house.settled([a.device, b.device])
+  // Each returns at an address that the other does not know.
+  await Promise.all([a.stop(), b.stop()])
+  await servedFrom(a.dir, 'A', { listen: { host: '127.0.0.2', port: 0 } })
+  await servedFrom(b.dir, 'B', { listen: { host: '127.0.0.3', port: 0 } })
+  const { address, code } = JSON.parse((await run(b.dir, 'code', '--json')).stdout)
+  expect(await run(a.dir, 'add', '--address', address, '--code', code)).toMatchObject({
+    code: exitCodes.done,
+    output: ['Both devices were in this group already, and are connected again.'],
   })
 })
 
@@ -210,7 +233,7 @@ test('without a majority, add --queue lets the addition wait, and cancel ends it
   })
   const added = await run(laptop.dir, 'add', '--address', address, '--code', code, '--queue')
   const line =
-    'Home will be added when Laptop and Work are online together. If a device is lost for good, choose “Recover with this copy” under Devices, Advanced.'
+    'Home will be added when Laptop and Work are online together. A device that is only switched off needs no recovery. Only if one is lost for good, choose “Recover with this copy” under Devices, Advanced.'
   expect(added).toMatchObject({ code: exitCodes.done, output: [line] })
   expect((await waiting).text).toContain('Laptop will add this device')
   expect((await run(laptop.dir, 'status')).output).toContain(line)

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { cardState, isShownAsNonVoting } from '../../../src-renderer/features/devices/card-state.ts'
+import {
+  cardState,
+  isShownAsNonVoting,
+  learnerExplanation,
+} from '../../../src-renderer/features/devices/card-state.ts'
 import { introText } from '../../../src-renderer/features/devices/intro-text.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 
@@ -39,4 +43,12 @@ test.each([
 ])('whether a card says Non-voting if the device is %s', (_, changes, isShown) => {
   const member = { isSelf: false, online: true, role: 'learner', holds: 5, ...changes }
   expect(isShownAsNonVoting(member, 5)).toBe(isShown)
+})
+
+test.each([
+  [3, 'the voting devices are online together'],
+  [4, 'another device is removed or offline'],
+])('in a group of %i, a non-voting device gets its vote when %s', (length, condition) => {
+  const members = [...Array.from({ length }, () => ({ removed: false })), { removed: true }]
+  expect(learnerExplanation({ members })).toContain(condition)
 })

@@ -2,12 +2,7 @@
 import { sentences, textField } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import type { QueuedAddition } from '../../../../src-shared/ipc/status.ts'
-import {
-  type MemberView,
-  majority,
-  nameList,
-  recoverOffer,
-} from '../../../core/cluster/status-sentence.ts'
+import { type MemberView, majority, nameList } from '../../../core/cluster/status-sentence.ts'
 import { queuedMessage } from '../join-messages.ts'
 import type { PairingMember } from '../pairing-member.ts'
 import { hasRecoveredSince } from './next-step.ts'
@@ -48,8 +43,14 @@ function describe(entry: QueueEntry, member: PairingMember): Message | null {
     )
   }
   const outlook = describeMajority(name, voters)
-  return member.self.leaderId === null ? sentences(outlook, recoverOffer) : outlook
+  return member.self.leaderId === null ? sentences(outlook, lastResort) : outlook
 }
+
+/** In a household that is never on together, waiting is the usual way. */
+const lastResort = message(
+  'queue.last-resort',
+  'A device that is only switched off needs no recovery. Only if one is lost for good, choose “Recover with this copy” under Devices, Advanced.',
+)
 
 function describeMajority(name: string, voters: readonly MemberView[]): Message {
   const names = nameList(voters)
