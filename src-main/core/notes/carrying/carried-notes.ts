@@ -10,6 +10,7 @@ import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import {
   addHolder,
   canCarry,
+  hasSealable,
   receive,
   replayAll,
   seal,
@@ -60,6 +61,11 @@ export class CarriedNotes {
     if (open.deferredChanges === null && this.#maySeal(open.document))
       this.#notes.update(open, seal(open.document))
     return open.saving.catch(() => undefined) // the proposer has reported the error
+  }
+
+  /** Whether every pending command of the note that can become a parcel is one. */
+  isSealed({ document }: OpenNote): boolean {
+    return canCarry(document) && !hasSealable(document)
   }
 
   /**

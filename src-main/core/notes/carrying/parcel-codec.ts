@@ -73,6 +73,35 @@ export function toShipment(
   return { id, index: appliedIndexOf(note), start, parcels }
 }
 
+/** The body of one put. */
+interface Put {
+  readonly json: string
+  /** How many parcels it has of each of the first shipments. */
+  readonly counts: readonly number[]
+}
+
+/** Encodes as many whole shipments as fit into `lengthMax` UTF-16 units. If not even the first does, it is cut, after one parcel at least. */
+export function encodePut(shipments: readonly Shipment[], lengthMax: number): Put {
+  const included: Shipment[] = []
+  // Each item of a list adds a comma or the closing bracket.
+  let length = '['.length
+  for (const shipment of shipments) {
+    length += JSON.stringify({ ...shipment, parcels: [] }).length
+    const excess = shipment.parcels.findIndex((parcel) => {
+      length += JSON.stringify(parcel).length + 1
+      return length > lengthMax
+    })
+    if (excess < 0) {
+      included.push(shipment)
+      continue
+    }
+    if (included.length === 0)
+      included.push({ ...shipment, parcels: shipment.parcels.slice(0, Math.max(1, excess)) })
+    break
+  }
+  return { json: JSON.stringify(included), counts: included.map(({ parcels }) => parcels.length) }
+}
+
 /** Decodes a shipment. Null: it is malformed, or needs a parcel that the document lacks. */
 export function fromShipment(shipment: Shipment, document: Document): ParcelList | null {
   const start = startOf(shipment, document)
