@@ -21,12 +21,16 @@ interface StoredCarried extends Pick<Carried, 'start' | 'shownCount'> {
   readonly shownSeq: number
 }
 
-interface StoredPending extends Omit<PendingNote, 'commands' | 'carried'> {
+interface StoredPending extends Omit<PendingNote, 'commands' | 'carried' | 'merges'> {
   readonly commands: readonly unknown[]
   readonly carried?: StoredCarried
 }
 
-export function toStoredPending({ carried, ...pending }: PendingNote): StoredPending {
+export function toStoredPending({
+  carried,
+  merges: _merges,
+  ...pending
+}: PendingNote): StoredPending {
   const commands = pending.commands.map((each) => commandToTuple({ ...each, seq: each.seq || 1 }))
   if (carried === undefined) return { ...pending, commands }
   const { start, shownCount } = carried

@@ -15,6 +15,7 @@ import { mergesLength, sharesLines } from './merge-versions.ts'
 import { advanceCarried, estimateMergeLength } from './parcels/carrying.ts'
 import { advancePurge } from './parcels/covering.ts'
 import type { Stamp } from './parcels/parcel.ts'
+import { type PendingNote, withoutSpentMerges } from './pending.ts'
 import { mapOver, pendingTextLength, withCommands } from './queue.ts'
 import { reconcileCreation } from './reconcile-creation.ts'
 import { confirmMetadata, newWalk, pathTo, type Walk, walkPath } from './revision-walk.ts'
@@ -161,12 +162,10 @@ function keepRemoteDate(walk: Walk, before: Note | null): void {
 
 /** Builds the next document. An unchanged `pending` keeps its identity, so that the caller need not write it again [D1]. */
 function finishWalk(document: Document, walk: Walk): Document {
-  const { note, commands, base, sentCount, isMapped, steps, confirmed } = walk
+  const { note, base, isMapped, steps, confirmed } = walk
   const before = document.pending
   const isSame = confirmed === 0 && !isMapped && base === before.base
-  const pending = isSame
-    ? before
-    : withCommands({ ...before, base, baseText: note.body, sentCount }, commands, walk.firstSeq)
+  const pending = isSame ? before : withoutSpentMerges(queueOf(walk, walk.commands))
   let { text } = document
   for (const update of steps) text = splice(text, update.changes)
   assert(
@@ -182,27 +181,22 @@ function finishWalk(document: Document, walk: Walk): Document {
     pending,
     text,
     offlineUpTo: nextOfflineUpTo(walk),
-    offlineMerges: pending.commands.length === 0 ? [] : walk.offlineMerges,
     pendingSource: pending.commands.length === 0 ? undefined : document.pendingSource,
     proposedSeq: isMapped ? 0 : document.proposedSeq,
     isSeqConfirmed: document.isSeqConfirmed || confirmed > 0,
   }
 }
 
+/** The queue that these commands of the finished walk make. */
+function queueOf(walk: Walk, commands: readonly NoteCommand[]): PendingNote {
+  const { note, base, sentCount, offlineMerges: merges } = walk
+  const empty = { noteId: note.id, base, baseText: note.body, commands: [], sentCount, merges }
+  return withCommands(empty, commands, walk.firstSeq)
+}
+
 /** The seq of the last offline command after renumbering. */
-function nextOfflineUpTo({
-  commands,
-  offlineUpTo,
-  sentCount,
-  firstSeq,
-  base,
-  text,
-  note,
-}: Walk): number {
-  const count = commands.findLastIndex(({ seq }) => seq <= offlineUpTo) + 1
+function nextOfflineUpTo(walk: Walk): number {
+  const count = walk.commands.findLastIndex(({ seq }) => seq <= walk.offlineUpTo) + 1
   if (count === 0) return noneOffline
-  const before = { noteId: note.id, base, baseText: text, commands: [], sentCount }
-  return (
-    withCommands(before, commands.slice(0, count), firstSeq).commands.at(-1)?.seq ?? noneOffline
-  )
+  return queueOf(walk, walk.commands.slice(0, count)).commands.at(-1)?.seq ?? noneOffline
 }

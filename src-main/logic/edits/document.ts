@@ -23,7 +23,6 @@ import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
 import type { EditSource } from '../../../src-shared/rebasing/decision.ts'
-import type { EarlierMerge } from './earlier-merge.ts'
 import { outlineOfQueue } from './long-queues.ts'
 import type { Replay } from './parcels/parcel.ts'
 import type { BaseChange, PendingNote } from './pending.ts'
@@ -45,8 +44,6 @@ export interface Document {
   readonly offlineUpTo: number
   /** Set while a program's edit may be among the pending commands. After a restart, they all count as offline edits. */
   readonly pendingSource?: EditSource | undefined
-  /** Earlier merges whose results are still pending. */
-  readonly offlineMerges: readonly EarlierMerge[]
   /** Null: the next edit starts a new version, as after opening. */
   readonly openVersion: OpenVersion | null
   /** What the screen shows. */

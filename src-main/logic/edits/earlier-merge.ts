@@ -1,7 +1,7 @@
 /** What a merge of pending commands remembers, so that it can be redone and its conflicts can be reviewed. */
 
-import type { ChangeNote } from '../../../src-shared/notes/replicated/command.ts'
-import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
+import type { ChangeNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { type Changes, isIdle } from '../../../src-shared/notes/replicated/splice.ts'
 import { composeAll, spliceAll } from './text.ts'
 
 /**
@@ -27,6 +27,8 @@ export interface Part {
 export interface MergedPart extends Part {
   /** The merged change. The command holds the same object and is found by identity. */
   readonly result: Changes
+  /** It is a restoration that has changed the base [D7]. Only its own command can do that again. */
+  readonly isRestored?: true
 }
 
 /** What a conflict record says about the local edit. */
@@ -62,9 +64,12 @@ export function knownInputs(
   if (positions.includes(-1)) return null
   const writtenIn = (from: number, to: number) =>
     earlier.parts.slice(from, to).map(({ written }) => written)
-  const first = positions[0] as number
+  // A command that the merge made empty was dropped. The next one takes over its share, or else the last.
+  const hasEffect = ({ result, isRestored }: MergedPart) => isRestored || !isIdle(result)
+  const first = earlier.parts.slice(0, positions[0]).findLastIndex(hasEffect) + 1
+  if (!earlier.parts.slice((positions.at(-1) as number) + 1).some(hasEffect))
+    positions[positions.length - 1] = earlier.parts.length - 1
   const parts = positions.map((position, at): Part => {
-    // A command that the merge made empty was dropped. The next one takes over its share.
     const from = at === 0 ? first : (positions[at - 1] as number) + 1
     const written = composeAll(writtenIn(from, position + 1) as [Changes, ...Changes[]])
     const hasOrigin =
@@ -73,4 +78,23 @@ export function knownInputs(
   })
   const start = spliceAll(earlier.start, writtenIn(0, first))
   return { start, parts, isRemainder: earlier.isRemainder || start !== earlier.start }
+}
+
+/** A cache, because every keystroke asks, and a merge may have thousands of parts. */
+const resultSets = new WeakMap<EarlierMerge, ReadonlySet<Changes>>()
+
+export function isResultOf(merge: EarlierMerge, command: NoteCommand): boolean {
+  const results = resultSets.get(merge) ?? new Set(merge.parts.map(({ result }) => result))
+  resultSets.set(merge, results)
+  return command.kind === 'note.change' && results.has(command.changes)
+}
+
+/** Whether the command is the first of a merge that has left all its commands empty. */
+export function standsForEmptyMerge(
+  { changes }: ChangeNote,
+  merges: readonly EarlierMerge[] = [],
+): boolean {
+  return merges.some(
+    ({ parts }) => parts[0]?.result === changes && parts.every(({ result }) => isIdle(result)),
+  )
 }

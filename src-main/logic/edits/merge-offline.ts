@@ -162,7 +162,8 @@ function mergeBatch(
   })
   const parts = merged.versions.map(({ result, restored }, at): MergedPart => {
     const part = { ...(inputs.parts[at] as Part), result }
-    return restored === undefined ? part : { ...part, origin: originSince(restored, remote) }
+    if (restored === undefined) return part
+    return { ...part, origin: originSince(restored, remote), isRestored: true }
   })
   let at = 0
   const commands = batch.map((command) =>

@@ -48,7 +48,6 @@ export function openDocument(opening: Opening): Document {
     baseChange: null,
     // Kept on the document, because the note may still be behind `pending.base` while the log is replayed.
     offlineUpTo: pending.base > 0 ? (pending.commands.at(-1)?.seq ?? noneOffline) : noneOffline,
-    offlineMerges: [],
     openVersion: null,
     text: textOf(pending),
     version,

@@ -28,6 +28,7 @@ import {
   split,
   weightOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { standsForEmptyMerge } from './earlier-merge.ts'
 import { isFromFile } from './file-creation.ts'
 import { mapBoth } from './mapping.ts'
 import type { PendingNote } from './pending.ts'
@@ -187,7 +188,13 @@ export function withCommands(
   commands: readonly NoteCommand[],
   firstSeq: number | undefined = pending.commands[0]?.seq ?? commands[0]?.seq,
 ): PendingNote {
-  const remaining = commands.filter((command, at) => at < pending.sentCount || isKept(command))
+  const { sentCount, merges } = pending
+  // Until the sent commands are applied, this device may be catching up, and the next remote change may give the edit an effect again.
+  const awaitsMerge = (command: NoteCommand) =>
+    sentCount > 0 && command.kind === 'note.change' && standsForEmptyMerge(command, merges)
+  const remaining = commands.filter(
+    (command, at) => at < sentCount || isKept(command) || awaitsMerge(command),
+  )
   let seq = firstSeq ?? 1
   let base = pending.base
   const shownCount = pending.carried?.shownCount ?? 0

@@ -58,7 +58,7 @@ export function newWalk(document: Document, note: Note, offlineUpTo: number): Wa
     confirmed: 0,
     isMapped: false,
     steps: [],
-    offlineMerges: document.offlineMerges,
+    offlineMerges: document.pending.merges ?? [],
   }
 }
 

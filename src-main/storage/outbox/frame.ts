@@ -3,7 +3,7 @@ import { viewOf } from '../../../src-shared/basics/bytes.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 
 /*
- * The bytes of a log file, version 5. All numbers are unsigned 32-bit, little-endian.
+ * The bytes of a log file, version 6. All numbers are unsigned 32-bit, little-endian.
  *
  *   header   0 "quireout"   8 version   12 generation   16 state of the previous file   20 CRC of the first 20 bytes
  *   frame    0 length of the payload   4 sequence   8 CRC of the payload   12 CRC of generation and the first 12 bytes
@@ -15,7 +15,7 @@ import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
  * JSON, because a splice may leave half a surrogate pair, which UTF-8 cannot carry and a JSON escape can.
  */
 
-export const formatVersion = 5
+export const formatVersion = 6
 export const headerBytes = 24
 export const frameHeaderBytes = 16
 /** Fits a note of maximum size with every unit escaped, both as base text and as body, plus a margin. */

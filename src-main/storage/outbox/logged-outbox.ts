@@ -67,6 +67,8 @@ export class LoggedOutbox {
   #logged: Set<NoteId>
   /** Notes whose earlier states must leave the file. */
   readonly #erased = new Set<NoteId>()
+  /** Erased notes whose pending edits still need an earlier text, which may be the deleted one. They are erased again afterward. */
+  readonly #erasedLater = new Set<NoteId>()
   #isScrubDue = false
   /** The failure after which nothing is written any more. */
   #failed: { readonly cause: unknown } | null = null
@@ -177,6 +179,9 @@ export class LoggedOutbox {
         await this.#write(
           Array.from(batch.values(), ({ pending }) => this.#known.withoutIdleText(pending)),
         )
+        for (const [noteId, { pending }] of batch) {
+          if (!holdsEarlierText(pending) && this.#erasedLater.delete(noteId)) this.erase(noteId)
+        }
         for (const { callers } of batch.values()) for (const each of callers) each.resolve()
       } catch (cause) {
         if (!isTransient(cause)) this.#failed ??= { cause }
@@ -195,6 +200,9 @@ export class LoggedOutbox {
     const logged = erased.filter((noteId) => this.#logged.has(noteId))
     if (this.#failed !== null || (logged.length === 0 && !this.#writer.hasLeftovers)) return
     const pending = new Set(this.#known.pending.map(({ noteId }) => noteId))
+    for (const each of this.#known.pending) {
+      if (holdsEarlierText(each) && erased.includes(each.noteId)) this.#erasedLater.add(each.noteId)
+    }
     const cleared = logged.filter((noteId) => !pending.has(noteId)).map(emptyPending)
     try {
       if (await this.#compact(cleared)) return
@@ -285,6 +293,10 @@ export class LoggedOutbox {
     assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')
     return bytes
   }
+}
+
+function holdsEarlierText({ commands, merges, carried }: PendingNote): boolean {
+  return commands.length > 0 && (merges ?? carried) !== undefined
 }
 
 interface FoundPending extends FoundLogs {

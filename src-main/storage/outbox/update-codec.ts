@@ -8,6 +8,7 @@
  *      change of another device (withdrawal.ts).
  *   4  `carried`: the note's parcels.
  *   5  `covers` in a purge. One without it has seen no parcel (covering.ts).
+ *   6  `merges`: the inputs of the merges whose results are pending (stored-merges.ts). Without them, the commands count as written.
  */
 import type { Parcel } from '../../logic/edits/parcels/parcel.ts'
 import { withLoadedNames, withStoredNames } from '../../logic/edits/stored-names.ts'

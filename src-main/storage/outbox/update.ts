@@ -3,7 +3,6 @@
  * computes it for a write, and `applyUpdates` replays it at startup.
  */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type Changes, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
 import { cachedByPrefix } from '../../logic/edits/long-queues.ts'
@@ -12,6 +11,8 @@ import type { PendingNote } from '../../logic/edits/pending.ts'
 import { pendingCount } from '../../logic/edits/queue.ts'
 import { spliceAll } from '../../logic/edits/text.ts'
 import type { LogPosition } from '../../logic/replicated/chain.ts'
+import { type MergesChange, mergesAfter, mergesChange, mergesLength } from './stored-merges.ts'
+import { applySplice, type Splice, spliceBetween, unchanged } from './text-splice.ts'
 
 /** An entry that is known to be committed. */
 export interface CommitPosition extends LogPosition {
@@ -37,6 +38,8 @@ export interface OutboxChange {
   readonly commands: readonly NoteCommand[]
   /** Absent: the note has no parcels. */
   readonly carried?: CarriedChange
+  /** Absent: no command is the result of a merge. */
+  readonly merges?: MergesChange
 }
 
 /** The change of a note's parcels. As with commands, `retained` is the range of old ones that stay, and `parcels` follow them. */
@@ -44,11 +47,6 @@ interface CarriedChange extends Omit<Carried, 'start'> {
   readonly start: Splice
   readonly retained: OutboxChange['retained']
 }
-
-/** Position and count are in UTF-16 units. */
-type Splice = readonly [at: number, deleted: number, inserted: string]
-
-const unchanged: Splice = [0, 0, '']
 
 export function emptyPending(noteId: NoteId): PendingNote {
   return { noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
@@ -60,13 +58,22 @@ export function emptyPending(noteId: NoteId): PendingNote {
  */
 export function updateFrom(
   before: PendingNote,
-  { noteId, base, baseText, commands, sentCount, carried }: PendingNote,
+  after: PendingNote,
   changes: readonly Changes[] | null = null,
 ): Omit<OutboxChange, 'after' | 'committed'> {
+  const { noteId, base, baseText, commands, sentCount, carried } = after
   const retained = retainedOf(before.commands, commands)
   const text = changes === null ? spliceBetween(before.baseText, baseText) : unchanged
   const queue = { sentCount, retained, commands: commands.slice(retained[1]) }
-  const update = { noteId, base, text, ...(changes?.length ? { changes } : {}), ...queue }
+  const merges = mergesChange(before, after, queue.commands)
+  const update = {
+    noteId,
+    base,
+    text,
+    ...(changes?.length ? { changes } : {}),
+    ...queue,
+    ...(merges && { merges }),
+  }
   return carried === undefined ? update : { ...update, carried: carriedChange(before, carried) }
 }
 
@@ -93,44 +100,42 @@ function carriedAfter(before: Carried | undefined, change: CarriedChange): Carri
   }
 }
 
-function applySplice(text: string, [at, deleted, inserted]: Splice): string {
-  return text.slice(0, at) + inserted + text.slice(at + deleted)
-}
-
 /** The state after consecutive updates. */
 export function applyUpdates(before: PendingNote, updates: readonly OutboxChange[]): PendingNote {
-  let { carried, baseText } = before
+  let { carried, baseText, merges } = before
   const queue = [...before.commands]
   let waiting: Changes[] = []
   for (const update of updates) {
     const { retained, commands, text, changes = [] } = update
     carried = update.carried && carriedAfter(carried, update.carried)
-    if (text[1] > 0 || text[2] !== '') {
-      baseText = applySplice(spliceAll(baseText, waiting), text)
+    const isSpliced = text[1] > 0 || text[2] !== ''
+    // The changes of many updates are applied together, when a later one needs the text.
+    if (isSpliced || typeof update.merges === 'object') {
+      baseText = spliceAll(baseText, waiting)
       waiting = []
     }
-    waiting.push(...changes)
     // In place, because most updates keep all commands and there may be thousands of both.
     queue.splice(retained[0] + retained[1])
     queue.splice(0, retained[0])
     for (const command of commands) queue.push(command)
+    merges = mergesAfter({ baseText, merges }, update.merges, queue)
+    if (isSpliced) baseText = applySplice(baseText, text)
+    waiting.push(...changes)
   }
   const { base, sentCount } = updates.at(-1) ?? before
   const pending = { noteId: before.noteId, base, baseText: spliceAll(baseText, waiting) }
-  return { ...pending, commands: queue, sentCount, ...(carried && { carried }) }
-}
-
-/** Replaces the text between the common prefix and the common suffix. */
-function spliceBetween(before: string, after: string): Splice {
-  if (before === after) return unchanged
-  const from = commonStart(before, after)
-  const same = commonEnd(before, after, Math.min(before.length, after.length) - from)
-  return [from, before.length - from - same, after.slice(from, after.length - same)]
+  return {
+    ...pending,
+    commands: queue,
+    sentCount,
+    ...(carried && { carried }),
+    ...(merges && { merges }),
+  }
 }
 
 /** False for an update that only clears its note. */
-export function hasContent({ text, changes, commands, carried }: OutboxChange): boolean {
-  return text[2] !== '' || changes !== undefined || commands.length > 0 || carried !== undefined
+export function hasContent({ text, changes, commands, carried, merges }: OutboxChange): boolean {
+  return text[2] !== '' || commands.length > 0 || (changes ?? carried ?? merges) !== undefined
 }
 
 export function commandCount(pending: readonly PendingNote[]): number {
@@ -138,9 +143,9 @@ export function commandCount(pending: readonly PendingNote[]): number {
 }
 
 /** Roughly the length of its JSON. */
-export function pendingLength({ baseText, commands, carried }: PendingNote): number {
+export function pendingLength({ baseText, commands, carried, merges }: PendingNote): number {
   const sealed = carried === undefined ? 0 : carried.start.length + parcelsLength(carried.parcels)
-  return baseText.length + sealed + commandsLength(commands)
+  return baseText.length + sealed + mergesLength(merges) + commandsLength(commands)
 }
 
 const commandsLength = cachedByPrefix(
@@ -163,11 +168,17 @@ function parcelsLength(parcels: readonly Parcel[]): number {
 }
 
 /** Roughly the length of its JSON. */
-export function updateLength({ text, changes = [], commands, carried }: OutboxChange): number {
+export function updateLength({
+  text,
+  changes = [],
+  commands,
+  carried,
+  merges,
+}: OutboxChange): number {
   const sealed =
     carried === undefined ? 0 : carried.start[2].length + parcelsLength(carried.parcels)
   const committed = changes.reduce((sum, each) => sum + weightOf(each), text[2].length + sealed)
-  return commands.reduce((sum, each) => sum + commandLength(each), committed)
+  return commands.reduce((sum, each) => sum + commandLength(each), committed + mergesLength(merges))
 }
 
 /** Estimated size of a command without its text. */

@@ -210,17 +210,17 @@ export class Device {
     if (document === undefined || note === undefined) return
     const after = advance(document, note, received, offlineUpTo)
     this.documents.set(noteId, after)
-    if (after.offlineMerges !== document.offlineMerges) this.#merged(after)
+    if (after.pending.merges !== document.pending.merges) this.#merged(after)
   }
 
   /** Shows the merges that the document has on their way, as they were made. */
-  #merged({ offlineMerges, pending }: Document): void {
+  #merged({ pending }: Document): void {
     let base = ''
     let theirs = ''
     let written = ''
     let committed: string | null = null
     let last = 0
-    const parts = offlineMerges.flatMap(({ start, parts }) => {
+    const parts = (pending.merges ?? []).flatMap(({ start, parts }) => {
       let after = start
       return parts.map(({ written, result }) => {
         const before = after

@@ -106,12 +106,12 @@ test('a log of a newer version is rejected and left unchanged', async () => {
   await outbox.put(pendingNote(a))
   const [name] = disk.fileNames()
   const bytes = disk.get(name as string).slice()
-  bytes[8] = 6
+  bytes[8] = 7
   const { crc32 } = await import('node:zlib')
   new DataView(bytes.buffer).setUint32(20, crc32(bytes.subarray(0, 20)), true)
   disk.put(name as string, bytes)
   const rejected = await openOutbox(disk, { dir })
-  expect(rejected).toEqual({ ok: false, error: { kind: 'newer', file: name, version: 6 } })
+  expect(rejected).toEqual({ ok: false, error: { kind: 'newer', file: name, version: 7 } })
   expect(disk.get(name as string)).toEqual(bytes)
 })
 

@@ -20,7 +20,7 @@ function fixture(version: number): Buffer {
   return Buffer.from(readFileSync(path, 'utf8'), 'base64')
 }
 
-/** Two notes in full, then a delta that retains a command. From version 4 on, then two deltas with parcels. */
+/** Two notes in full, then a delta that retains a command. From version 4 on, then two deltas with parcels. From version 6 on, two with a merge. */
 function states(version: number): PendingNote[] {
   const seen = version === 2 ? {} : { seen: 8, chain: 'c' }
   const covers = version < 5 ? {} : { covers: 2 }
@@ -36,7 +36,14 @@ function states(version: number): PendingNote[] {
     return { ...moved, sentCount: 1, carried: each }
   })
   const purged = pendingNote(a, { commands: [{ ...purge, ...seen, ...covers }] })
-  return [purged, long, moved, ...(version < 4 ? [] : sealed)]
+  const written = [1_101, [0, 'x']] as const
+  const parts = [
+    { written, origin: { base: 1, from: 2, edit: written }, result: edit.changes },
+    { written: [[1], 1_101], result: [1_101] },
+  ] as const
+  const merges = [{ start: `b${long.baseText}`, parts, isRemainder: false }]
+  const merged = [long, moved].map((each) => ({ ...each, merges }))
+  return [purged, long, moved, ...(version < 4 ? [] : sealed), ...(version < 6 ? [] : merged)]
 }
 
 async function diskWith(bytes: Uint8Array): Promise<WatchedDisk> {
@@ -46,16 +53,16 @@ async function diskWith(bytes: Uint8Array): Promise<WatchedDisk> {
   return disk
 }
 
-test('a log with conditional commands and parcels is written as exactly the bytes of version 5', async () => {
+test('a log with conditional commands, parcels and a merge is written as exactly the bytes of version 6', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   outbox.recordApplied(committed)
-  for (const state of states(5)) await outbox.put(state)
-  expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(5).toString('latin1'))
+  for (const state of states(6)) await outbox.put(state)
+  expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(6).toString('latin1'))
 })
 
-test.each([2, 3, 4, 5])(
-  'a log of version %i opens unchanged, and the first write makes it version 5',
+test.each([2, 3, 4, 5, 6])(
+  'a log of version %i opens unchanged, and the first write makes it version 6',
   async (version) => {
     const disk = await diskWith(fixture(version))
     expect(decodeHeader(disk.get(file))?.version).toBe(version)
@@ -70,7 +77,7 @@ test.each([2, 3, 4, 5])(
     expect(Buffer.from(disk.get(file))).toEqual(fixture(version))
     const added = pendingNote(noteId(3))
     await first.outbox.put(added)
-    expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([5])
+    expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([6])
     const second = await reopened(first.outbox, disk)
     expect([second.pending, second.committed]).toEqual([[purged, moved, added], committed])
   },

@@ -189,7 +189,7 @@ export class OpenNotes {
     const index = purged?.index ?? 0
     settleWaiters(open, isOurs ? { kind: 'applied', rev, index } : { kind: 'gone' })
     open.windows.clear()
-    const { carried: _dropped, ...pending } = document.pending
+    const { carried: _parcels, merges: _merges, ...pending } = document.pending
     this.update(open, { ...document, note: null, pending: { ...pending, commands: [] } })
   }
 

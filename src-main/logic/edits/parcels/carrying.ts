@@ -15,6 +15,7 @@ import { type Document, withSteps } from '../document.ts'
 import type { PendingNote } from '../pending.ts'
 import { usesNames } from '../preconditions.ts'
 import { raisesRev, textAfter, unsealedOf, withCommands } from '../queue.ts'
+import { asWritten } from './as-written.ts'
 import {
   type Checkpoint,
   isWithdrawable,
@@ -73,9 +74,11 @@ export function seal(document: Document): Document {
   const before = stackOf(document)
   const stack = sealStack(before, document)
   const conflicts = mapSpans(replay.conflicts, before.shown, stack.shown)
-  // The screen shows a review choice even if its conflict is gone, and a replay does not.
+  // The screen shows a review choice even if its conflict is gone, and a replay does not. Only a replay marks a merge's conflicts.
   const isKept =
-    replay.isKept || stack.list.parcels.slice(before.list.parcels.length).some(isReviewChoice)
+    replay.isKept ||
+    stack.endsInMerge ||
+    stack.list.parcels.slice(before.list.parcels.length).some(isReviewChoice)
   return buildDocument(document, note, stack, {
     ...replay,
     conflicts,
@@ -96,7 +99,8 @@ export function sealQueue(pending: PendingNote): PendingNote {
     shownCount: standIns.length,
     holders: [],
   }
-  return { ...pending, commands: [...standIns, ...unsealed], carried }
+  const { merges: _sealed, ...plain } = pending
+  return { ...plain, commands: [...standIns, ...unsealed], carried }
 }
 
 /** Adds parcels from a device that has the same applied note [G5]. Only for a document that `canCarry`. */
@@ -262,20 +266,26 @@ function sealStack(stack: Stack, { client, pending }: Pick<Document, 'pending' |
   if (sealable.length === 0) return stack
   const parcels = [...stack.list.parcels]
   const last = parcels.at(-1)
-  const start = last === undefined ? stack.shown : stack.list.start
+  const written = asWritten(sealable, pending.merges)
+  const committedText = written?.start ?? pending.baseText
+  const rev = written === null ? pending.base : (written.rev ?? 0)
+  let typedOn = written?.start ?? stack.shown
+  const start = last === undefined ? typedOn : stack.list.start
   let reached = textAfterParcels({ start, parcels })
-  let { shown, lastSeq } = stack
+  let { lastSeq } = stack
   const clock = clockAfter(parcels, client, screenOf(stack, reached))
-  for (const each of sealable) {
+  for (const each of written?.commands ?? sealable) {
     const command = { ...each, seq: ++lastSeq }
-    const isOnCommitted = raisesRev(command) && pending.base > 0 && shown === pending.baseText
-    const parcel = { command, clock, ...(isOnCommitted && { rev: pending.base }) }
-    parcels.push(packParcel(parcel, reached, shown))
-    if (command.kind === 'note.create') reached = shown = command.body
-    if (command.kind === 'note.change') reached = shown = splice(shown, command.changes)
+    const isOnCommitted = raisesRev(command) && rev > 0 && typedOn === committedText
+    const parcel = { command, clock, ...(isOnCommitted && { rev }) }
+    parcels.push(packParcel(parcel, reached, typedOn))
+    if (command.kind === 'note.create') reached = typedOn = command.body
+    if (command.kind === 'note.change') reached = typedOn = splice(typedOn, command.changes)
   }
   const list = { start, parcels }
-  return { list, shown, unsealed: unsealable, lastSeq, holders: [], endsInMerge: false }
+  const shown = written === null ? typedOn : textAfter(stack.shown, sealable)
+  const endsInMerge = written !== null && written.start !== stack.shown
+  return { list, shown, unsealed: unsealable, lastSeq, holders: [], endsInMerge }
 }
 
 function screenOf({ shown, endsInMerge }: Stack, reached: string): Screen {
@@ -328,10 +338,7 @@ function buildDocument(
   // If the note and the first parcel are unchanged, as after another holder's duplicate, the proposal need not be repeated.
   const proposedSeq = isSame && carried ? document.proposedSeq : 0
   const moved = { ...rest, noteId, client, note, pending, text, proposedSeq, baseChange: null }
-  const plain = withSteps(
-    { ...moved, offlineUpTo: 0, offlineMerges: [], isSeqConfirmed: false },
-    steps,
-  )
+  const plain = withSteps({ ...moved, offlineUpTo: 0, isSeqConfirmed: false }, steps)
   return carried ? { ...plain, replay: { ...replay, next } } : plain
 }
 
