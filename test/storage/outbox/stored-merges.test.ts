@@ -7,7 +7,7 @@ import { diff } from '../../../src-shared/merging/diff.ts'
 import { Desk } from '../../logic/edits/desk.ts'
 import { change, create, Log, noteId, one, two } from '../../logic/replicated/commands.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
-import { opened, reopened } from './examples.ts'
+import { opened, pendingNote, reopened } from './examples.ts'
 
 const secret = 'The code is 4711.\n'
 const body = `${secret}\n${'A line that nobody changes.\n'.repeat(1_000)}\nEnd\n`
@@ -30,6 +30,9 @@ async function merged() {
     desk.document = advance(desk.document, log.note, [], Number.POSITIVE_INFINITY)
     return save()
   }
+  // With another note's merge, the file has the newest version already.
+  const merges = [{ start: '', parts: [], isRemainder: false }]
+  await outbox.put(pendingNote('f'.repeat(32), { merges }))
   desk.send()
   await save()
   const mergeBytes = await meet(body.replace(secret, ''))
@@ -43,13 +46,13 @@ test('a merge, its repetition and a keystroke after it write no copy of the text
   desk.type('day', '.')
   expect(await save()).toBeLessThan(500)
   expect(desk.pending.merges?.[0]?.start).toBe(body)
-  expect((await reopened(outbox, disk)).pending).toEqual([desk.pending])
+  expect((await reopened(outbox, disk)).pending[1]).toEqual(desk.pending)
 })
 
 test('[D12] a merged command that was renumbered is still known as a result after a start', async () => {
   const { desk, disk, outbox } = await merged()
   await outbox.put(withCommands(desk.pending, desk.pending.commands, 5))
-  const [{ commands, merges }] = (await reopened(outbox, disk)).pending
+  const [, { commands, merges }] = (await reopened(outbox, disk)).pending
   expect(knownInputs(commands, merges)?.start).toBe(body)
 })
 

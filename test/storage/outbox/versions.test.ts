@@ -7,13 +7,17 @@ import { decodeHeader } from '../../../src-main/storage/outbox/frame.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { dir, noteId, opened, pendingNote, reopened, typed } from './examples.ts'
 
-const file = `${dir}/0000000001.log`
 const committed = { index: 9, term: 2, reporterTerm: 3 }
 const a = noteId(1)
 const b = noteId(2)
 const header = { client: '7', seq: 2, at: '2026-01-01T00:00:00.000Z' }
 const purge = { kind: 'note.purge', noteId: a, ...header } as const
 const move = { kind: 'note.tags', noteId: b, ...header, add: ['new'], remove: ['old'] } as const
+
+/** The first merge starts a new file. */
+function fileOf(version: number): string {
+  return `${dir}/000000000${version < 6 ? 1 : 2}.log`
+}
 
 function fixture(version: number): Buffer {
   const path = join(import.meta.dirname, `version-${version}.base64`)
@@ -46,25 +50,30 @@ function states(version: number): PendingNote[] {
   return [purged, long, moved, ...(version < 4 ? [] : sealed), ...(version < 6 ? [] : merged)]
 }
 
-async function diskWith(bytes: Uint8Array): Promise<WatchedDisk> {
+async function diskWith(file: string, bytes: Uint8Array): Promise<WatchedDisk> {
   const disk = new WatchedDisk()
   await disk.makeDir(dir)
   disk.put(file, bytes)
   return disk
 }
 
-test('a log with conditional commands, parcels and a merge is written as exactly the bytes of version 6', async () => {
+test.each([
+  ['conditional commands and parcels', 5],
+  ['a merge', 6],
+])('a log with %s is written as exactly the bytes of version %i', async (_, version) => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   outbox.recordApplied(committed)
-  for (const state of states(6)) await outbox.put(state)
-  expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(6).toString('latin1'))
+  for (const state of states(version)) await outbox.put(state)
+  const written = Buffer.from(disk.get(fileOf(version)))
+  expect(written.toString('latin1')).toBe(fixture(version).toString('latin1'))
 })
 
 test.each([2, 3, 4, 5, 6])(
-  'a log of version %i opens unchanged, and the first write makes it version 6',
+  'a log of version %i opens unchanged, and the first write makes it version 5 unless it has a merge',
   async (version) => {
-    const disk = await diskWith(fixture(version))
+    const file = fileOf(version)
+    const disk = await diskWith(file, fixture(version))
     expect(decodeHeader(disk.get(file))?.version).toBe(version)
     const purged = states(version)[0]
     const moved = states(version).at(-1)
@@ -77,7 +86,8 @@ test.each([2, 3, 4, 5, 6])(
     expect(Buffer.from(disk.get(file))).toEqual(fixture(version))
     const added = pendingNote(noteId(3))
     await first.outbox.put(added)
-    expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([6])
+    const versions = disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)
+    expect(versions).toEqual([Math.max(5, version)])
     const second = await reopened(first.outbox, disk)
     expect([second.pending, second.committed]).toEqual([[purged, moved, added], committed])
   },
