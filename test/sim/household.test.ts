@@ -12,6 +12,7 @@ const years: readonly (readonly [story: string, seed: number, happened: readonly
   ['a server names its public address', 17, ['fourth devices', 'changes of address']],
   ['a fourth device is bought, and a computer dies', 23, ['fourth devices', 'deaths']],
   ['a deleted note is still unsent in an old backup', 1001, ['restores', 'recoveries']],
+  ['a later id has sent a deleted note that a backup holds', 522870182, ['restores', 'forks']],
 ]
 
 async function play(seed: number) {

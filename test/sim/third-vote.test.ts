@@ -325,3 +325,48 @@ test.each(forks)(
     expect(await votersOn(home)).toBe('Home,Laptop,Work')
   },
 )
+
+/** Work writes alone, and is backed up. It is added again under a new id, sends what it wrote, and the laptop deletes that note for good. */
+async function deletedAfterBackup(write: 'creation' | 'edit') {
+  const { world, laptop, home, work, ask, meet, noteOn } = await household()
+  await meet(laptop, work)
+  const { id: planId } = await ask(laptop.device.notes.create({ body: 'Plan' }, committed))
+  await meet(laptop, work)
+  await meet(work)
+  if (write === 'creation') await ask(work.device.notes.create({ body: 'Secret' }, atOnce))
+  else await ask(work.device.notes.putText(planId, { baseRev: null, body: 'Secret' }, atOnce))
+  const { id } = await noteOn(work, 'Secret')
+  let formerId = work.device.id
+  await meet()
+  const backup = work.disk.copy()
+  /** Resolves to the notes that the group then has of it. */
+  const restoreAndAdd = async (body?: string) => {
+    await meet(laptop, home)
+    await ask(membersOn(laptop.device).remove(formerId))
+    work.disk = backup.copy()
+    await meet(work)
+    if (body) await ask(work.device.notes.putText(id, { baseRev: null, body }, atOnce))
+    await meet(laptop, home, work)
+    expect(await world.ask(world.pair(laptop, work), 60_000)).toBe(true)
+    await meet(laptop, home, work)
+    formerId = work.device.id
+    const notes = await world.ask(laptop.device.notes.all(), 5_000)
+    return notes.filter(({ title }) => title.startsWith('Secret'))
+  }
+  expect(await restoreAndAdd()).toMatchObject([{ id, trashed: false }])
+  await ask(notesOn(laptop.device).purge(id, committed))
+  return restoreAndAdd
+}
+
+test('[E25] a backup does not bring a deleted note back for an edit that a later id has sent', async () => {
+  const restoreAndAdd = await deletedAfterBackup('edit')
+  expect(await restoreAndAdd()).toEqual([])
+})
+
+test('[E25] a deleted note whose creation is unsent in a backup goes to Trash once, and returns only with new words', async () => {
+  const restoreAndAdd = await deletedAfterBackup('creation')
+  expect(await restoreAndAdd()).toMatchObject([{ trashed: true }])
+  expect(await restoreAndAdd()).toMatchObject([{ trashed: true }])
+  const shown = (await restoreAndAdd('Secret, and more')).filter(({ trashed }) => !trashed)
+  expect(shown).toMatchObject([{ title: 'Secret, and more' }])
+})

@@ -3,11 +3,14 @@ import { noTrashRecord } from '../../../../src-shared/notes/edited-in-trash.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
+import { isFromFile } from '../../../logic/edits/file-creation.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+import { setsRescueMarks } from '../../../logic/edits/parcels/rescue-marks.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { addCommand, textOf, writesText } from '../../../logic/edits/queue.ts'
 import { isBareTemplate } from '../../../logic/edits/template-creation.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
+import type { LastState } from './last-state.ts'
 import { wasMigrated } from './migrate-metadata.ts'
 import type { MigratedNote, Migration } from './migration.ts'
 import { hasSeq, type Split } from './split.ts'
@@ -19,12 +22,29 @@ type Verdict = 'unchanged' | 'edited' | 'in-doubt'
 export async function judgeDeleted({ from, split }: Migration, purged: Purged): Promise<Verdict> {
   const mine = loadedNote(from.state, purged.id)
   if (mine === undefined || mine.index <= split.index) return 'unchanged'
-  return judge(sideOf(mine, await from.frames(mine.id)), purged, split)
+  return judge(sideOf(mine, await from.frames(mine.id)), purged, split, laterTimes(from, purged))
 }
 
-function judge(side: NoteSide, { seqs, index, client, seq }: Purged, split: Split): Verdict {
+/**
+ * The times of the deleted note's last commands under ids that we do not know. If our folder is a backup, its device may have been added
+ * again since, and a command that it sent under its new id has kept its time.
+ */
+function laterTimes({ state }: LastState, { seqs = {} }: Purged): readonly string[] {
+  return Object.entries(seqs).flatMap(([client, { at }]) => (state.members.has(client) ? [] : at))
+}
+
+function judge(
+  side: NoteSide,
+  { seqs, index, client, seq }: Purged,
+  split: Split,
+  resentTimes: readonly string[] = [],
+): Verdict {
   const writes = writesAfter(side, split.index)
+  // One edit may give its time to several commands, of which only the first is then known to have arrived.
+  const resent = resentTimes.flatMap((time) => writes.find(({ at }) => at === time) ?? [])
   const isUnseen = (write: (typeof writes)[number]): boolean => {
+    if (resent.some((each) => each.client === write.client && each.index >= write.index))
+      return false
     // A backup may hold the creation as unsent, and a recovery sends it again under another id.
     if (write.isCreation && Object.values(seqs ?? {}).some(({ at }) => at === write.at))
       return false
@@ -52,6 +72,35 @@ function writesAfter({ note, steps, knowsAllAfter }: NoteSide, index: number) {
     return { ...each, client, isCreation: false }
   })
   return (knowsAllAfter(index) ? known : last).filter((write) => write.index > index)
+}
+
+/**
+ * Of our unsent text, which the tombstone does not name by its id and seq. If the queue is from a backup, the device may have sent it
+ * afterwards, and then more: a tombstone has only the last command of each id.
+ */
+export function judgeUnsent({ from }: Migration, purged: Purged): Verdict {
+  const commands = from.pending.get(purged.id)?.commands ?? []
+  const position = commands.findLastIndex(writesText)
+  const write = commands[position]
+  if (write === undefined) return 'edited'
+  const times = laterTimes(from, purged)
+  const sent = commands.slice(position).filter(({ at }) => times.includes(at))
+  // Typing goes into an unsent creation and leaves its time, and one edit may give its time to several commands.
+  const provesWrite = ({ kind, at }: NoteCommand): boolean =>
+    kind !== 'note.create' && commands.findIndex((each) => each.at === at) >= position
+  if (sent.some(provesWrite)) return 'unchanged'
+  const own = purged.seqs?.[from.selfId]
+  const hasGoneOn = own !== undefined && own.seq >= write.seq && own.at > write.at
+  // Only this queue can have brought the note to the group.
+  const wasBrought = isOwnCreation(commands) && times.some((at) => at >= write.at)
+  return sent.length > 0 || hasGoneOn || wasBrought ? 'in-doubt' : 'edited'
+}
+
+/** Whether the commands create a note that no other device can have created under the same id. */
+function isOwnCreation(commands: readonly NoteCommand[]): boolean {
+  const [first] = commands
+  if (first?.kind !== 'note.create') return false
+  return !isBareTemplate(first) && !isFromFile(first) && !commands.some(setsRescueMarks)
 }
 
 /** Repeats our permanent deletions, unless the group has edited the note since. In doubt, it goes to Trash. */

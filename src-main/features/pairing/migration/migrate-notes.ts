@@ -20,7 +20,7 @@ import { loadedNote } from '../../../logic/replicated/state.ts'
 import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf, type OldGroup } from './last-state.ts'
 import { DataMigration } from './migrate-data-notes.ts'
-import { judgeDeleted, keptOutOfTrash, migratePurges } from './migrate-deletions.ts'
+import { judgeDeleted, judgeUnsent, keptOutOfTrash, migratePurges } from './migrate-deletions.ts'
 import { migrateDiverged, migrateWhole, revivedId, wasRevived } from './migrate-history.ts'
 import { addMissingMetadata, wasMigrated } from './migrate-metadata.ts'
 import type { MigratedNote, Migration, Sides } from './migration.ts'
@@ -126,16 +126,27 @@ async function migrateNote(
   const isCarried = !from.state.notes.has(id) && from.pending.get(id)?.carried !== undefined
   if (hasCommitted || (isCarried && split.isRelated && relinked.text === migrated.text)) {
     const amend = (adopted: PendingNote) => keptOutOfTrash(migration, migrated, adopted)
-    return migrateUnsent(migration, migrated, await historyFor(migration, id), amend)
+    if (await adoptUnsent(migration, migrated, await historyFor(migration, id), amend)) return
+    const unsentVerdict = tombstone && judgeUnsent(migration, tombstone)
+    if (unsentVerdict === 'unchanged') return
+    return migrateMissing(migration, migrated, unsentVerdict === 'in-doubt')
   }
   if (migrated.purged || isBlank(from, migrated)) return
   if (to.machine.state.notes.has(id)) return mergeNote(migration, migrated, relinked)
-  if (to.machine.state.purged.has(id) && (await wasRevived(migration, relinked))) return
+  await migrateMissing(migration, relinked, verdict === 'in-doubt')
+}
+
+/** The group has never had the note, or has deleted it permanently. `isInDoubt`: the deleting side may have seen all its words. */
+async function migrateMissing(
+  migration: Migration,
+  migrated: MigratedNote,
+  isInDoubt: boolean,
+): Promise<void> {
+  const { to } = migration
+  const { id, trashed } = migrated
+  if (to.machine.state.purged.has(id) && (await wasRevived(migration, migrated))) return
   if (!wasMigrated(to, id))
-    await migrateAsNew(migration, {
-      ...relinked,
-      trashed: migrated.trashed || verdict === 'in-doubt',
-    })
+    await migrateAsNew(migration, { ...migrated, trashed: trashed || isInDoubt })
   await addMissingMetadata(to, migrated)
 }
 
@@ -199,27 +210,29 @@ export async function migratePending(from: LastState, to: NewGroup): Promise<voi
   await to.attachments.naming.pendingTrash.add(from.pendingFiles.filter(isFormerData))
   await to.attachments.naming.replacements.adopt(from.replacements)
   await to.attachments.naming.changes.adopt(from.fileChanges)
-  await Promise.all(
-    [...shownNotesOf(from)].map((migrated) => migrateUnsent({ from, to }, migrated)),
-  )
+  const migrations = [...shownNotesOf(from)].map(async (migrated) => {
+    if (await adoptUnsent({ from, to }, migrated)) return
+    await migrateAsNew({ from, to }, migrated)
+    await addMissingMetadata(to, migrated)
+  })
+  await Promise.all(migrations)
 }
 
-/** Migrates a note's unsent edits from the old membership. `history`: see `historyFor`. */
-async function migrateUnsent(
-  sides: Sides,
-  migrated: MigratedNote,
+/**
+ * Takes over a note's unsent edits from the old membership. False: the group has no such note, and may lack their text.
+ * `history`: see `historyFor`.
+ */
+async function adoptUnsent(
+  { from, to }: Sides,
+  { id, purged }: MigratedNote,
   history: readonly NoteCommand[] = [],
   amend?: (adopted: PendingNote) => PendingNote,
-): Promise<void> {
-  const { from, to } = sides
-  const { id, purged } = migrated
+): Promise<boolean> {
   const queue = from.pending.get(id)
-  if (queue === undefined) return
+  if (queue === undefined) return true
   await to.texts.load(id)
-  if (wasMigrated(to, id)) return
-  if ((await to.documents.adopt(queue, { before: from.selfId, history }, amend)) || purged) return
-  await migrateAsNew(sides, migrated)
-  await addMissingMetadata(to, migrated)
+  if (wasMigrated(to, id)) return true
+  return (await to.documents.adopt(queue, { before: from.selfId, history }, amend)) || purged
 }
 
 /** Every note with its pending edits applied, including those in Trash and those whose purge is pending. */
