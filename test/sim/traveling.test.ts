@@ -10,9 +10,9 @@ import { membersOn } from '../app/support/operations.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { newSeeds, scaledList } from '../support/volume.ts'
 import { statusOf } from './joining/rejoin.ts'
-import { Travels } from './joining/traveling.ts'
+import { runTraveling, Travels } from './joining/traveling.ts'
 import { JoiningWorld } from './joining/world.ts'
-import { runWorld } from './seeds.ts'
+import { assertNoFaults, withCommand } from './seeds.ts'
 import { virtualClock } from './virtual-clock.ts'
 
 /** The laptop is at home, in a group with what is at work. */
@@ -219,6 +219,9 @@ test('additions that wait count towards the size of a group', async () => {
 test.each([...scaledList([4, 5, 6], 2), ...newSeeds(35)])(
   'seed %i: an addition waits through kills and cancellations',
   async (seed) => {
-    await runWorld('traveling', seed)
+    // The command also plays the seed's year, which household.test.ts does here.
+    await withCommand(`traveling --seed ${seed} --trace`, async () => {
+      assertNoFaults((await runTraveling(seed)).violations)
+    })
   },
 )
