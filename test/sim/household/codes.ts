@@ -36,7 +36,8 @@ export async function enterCode(
   )
   if (shown?.ok !== true) return answerOf(household, shower, shown)
   world.log(`${shower.name} shows a code, and it is typed on ${typist.name} with ${address}`)
-  world.count(address === routes.publicAddress ? 'codes through the port' : 'codes')
+  const way = routes.hasTunnel ? 'codes through the tunnel' : 'codes through the port'
+  world.count(address === routes.publicAddress ? way : 'codes')
   if (dice.chance(killPercent)) {
     if (dice.chance(60)) joiner.changesLeft = dice.below(dice.pick([20, joiningChanges]))
     else host.changesLeft = dice.below(dice.pick([10, addingChanges]))

@@ -1,6 +1,6 @@
 /**
  * Who can dial whom. Each site is a private network behind a router that drops incoming connections, except that the one at home may
- * forward a port to a server. Nothing is discovered.
+ * forward a port to a server. Or each computer at work has an SSH tunnel to that server. Nothing is discovered.
  */
 import type { Dice } from '../editing/dice.ts'
 import { port } from '../joining/wires.ts'
@@ -8,6 +8,7 @@ import type { Computer, Site } from './computer.ts'
 
 const forwardedPort = 4_711
 const homeName = 'home.example.test'
+const loopback = '127.0.0.1'
 
 export class Routes {
   /** Where the forwarded port leads. */
@@ -16,20 +17,24 @@ export class Routes {
   formerAddressOwner: Computer | null = null
   /** Dynamic DNS follows the address of home. */
   readonly hasName: boolean
+  /** In place of the forwarded port. Its address is in no member record, so only the computer on which it was typed knows it. */
+  readonly hasTunnel: boolean
   readonly #forwardsFromInside: boolean
   readonly #ranges: Readonly<Record<Site, string>>
   readonly #computers: readonly Computer[]
   readonly #publicHosts = ['203.0.113.1']
 
-  constructor(dice: Dice, computers: readonly Computer[]) {
+  constructor(dice: Dice, computers: readonly Computer[], hasTunnel: boolean) {
     this.#computers = computers
     this.hasName = dice.chance(50)
+    this.hasTunnel = hasTunnel
     this.#forwardsFromInside = dice.chance(50)
     this.#ranges = { home: '192.168.1', work: dice.pick(['192.168.1', '172.16.4']) }
   }
 
-  /** The forwarded port, as a person types it. */
+  /** The forwarded port or the tunnel, as a person types it. */
   get publicAddress(): string {
+    if (this.hasTunnel) return `${loopback}:${forwardedPort}`
     return `${this.hasName ? homeName : this.#publicHosts.at(-1)}:${forwardedPort}`
   }
 
@@ -52,8 +57,10 @@ export class Routes {
 
   /** Null: the dial is dropped. */
   destination(from: Computer, host: string, toPort: number): Computer | null {
+    if (host === loopback)
+      return this.hasTunnel && from.site === 'work' && toPort === forwardedPort ? this.server : null
     if (this.#publicHosts.includes(host)) {
-      if (toPort !== forwardedPort) return null
+      if (this.hasTunnel || toPort !== forwardedPort) return null
       if (host !== this.#publicHosts.at(-1)) return this.formerAddressOwner
       return from.site === 'home' && !this.#forwardsFromInside ? null : this.server
     }

@@ -11,6 +11,7 @@ import { Routes } from './routes.ts'
 export const pollMs = 1_000
 /** Longer than a link that died silently is believed in, and than the election after that. */
 export const patienceMs = 60_000
+const seedsPerTunnel = 5
 const tightSnapshots = { entries: 12, bytes: 2 ** 20, trailingEntries: 2, trailingBytes: 2 ** 20 }
 /** The lines of a device's log that a trace shows. It leaves out the steps of Raft, and routine. */
 const tracedLine =
@@ -21,17 +22,20 @@ export class Violated extends Error {}
 
 export class HouseholdWorld extends JoiningWorld {
   declare readonly machines: Computer[]
-  readonly routes = new Routes(this.dice, this.machines)
+  readonly routes: Routes
   readonly raft = new RaftWatch(this)
   /** What has happened how often. */
   readonly counts: Record<string, number> = {}
   /** Servers are started with `--public-address`. */
-  readonly namesPublicAddress = this.dice.chance(40)
-  readonly #limits = this.dice.chance(40) ? { snapshots: tightSnapshots } : undefined
+  readonly namesPublicAddress: boolean
+  readonly #limits: DeviceOptions['limits']
   day = 0
 
   constructor(seed: number, print?: (line: string) => void) {
     super(seed, print)
+    this.routes = new Routes(this.dice, this.machines, seed % seedsPerTunnel === 0)
+    this.namesPublicAddress = this.dice.chance(40) && !this.routes.hasTunnel
+    this.#limits = this.dice.chance(40) ? { snapshots: tightSnapshots } : undefined
     this.optionsOf = (machine) => this.#optionsOf(machine as Computer)
     this.wires.lookUp = (name) => this.routes.resolve(name)
     this.wires.route = (from, to, toPort) => {

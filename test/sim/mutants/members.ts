@@ -2,7 +2,6 @@ import type { Mutant } from './mutant.ts'
 
 const judge = 'src-main/network/transport/hello-verdict.ts'
 const copies = ['test/sim/scenarios/cloned-devices.test.ts']
-const typedAddress = ['test/features/pairing/typed-address.test.ts']
 
 /** Bugs in membership and in peer authorization. */
 export const memberMutants: readonly Mutant[] = [
@@ -32,14 +31,14 @@ export const memberMutants: readonly Mutant[] = [
     file: 'src-main/features/pairing/inviting.ts',
     from: 'await member.memberAddresses.keep(joiner.id, paired.value.address)',
     to: 'ok(null)',
-    tests: typedAddress,
+    world: 'traveling',
   },
   {
     name: 'the joiner forgets the typed address',
     file: 'src-main/app/membership/join.ts',
     from: 'if (dialed !== null) await writeHostAddress',
     to: 'if (false) await writeHostAddress',
-    tests: typedAddress,
+    world: 'traveling',
   },
   {
     name: 'a leader that has just started says who belongs to the group',

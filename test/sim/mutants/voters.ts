@@ -69,7 +69,7 @@ export const votersMutants: readonly Mutant[] = [
     file: roles,
     from: '  if (learner.reportedIndex === null || learner.reportedIndex < group.membersChangedAt) return false\n',
     to: '',
-    tests: household,
+    world: 'traveling',
   },
   {
     name: 'a learner is promoted by a report from before the last change of members',
