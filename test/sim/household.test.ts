@@ -10,6 +10,7 @@ const years: readonly (readonly [story: string, seed: number, happened: readonly
   ['a laptop is put back between two majorities', 9, ['restores', 'fourth devices']],
   ['computers are put back and die, behind a name', 4, ['codes through the port', 'deaths']],
   ['a server names its public address', 17, ['fourth devices', 'changes of address']],
+  ['the desktop at work adds a server through a tunnel', 45, ['codes through the tunnel']],
   ['a fourth device is bought, and a computer dies', 23, ['fourth devices', 'deaths']],
   ['a deleted note is still unsent in an old backup', 1001, ['restores', 'recoveries']],
   ['a later id has sent a deleted note that a backup holds', 522870182, ['restores', 'forks']],
