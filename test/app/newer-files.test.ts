@@ -183,6 +183,7 @@ const preventingStart: Record<string, Planter> = {
   'names/renames.json': plant,
   'names/rename-requests.json': plant,
   'names/kept-notes.json': plant,
+  'names/overwritten.json': plant,
   'renames/*.json': plant,
   'joining/invitation.json': plant,
   'queued-additions.json': plant,

@@ -5,61 +5,8 @@ import { membersOn, notesOn } from '../app/support/operations.ts'
 import type { Machine } from './joining/machine.ts'
 import { statusOf } from './joining/rejoin.ts'
 import { Travels } from './joining/traveling.ts'
+import { atOnce, committed, household, stayMs, tightSnapshots } from './joining/work-and-home.ts'
 import { JoiningWorld } from './joining/world.ts'
-
-const tightSnapshots = { entries: 6, bytes: 2 ** 20, trailingEntries: 2, trailingBytes: 2 ** 20 }
-const atOnce = { ms: 0 }
-const committed = { ms: 10_000 }
-const stayMs = 8_000
-
-/** The desktop at home has just joined, and the laptop is still there. */
-async function household(options = {}) {
-  const world = new JoiningWorld(1)
-  world.optionsOf = (machine) => ({
-    defaultName: ['Laptop', 'Home', 'Work', 'New'][machine.number - 1],
-    ...options,
-  })
-  const travels = new Travels(world)
-  await travels.begin()
-  await travels.queue()
-  await travels.go('work', stayMs)
-  await travels.go('home', stayMs)
-  const ask = async (pending) => {
-    const response = await world.ask(pending, 60_000)
-    expect(response, `${JSON.stringify(response)} ${world.violations}`).toMatchObject({ ok: true })
-    return response.value
-  }
-  const status = ({ device }: Machine) => statusOf(world, device)
-  return {
-    world,
-    travels,
-    laptop: travels.laptop,
-    home: travels.home,
-    work: travels.atWork[0],
-    ask,
-    status,
-    /** Only these are on. */
-    meet: async (...present: Machine[]) => {
-      for (const machine of world.machines) {
-        if (!present.includes(machine) && machine.incarnation?.isAlive) world.end(machine, false)
-      }
-      for (const machine of present) world.start(machine)
-      await world.run(stayMs)
-    },
-    votersOn: async (machine: Machine) => {
-      const { members } = await status(machine)
-      const voters = members.filter(({ role, removed }) => role === 'voter' && !removed)
-      return voters
-        .map(({ name }) => name)
-        .sort()
-        .join()
-    },
-    noteOn: async ({ device }: Machine, title: string) => {
-      const notes = await world.ask(device.notes.all(), 5_000)
-      return notes.find((note) => note.title === title)
-    },
-  }
-}
 
 test('[E33] the desktop at home gets its vote while it is off, and its permanent deletions arrive', async () => {
   const { world, travels, laptop, home, work, ask, status, meet, votersOn, noteOn } =

@@ -12,6 +12,7 @@ import { intentFile, joiningDir } from '../../core/data-dir/layout.ts'
 import { parentFile } from '../../core/data-dir/parent-file.ts'
 import { unsentMarkFile } from '../../core/data-dir/unsent-mark.ts'
 import { keptNotesFile } from '../../core/notes/documents/kept-notes.ts'
+import { overwrittenFile } from '../../core/notes/overwritten/overwritten-file.ts'
 import {
   earlierEntriesFile,
   earlierRequestsFile,
@@ -50,6 +51,7 @@ const required: readonly JsonFile<unknown, never>[] = [
   earlierEntriesFile,
   earlierRequestsFile,
   keptNotesFile,
+  overwrittenFile,
   pendingTrashFile,
   batchFiles,
   replacementFiles,

@@ -1,4 +1,4 @@
-import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Message } from '../../consensus/raft/message.ts'
 import { AbsenceReports } from '../../core/cluster/absence-reports.ts'
 import { Arrivals } from '../../core/cluster/arrivals.ts'
@@ -14,6 +14,7 @@ import { GroupChanges } from '../../core/cluster/group-changes.ts'
 import { MemberExchange } from '../../core/cluster/member-exchange.ts'
 import { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
 import { exportedNotes } from '../../core/note-files/note-outlines.ts'
+import { OverwrittenEdits } from '../../core/notes/overwritten/overwritten-edits.ts'
 import { DigestRecount } from '../../core/state/digest-recount.ts'
 import { StateComparison } from '../../core/state/state-comparison.ts'
 import type { HashesVerdict } from '../../core/state/state-hashes.ts'
@@ -22,7 +23,7 @@ import { isQueued } from '../../features/pairing/invitation-file.ts'
 import { voterLimitOf } from '../../logic/replicated/members/table.ts'
 import { namesCopies } from '../../network/transport/hello-verdict.ts'
 import { quarantineNotes } from '../doctor/quarantine-notes.ts'
-import type { NoteParts } from './note-parts.ts'
+import { catchUpTicks, type NoteParts } from './note-parts.ts'
 
 /** The parts that change who is in the group, and that check this member's state against the others'. */
 export type GroupParts = Readonly<ReturnType<typeof createGroupParts>>
@@ -38,6 +39,7 @@ export interface GroupListeners {
   deliver(message: Message): void
   /** This device's log has forked from that peer's, and gives way. */
   outvoted(by: DeviceId): void
+  fetchHistory(id: NoteId): Promise<unknown>
 }
 
 export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
@@ -210,6 +212,19 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     recount: () => machine.recount(),
     failed: listeners.halt,
   })
+  const overwritten = new OverwrittenEdits({
+    ...parts,
+    disk: options.disk,
+    log,
+    fetchHistory: listeners.fetchHistory,
+    catchUp: async () =>
+      self.leaderId === null ? logFetcher.isLevel : (await replica.read(catchUpTicks)).ok,
+    isOnline: (id) => roster.isOnline(id),
+    mayDecide: () => {
+      const isCarrying = parts.contact.isCutOff && peers.online().length > 0
+      return (self.mayPropose || isCarrying) && self.writeBlocker() === null && !machine.isWaiting
+    },
+  })
   return {
     changes,
     group,
@@ -227,6 +242,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     comparison,
     repair,
     recount,
+    overwritten,
   }
 }
 

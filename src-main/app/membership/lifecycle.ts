@@ -86,6 +86,7 @@ export class Lifecycle {
     await this.#savingFenced
     await parts.links.settled()
     await parts.logSamples.close()
+    await parts.overwritten.settled()
     await closeFiles(parts)
   }
 

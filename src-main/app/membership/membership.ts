@@ -31,7 +31,7 @@ export interface Membership
     Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived'>,
     Pick<FeatureParts, 'past' | 'majority' | 'ticker'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals' | 'logFetcher'>,
-    Pick<GroupParts, 'logSamples'> {
+    Pick<GroupParts, 'logSamples' | 'overwritten'> {
   readonly lifecycle: Lifecycle
   readonly reports: Reports
 }
@@ -59,6 +59,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     ticks: () => ticks,
     transferLeadership: () => void leadership.handOverLate(),
     changed: () => leadership.check(),
+    beforeOverwrite: (first) => group.overwritten.keep(first),
   })
   const noteParts = createNoteParts(
     replication,
@@ -68,13 +69,14 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
       () => views,
     ),
   )
-  const group = createGroupParts(noteParts, {
+  const group: GroupParts = createGroupParts(noteParts, {
     halt,
     compared: (verdict) => leadership.onCompared(verdict),
     handOver: () => leadership.handOver(),
     left: () => lifecycle.left(),
     deliver: (message) => fromNetwork.onMessage(message),
     outvoted: (by) => lifecycle.giveWay(by),
+    fetchHistory: (id) => features.historyView.whole(id),
   })
   const features: FeatureParts = createFeatureParts(noteParts)
   const parts = { ...features, ...group }

@@ -1,4 +1,5 @@
 import type { RawNode } from '../../consensus/raft/raw-node.ts'
+import type { ReplicaPorts } from '../../consensus/replica/options.ts'
 import { Replica } from '../../consensus/replica/replica.ts'
 import { ChosenVoters } from '../../core/cluster/chosen-voters.ts'
 import { isAloneIn, othersIn } from '../../core/cluster/conf-state.ts'
@@ -25,6 +26,8 @@ export interface ReplicationListeners {
   /** Leader, role or indices may have moved. */
   changed(): void
   halt(error: unknown): void
+  /** A guest has none, because its log holds only committed entries. */
+  readonly beforeOverwrite?: ReplicaPorts['beforeOverwrite']
 }
 
 export type Ticks = Pick<
@@ -147,7 +150,14 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
   const replica: Replica = new Replica({
     raw,
     storage,
-    ports: { journal, transport: network, machine, log, needsLog: () => history.hasBacklog },
+    ports: {
+      journal,
+      transport: network,
+      machine,
+      log,
+      needsLog: () => history.hasBacklog,
+      beforeOverwrite: listeners.beforeOverwrite,
+    },
     events: {
       changed: listeners.changed,
       working: () => ticker.onRaftWork(),

@@ -27,6 +27,7 @@ export function recoverGroup(
 ): Promise<Outcome<{ readonly backup: string }, Text>> {
   const { clock, random, offload, listener, name } = memberships.ports
   return startOver(memberships, async (before) => {
+    await before.overwritten.bringAll()
     await before.documents.flush()
     const at = clock.wall()
     const from = await lastStateOf(before, true)

@@ -43,6 +43,7 @@ export function createTicks(member: Parts): Ticks {
     replica.tick()
     member.proposer.tick()
     member.carrier.tick()
+    member.overwritten.tick()
     member.renames.tick()
     member.attachments.tick()
     if (member.self.mayAnnounce) formatNotice.tick()

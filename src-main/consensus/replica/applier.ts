@@ -158,6 +158,8 @@ export class Applier {
     const { journal, machine } = this.#ports
     const { metadata } = snapshot
     await this.#host.snapshots.settled()
+    if (this.#applied < this.#storage.lastIndex())
+      await this.#ports.beforeOverwrite?.(this.#applied + 1)
     await this.#host.writer.saveTerm(append)
     const staged = this.#host.staged.get(metadata.index)
     // No staged snapshot means a retry: the first attempt installed the file and then found the disk full.

@@ -22,6 +22,7 @@ export interface LogWriterHost {
   isStopped(): boolean
   /** Writes an append that carries a snapshot. */
   install(append: Append): Promise<void>
+  readonly beforeOverwrite: ReplicaPorts['beforeOverwrite']
   /** Appends are durable, so their responses may leave. */
   written(responses: readonly Message[]): void
   /** A write has ended, whether or not it succeeded. */
@@ -104,6 +105,11 @@ export class LogWriter {
       return this.#settleAppends([first])
     }
     const batch = this.#appends.slice(0, cut === -1 ? undefined : cut)
+    const start = batch.reduce(
+      (min, { entries }) => Math.min(min, entries[0]?.index ?? min),
+      Infinity,
+    )
+    if (start <= this.#storage.lastIndex()) await this.#host.beforeOverwrite?.(start)
     if (batch.some((append) => needsSync(append, this.#saved))) await this.save(batch)
     else this.#deferCommit(batch)
     this.#appends.splice(0, batch.length)

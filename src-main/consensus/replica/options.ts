@@ -13,6 +13,8 @@ export interface ReplicaPorts {
   readonly log: Log
   /** True while some module would need the applied entries again after a restart. Snapshots are then postponed. */
   readonly needsLog?: () => boolean
+  /** The stored entries from index `first` on are about to be replaced. That waits for the promise, and fails with it [R6]. */
+  readonly beforeOverwrite?: ((first: number) => Promise<void>) | undefined
 }
 
 export interface ReplicaEvents {

@@ -61,6 +61,7 @@ export class Replica {
     this.#writer = new LogWriter(options.ports.journal, options.storage, {
       isStopped: () => this.#isStopped,
       install: (append) => this.#applier.install(append),
+      beforeOverwrite: options.ports.beforeOverwrite,
       written: (responses) => {
         this.#sendVoteRequests()
         this.#respond(responses)

@@ -84,6 +84,21 @@ export function freeze(state: NotesState): FrozenNotesState {
   }
 }
 
+/** A state to which entries can be applied without changing this one. */
+export function copyState(state: NotesState): NotesState {
+  return {
+    notes: new Map(state.notes),
+    purged: new Map(state.purged),
+    series: new Map(state.series),
+    members: state.members,
+    files: new Map(state.files),
+    format: state.format,
+    renames: state.renames,
+    digest: state.digest.slice(),
+    hashes: state.hashes,
+  }
+}
+
 export function putNote(state: NotesState, note: Note): void {
   removeFromDigest(state, state.notes.get(note.id))
   const hash = hashOf(noteFingerprint(note))

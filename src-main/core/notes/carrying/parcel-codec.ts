@@ -67,10 +67,13 @@ export function toShipment(
   const earlier = carried.parcels.slice(0, carried.parcels.findIndex(isWanted))
   const last = earlier.findLast(({ command }) => raisesRev(command))
   const start = last ? keyOf(last.command) : [...diff(pending.baseText, list.start)]
-  const parcels = list.parcels.map(({ command, ...rest }) => {
+  return { id, index: appliedIndexOf(note), start, parcels: encodeParcels(list) }
+}
+
+export function encodeParcels({ parcels }: ParcelList): Shipment['parcels'] {
+  return parcels.map(({ command, ...rest }) => {
     return { ...rest, command: commandToTuple(command), seen: command.seen }
   })
-  return { id, index: appliedIndexOf(note), start, parcels }
 }
 
 /** The body of one put. */
@@ -105,7 +108,15 @@ export function encodePut(shipments: readonly Shipment[], lengthMax: number): Pu
 /** Decodes a shipment. Null: it is malformed, or needs a parcel that the document lacks. */
 export function fromShipment(shipment: Shipment, document: Document): ParcelList | null {
   const start = startOf(shipment, document)
-  if (start === null) return null
+  const list = start === null ? null : decodeParcels(shipment, start)
+  return list !== null && hasNoGap(list.parcels, document) ? list : null
+}
+
+/** Null: they are malformed, or do not fit the text `start`. */
+export function decodeParcels(
+  shipment: Pick<Shipment, 'id' | 'parcels'>,
+  start: string,
+): ParcelList | null {
   const parcels: Parcel[] = []
   let text: string | null = start
   for (const { command: tuple, seen, clock, rev, isDisplaced, from: lead } of shipment.parcels) {
@@ -129,7 +140,7 @@ export function fromShipment(shipment: Shipment, document: Document): ParcelList
     if (text === null || (last !== undefined && byOrder(last, parcel) >= 0)) return null
     parcels.push(parcel)
   }
-  return hasNoGap(parcels, document) ? { start, parcels } : null
+  return { start, parcels }
 }
 
 function startOf({ start }: Shipment, { pending }: Document): string | null {

@@ -16,7 +16,12 @@ import { openDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { applyEntry } from '../../../logic/replicated/apply-entry.ts'
 import type { LogPosition } from '../../../logic/replicated/chain.ts'
-import { loadedNote, type NotesState, putSeries } from '../../../logic/replicated/state.ts'
+import {
+  copyState,
+  loadedNote,
+  type NotesState,
+  putSeries,
+} from '../../../logic/replicated/state.ts'
 import type { Identity } from '../../../network/identity/identity.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import type { History } from '../../../storage/history-files/history.ts'
@@ -73,7 +78,7 @@ export interface LastState {
 export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promise<LastState> {
   const { machine, replica, texts, identity, selfId, attachments, history } = member
   await texts.loadAll()
-  const state = copyOf(machine.state)
+  const state = copyState(machine.state)
   const { index: committedIndex } = machine
   const { logEnd } = replica
   const tail = new LogTail(state.notes.values())
@@ -113,20 +118,6 @@ export function isStillLast({ committedIndex, logEnd }: LastState, member: OldGr
   return (
     isSame && (leaderId === null || member.isAlone() || member.self.failure?.kind === 'disputed')
   )
-}
-
-function copyOf(state: NotesState): NotesState {
-  return {
-    notes: new Map(state.notes),
-    purged: new Map(state.purged),
-    series: new Map(state.series),
-    members: state.members,
-    files: new Map(state.files),
-    format: state.format,
-    renames: state.renames,
-    digest: state.digest.slice(),
-    hashes: state.hashes,
-  }
 }
 
 /** Skips configuration changes. Returns false at an entry from a newer version, because later entries may depend on it. */

@@ -1,0 +1,85 @@
+import { z } from 'zod'
+import type { Log } from '../../../consensus/replica/ports.ts'
+import type { Disk } from '../../../storage/disk/disk.ts'
+import { makeDurableDir } from '../../../storage/disk/durable.ts'
+import { readJsonFile, removeJsonFile, writeJsonFile } from '../../../storage/disk/json-file.ts'
+import { shipmentSchema } from '../carrying/parcel-codec.ts'
+import { listFile, namesDir } from '../stored-list.ts'
+
+/** `index`: the last log index before the replaced entries. `start`: the note's text there. */
+const itemSchema = shipmentSchema.extend({ start: z.string() })
+
+/** What the replaced entries did to one note, as parcels. */
+export type OverwrittenNote = z.infer<typeof itemSchema>
+
+export const overwrittenFile = listFile('overwritten.json', itemSchema)
+
+export interface OverwrittenFilePorts {
+  readonly disk: Disk
+  readonly log: Log
+}
+
+/** The stored list, oldest first. It is read on first use, and an empty list has no file. A call rejects if the disk fails. */
+export class OverwrittenFile {
+  readonly #ports: OverwrittenFilePorts
+  #items: readonly OverwrittenNote[] | null = null
+  #queue: Promise<unknown> = Promise.resolve()
+
+  constructor(ports: OverwrittenFilePorts) {
+    this.#ports = ports
+  }
+
+  get isKnownEmpty(): boolean {
+    return this.#items?.length === 0
+  }
+
+  read(): Promise<readonly OverwrittenNote[]> {
+    return this.#inTurn(() => this.#load())
+  }
+
+  /** Skips those that it has, as when a write of the log is retried. */
+  add(added: readonly OverwrittenNote[]): Promise<void> {
+    const keyOf = ({ id, index, parcels }: OverwrittenNote): string =>
+      JSON.stringify([id, index, parcels.map(({ command }) => command)])
+    return this.#update((items) => {
+      const known = new Set(items.map(keyOf))
+      return [...items, ...added.filter((item) => !known.has(keyOf(item)))]
+    })
+  }
+
+  remove(removed: ReadonlySet<OverwrittenNote>): Promise<void> {
+    return this.#update((items) => items.filter((item) => !removed.has(item)))
+  }
+
+  async settled(): Promise<void> {
+    await this.#queue
+  }
+
+  #update(change: (items: readonly OverwrittenNote[]) => OverwrittenNote[]): Promise<void> {
+    const { disk } = this.#ports
+    return this.#inTurn(async () => {
+      const before = await this.#load()
+      const items = change(before)
+      if (items.length === before.length) return
+      await makeDurableDir(disk, namesDir)
+      if (items.length === 0) await removeJsonFile(disk, overwrittenFile)
+      else await writeJsonFile(disk, overwrittenFile, { items })
+      this.#items = items
+    })
+  }
+
+  async #load(): Promise<readonly OverwrittenNote[]> {
+    if (this.#items !== null) return this.#items
+    const { disk, log } = this.#ports
+    const read = await readJsonFile(disk, overwrittenFile)
+    if (!read.ok) log.error(`app: ${overwrittenFile.path} cannot be read, and is ignored`)
+    this.#items = read.ok ? (read.value?.items ?? []) : []
+    return this.#items
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(work)
+    this.#queue = done.catch(() => undefined) // the caller gets the error
+    return done
+  }
+}
