@@ -14,6 +14,8 @@ const years: readonly (readonly [story: string, seed: number, happened: readonly
   ['a fourth device is bought, and a computer dies', 23, ['fourth devices', 'deaths']],
   ['a deleted note is still unsent in an old backup', 1001, ['restores', 'recoveries']],
   ['a later id has sent a deleted note that a backup holds', 522870182, ['restores', 'forks']],
+  ['a desktop never learns of a commit that the carrier forgets', 18, ['last moments', 'forks']],
+  ['the same desktop then loses its vote, and meets no majority', 12, ['last moments', 'forks']],
 ]
 
 async function play(seed: number) {

@@ -75,6 +75,20 @@ async function restoreBetweenMajorities(scene: Scene): Promise<void> {
   await meetings.hold(other)
 }
 
+/** The same, but the first site never learns that the last edit was agreed, and the other goes on in a later term. */
+export async function restoreAfterLastMoment(scene: Scene): Promise<void> {
+  const { household, meetings } = scene
+  const [one, other] = household.world.dice.pick([sites, sites.toReversed()])
+  await meetings.hold(other)
+  await meetings.holdUntilCommit(one)
+  await restore(scene, household.carrier, 1)
+  // Only after more starts than it has forgotten does the carrier pass for itself.
+  meetings.isWriting = false
+  await meetings.hold(other)
+  meetings.isWriting = true
+  await meetings.hold(other)
+}
+
 /** A router gives a computer another address, or the provider gives home one. */
 async function changeAddress({ household }: Scene): Promise<void> {
   const { world, carrier } = household

@@ -61,6 +61,27 @@ export class Meetings {
     await this.#end()
   }
 
+  /** The carrier writes, and the others lose power in the moment in which it has applied that. */
+  async holdUntilCommit(site: Site): Promise<void> {
+    const world = this.#world
+    const { carrier } = this.#household
+    const computers = this.#household.at(site)
+    await this.#begin(`a last moment at ${site}`, site, computers)
+    await this.#settle()
+    await world.run(pollMs)
+    const applied = () => world.raft.memberOn(carrier)?.machine.index
+    const before = applied()
+    await this.#changes.write(carrier)
+    await world.until(() => applied() !== before, pollMs, 1)
+    for (const computer of computers.filter((each) => each !== carrier)) {
+      world.log(`${computer.name} loses power, and stays off`)
+      computer.isOn = false
+      world.end(computer, true)
+    }
+    world.count('last moments')
+    await this.#end()
+  }
+
   async #begin(what: string, site: Site, computers: readonly Computer[]): Promise<void> {
     const world = this.#world
     world.day++

@@ -4,7 +4,7 @@ import { runTraveling } from '../joining/traveling.ts'
 import type { Report } from '../run.ts'
 import { Changes } from './changes.ts'
 import type { Site } from './computer.ts'
-import { events, inviteBystander, type Scene } from './events.ts'
+import { events, inviteBystander, restoreAfterLastMoment, type Scene } from './events.ts'
 import { describe, Household, isCarrier, sites } from './household.ts'
 import { Meetings } from './meetings.ts'
 import { HouseholdWorld, Violated } from './world.ts'
@@ -16,6 +16,8 @@ const roundsToMendMax = 8
 /** After so many rounds, pairings are no longer killed or canceled. */
 const unluckyRounds = 3
 const roundsToVoteMax = 3
+/** One seed in so many ends with an event that needs exact timing. */
+const lastMomentSeeds = 6
 
 /** `npm run sim -- traveling`: the year, and then the seed's short story of an addition that waits. */
 export async function runYearAndStory(seed: number, log?: (line: string) => void): Promise<Report> {
@@ -36,9 +38,11 @@ export async function runYearAndStory(seed: number, log?: (line: string) => void
 export async function runYear(seed: number, log?: (line: string) => void): Promise<Report> {
   const lines: string[] = []
   const world = new HouseholdWorld(seed, log && ((line) => lines.push(line)))
-  await new Year(world).play().catch((error: unknown) => {
-    if (!(error instanceof Violated)) world.accuse('nothing throws', String(error?.stack))
-  })
+  await new Year(world)
+    .play(seed % lastMomentSeeds === 0 ? [restoreAfterLastMoment] : [])
+    .catch((error: unknown) => {
+      if (!(error instanceof Violated)) world.accuse('nothing throws', String(error?.stack))
+    })
   // Only now is it known whose each id is.
   for (const line of lines) log?.(world.named(line))
   return {
@@ -61,11 +65,12 @@ class Year implements Scene {
     this.meetings = new Meetings(this.household, this.changes)
   }
 
-  async play(): Promise<void> {
+  async play(lastEvents: typeof events): Promise<void> {
     const world = this.#world
     const { dice } = world
     // Drawn before any device runs, so that a seed keeps its events when the code changes.
     const planned = Array.from({ length: dice.pick(eventsPerYear) }, () => dice.pick(events))
+    planned.push(...lastEvents)
     const { name } = this.household.carrier
     world.log(`a year with ${name}: ${planned.map((event) => event.name).join(', ')}`)
     await this.#mend()

@@ -112,6 +112,13 @@ export const joiningMutants: readonly Mutant[] = [
     world: 'joining',
   },
   {
+    name: '[E38] the edits in overwritten entries are not kept',
+    file: 'src-main/core/notes/overwritten/overwritten-edits.ts',
+    from: 'if (edits.length > 0) await this.#file.add(edits)',
+    to: '',
+    world: 'traveling',
+  },
+  {
     name: 'nobody speaks for a queued newcomer',
     file: 'src-main/features/pairing/queue/next-step.ts',
     from: "if (isMember) return { kind: 'announce' }",
