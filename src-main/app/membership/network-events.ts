@@ -83,6 +83,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
         lifecycle.fencePermanently(bye.reason)
     },
     onRefusedKey: (pin) => member.unmet.onRefusedKey(pin),
+    onHungUp: (pin) => member.unmet.onHungUp(pin),
     onFenced: (id) => {
       member.options.log.warn(`app: ${id} connected with an outdated copy of its data directory`)
       void member.outdatedMembers.add(id)

@@ -12,6 +12,8 @@ import type { FilePorts } from './file-ports.ts'
 
 /** How long a refused connection is reported. A member dials again much sooner. */
 export const refusedKeyMs = 60_000
+/** A member that hangs up this often in a row does not know this device. Fewer may be a bad connection, or a kill. */
+export const hangUpsMin = 3
 
 /** Request for how much of the log each member is known to hold. Earlier releases reject it. */
 const heldRequest = 'group/held'
@@ -49,6 +51,7 @@ export class UnmetMembers {
   readonly #ports: UnmetMembersPorts
   readonly #informed: Set<DeviceId>
   readonly #file: RewrittenFile
+  readonly #hangUps = new Map<DeviceId, { readonly count: number; readonly at: number }>()
   #refused: { readonly pin: string; readonly at: number } | null = null
   #hadUnknownCaller = false
   #isClosed = false
@@ -71,7 +74,10 @@ export class UnmetMembers {
     const addedAt = this.#addedAt
     const record = table().get(id)
     if (record?.removedAt !== null || record.addedAt >= addedAt || !hasSpoken(record)) return false
-    if (hasMet(id) || isOnline(id) === true || this.#informed.has(id)) return false
+    if (isOnline(id) === true) return false
+    // It may have been put back from a backup, and have forgotten this device.
+    if ((this.#hangUps.get(id)?.count ?? 0) >= hangUpsMin) return true
+    if (hasMet(id) || this.#informed.has(id)) return false
     const earlier = [...table().values()].filter(
       (each) => each.addedAt < addedAt && (each.removedAt === null || each.removedAt > addedAt),
     )
@@ -89,6 +95,7 @@ export class UnmetMembers {
   /** Two desktops may never meet, and hear of each other through a laptop. */
   async onConnected(peer: DeviceId): Promise<void> {
     const { peers, table, changed } = this.#ports
+    this.#hangUps.delete(peer)
     if (![...table().keys()].some((id) => this.has(id))) return
     const response = await peers.request(peer, heldRequest, null, heldMs)
     const held = (response.ok && heldSchema.safeParse(response.value).data) || []
@@ -113,8 +120,23 @@ export class UnmetMembers {
     return clock.now() - at < refusedKeyMs && !isKnownKey(pin) ? pin : null
   }
 
+  /** A device with this key has dialed, and left before its hello. */
+  onHungUp(pin: string): void {
+    const { table, isOnline, clock, changed } = this.#ports
+    const id = currentMembers(table()).find((each) => each.pin === pin)?.id
+    if (id === undefined || isOnline(id) === true) return
+    const count = (this.#hangUps.get(id)?.count ?? 0) + 1
+    this.#hangUps.set(id, { count, at: clock.now() })
+    if (count === hangUpsMin) changed()
+  }
+
   /** Call once per tick. */
   tick(): void {
+    for (const [id, { count, at }] of this.#hangUps) {
+      if (this.#ports.clock.now() - at < refusedKeyMs) continue
+      this.#hangUps.delete(id)
+      if (count >= hangUpsMin) this.#ports.changed()
+    }
     if ((this.unknownCaller !== null) === this.#hadUnknownCaller) return
     this.#hadUnknownCaller = !this.#hadUnknownCaller
     this.#ports.changed()

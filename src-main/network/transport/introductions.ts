@@ -6,7 +6,7 @@ import { encodeFrame } from './frame.ts'
 import type { Bye, Hello } from './hello.ts'
 import { judgeHello } from './hello-verdict.ts'
 import { helloMs } from './limits.ts'
-import { PeerLink } from './link.ts'
+import { brokenReason, PeerLink } from './link.ts'
 import type { Incoming } from './listener.ts'
 import type { PeerNetworkOptions } from './network.ts'
 import { dialUpgrade, memberProtocol } from './upgrade.ts'
@@ -46,10 +46,13 @@ export class Introductions {
   /** Handles an incoming connection. */
   accept({ link, vouched }: Incoming): void {
     this.#awaitHello(link, (hello) => {
-      if (!hello.ok)
-        return this.#options.log.info(
-          `net: the handshake with ${maskAddress(link.address)} failed: ${hello.error.reason}`,
-        )
+      if (!hello.ok) {
+        const { log, events } = this.#options
+        const { reason } = hello.error
+        log.info(`net: the handshake with ${maskAddress(link.address)} failed: ${reason}`)
+        if (reason === brokenReason) events.onHungUp?.(link.proof.pin)
+        return
+      }
       if (!this.#judge(link, hello.value)) return
       vouched()
       this.#sendHello(link)

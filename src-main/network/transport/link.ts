@@ -4,6 +4,9 @@ import type { ChannelProof } from './channel.ts'
 import { decodeFrame, encodeFrame, type PeerFrame } from './frame.ts'
 import { type Bye, plainBye } from './hello.ts'
 
+/** Why a link has ended that the other side dropped without a word. */
+export const brokenReason = 'the connection broke'
+
 /** Close codes of our own (RFC 6455 §7.4.2 leaves 4000 to 4999 to applications). The bye frame says more. */
 const closeCode = 4000
 
@@ -150,7 +153,7 @@ export class PeerLink {
   #onClosed(code: number): void {
     if (this.#isClosed) return
     this.#isClosed = true
-    this.#explain(code === 1006 ? 'the connection broke' : `closed with ${code}`)
+    this.#explain(code === 1006 ? brokenReason : `closed with ${code}`)
     this.#handlers?.closed(this.#reason)
   }
 }

@@ -63,6 +63,8 @@ export interface NetworkEvents {
   onRejected(bye: Bye, known: boolean): void
   /** A device has asked for a link with a key that is not in the member table. */
   onRefusedKey?(pin: string): void
+  /** A device with a known key has dialed us, and left before its hello, as one does that does not know our key [N10]. */
+  onHungUp?(pin: string): void
   /** A peer with this member's identity was refused, because its files are a copy or have lost data. */
   onFenced(id: DeviceId): void
   /** Null: not wanted (old, or no space). `message` is the MsgSnap, its snapshot without data. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { refusedKeyMs, UnmetMembers } from '../../../src-main/core/cluster/unmet-members.ts'
+import { hangUpsMin, refusedKeyMs, UnmetMembers } from '../../../src-main/core/cluster/unmet-members.ts'
 
 const record = (id: string, addedAt: number, more = {}) => [
   id,
@@ -55,4 +55,27 @@ test('[E35] a refused key is reported until it is known, or has stopped asking',
   Object.assign(scene, { isKnown: false, now: refusedKeyMs })
   members.tick()
   expect([members.unknownCaller, scene.changes]).toEqual([null, 2])
+})
+
+test('[E35] a member that was met counts as unmet while it keeps hanging up before its hello', async () => {
+  const scene = { now: 0, changes: 0 }
+  const members = unmet(household.with(2, record('3', 10, { pin: 'key' })), {
+    clock: { now: () => scene.now },
+    hasMet: () => true,
+    changed: () => scene.changes++,
+  })
+  const hangUp = (times: number) => {
+    for (let time = 0; time < times; time++) members.onHungUp('key')
+    return members.has('3')
+  }
+  expect(hangUp(hangUpsMin - 1)).toBe(false)
+  await members.onConnected('3')
+  expect([hangUp(hangUpsMin - 1), hangUp(1)]).toEqual([false, true])
+  const tickAt = (now: number) => {
+    scene.now = now
+    members.tick()
+    return [members.has('3'), scene.changes]
+  }
+  expect(tickAt(refusedKeyMs - 1)).toEqual([true, 1])
+  expect(tickAt(refusedKeyMs)).toEqual([false, 2])
 })
