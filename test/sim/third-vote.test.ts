@@ -317,3 +317,26 @@ test('[E25] a deleted note whose creation is unsent in a backup goes to Trash on
   const shown = (await restoreAndAdd('Secret, and more')).filter(({ trashed }) => !trashed)
   expect(shown).toMatchObject([{ title: 'Secret, and more' }])
 })
+
+test('[E25] a backup from before a device was first added does not bring a deleted note back', async () => {
+  const { world, laptop, work, ask, meet, noteOn } = await household()
+  await meet(laptop, work)
+  const fourth = world.add()
+  await world.run(1_000)
+  const { id } = await ask(fourth.device.notes.create({ body: 'Secret' }, committed))
+  await ask(fourth.device.notes.create({ body: 'Kept' }, committed))
+  await meet(laptop, work)
+  const backup = fourth.disk.copy()
+  const add = async () => {
+    await meet(laptop, work, fourth)
+    expect(await world.ask(world.pair(laptop, fourth), 60_000)).toBe(true)
+    await world.run(2_000)
+  }
+  await add()
+  await ask(notesOn(laptop.device).purge(id, committed))
+  await meet(laptop, work)
+  fourth.disk = backup
+  await add()
+  expect(await noteOn(fourth, 'Kept')).toBeDefined()
+  expect(await noteOn(fourth, 'Secret')).toBeUndefined()
+})

@@ -18,7 +18,21 @@ import { hasSeq, type Split } from './split.ts'
 /** Whether a note has words that the other side had not seen when it deleted the note permanently. */
 type Verdict = 'unchanged' | 'edited' | 'in-doubt'
 
-/** Of our committed note, which a related group has deleted permanently. */
+/**
+ * The group's tombstone of our note. In an unrelated group, one with its id may be of another note from the same file or day. It is ours
+ * if it shows that the note was brought there: our folder is then a backup from before that join.
+ */
+export function findTombstone(
+  { from, to, split }: Migration,
+  { id, createdAt, updatedAt }: MigratedNote,
+): Purged | undefined {
+  const purged = to.machine.state.purged.get(id)
+  if (purged === undefined || split.isRelated) return purged
+  const wasBrought = laterTimes(from, purged).some((at) => at === createdAt || at === updatedAt)
+  return wasBrought ? purged : undefined
+}
+
+/** Of our committed note, which the group has deleted permanently. */
 export async function judgeDeleted({ from, split }: Migration, purged: Purged): Promise<Verdict> {
   const mine = loadedNote(from.state, purged.id)
   if (mine === undefined || mine.index <= split.index) return 'unchanged'

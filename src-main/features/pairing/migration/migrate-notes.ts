@@ -20,7 +20,7 @@ import { loadedNote } from '../../../logic/replicated/state.ts'
 import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf, type OldGroup } from './last-state.ts'
 import { DataMigration } from './migrate-data-notes.ts'
-import { judgeDeleted, judgeUnsent, keptOutOfTrash, migratePurges } from './migrate-deletions.ts'
+import { findTombstone, judgeDeleted, judgeUnsent, keptOutOfTrash, migratePurges } from './migrate-deletions.ts'
 import { migrateDiverged, migrateWhole, revivedId, wasRevived } from './migrate-history.ts'
 import { addMissingMetadata, wasMigrated } from './migrate-metadata.ts'
 import type { MigratedNote, Migration, Sides } from './migration.ts'
@@ -118,10 +118,10 @@ async function migrateNote(
 ): Promise<void> {
   const { from, to, split } = migration
   const { id } = migrated
-  const tombstone = split.isRelated ? to.machine.state.purged.get(id) : undefined
+  const tombstone = findTombstone(migration, migrated)
   const verdict = tombstone && (await judgeDeleted(migration, tombstone))
   const hasCommitted = isContained(migration, id) || verdict === 'unchanged'
-  const relinked = hasCommitted ? migrated : { ...migrated, text: relink(migrated) }
+  const relinked = hasCommitted && split.isRelated ? migrated : { ...migrated, text: relink(migrated) }
   // Other devices may bring the same parcels to a related group. They stay parcels, so that they are applied once.
   const isCarried = !from.state.notes.has(id) && from.pending.get(id)?.carried !== undefined
   if (hasCommitted || (isCarried && split.isRelated && relinked.text === migrated.text)) {
@@ -129,7 +129,7 @@ async function migrateNote(
     if (await adoptUnsent(migration, migrated, await historyFor(migration, id), amend)) return
     const unsentVerdict = tombstone && judgeUnsent(migration, tombstone)
     if (unsentVerdict === 'unchanged') return
-    return migrateMissing(migration, migrated, unsentVerdict === 'in-doubt')
+    return migrateMissing(migration, relinked, unsentVerdict === 'in-doubt')
   }
   if (migrated.purged || isBlank(from, migrated)) return
   if (to.machine.state.notes.has(id)) return mergeNote(migration, migrated, relinked)
