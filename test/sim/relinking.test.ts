@@ -231,3 +231,20 @@ test.each(seedRange(4))('[E35] seed %i: either is killed at any write', async (s
   await story.level([work])
   expect(world.violations).toEqual([])
 })
+
+test('[E35] the laptop advises a code again when Home is put back to before they met, and only Home can dial', async () => {
+  const story = await atHome()
+  const { world, home, laptop } = story
+  await story.only([laptop])
+  const backup = home.disk.copy()
+  await story.only([home, laptop])
+  expect((await story.enterCode(home, laptop)).ok).toBe(true)
+  await story.level([home, laptop])
+  await story.only([laptop])
+  home.disk = backup
+  world.wires.route = (from) => (from === home.host ? laptop.host : null)
+  expect((await story.status(laptop)).sentence).not.toMatch(advisesCode)
+  await story.only([home, laptop])
+  await world.run(10_000)
+  expect((await story.status(laptop)).sentence).toMatch(/device 2 hasn’t met this device.*a code/)
+})
