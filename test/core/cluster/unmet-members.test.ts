@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { hangUpsMin, refusedKeyMs, UnmetMembers } from '../../../src-main/core/cluster/unmet-members.ts'
+import {
+  hangUpsMin,
+  refusedKeyMs,
+  UnmetMembers,
+} from '../../../src-main/core/cluster/unmet-members.ts'
 
 const record = (id: string, addedAt: number, more = {}) => [
   id,

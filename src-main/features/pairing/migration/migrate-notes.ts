@@ -20,7 +20,13 @@ import { loadedNote } from '../../../logic/replicated/state.ts'
 import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf, type OldGroup } from './last-state.ts'
 import { DataMigration } from './migrate-data-notes.ts'
-import { findTombstone, judgeDeleted, judgeUnsent, keptOutOfTrash, migratePurges } from './migrate-deletions.ts'
+import {
+  findTombstone,
+  judgeDeleted,
+  judgeUnsent,
+  keptOutOfTrash,
+  migratePurges,
+} from './migrate-deletions.ts'
 import { migrateDiverged, migrateWhole, revivedId, wasRevived } from './migrate-history.ts'
 import { addMissingMetadata, wasMigrated } from './migrate-metadata.ts'
 import type { MigratedNote, Migration, Sides } from './migration.ts'
@@ -121,7 +127,8 @@ async function migrateNote(
   const tombstone = findTombstone(migration, migrated)
   const verdict = tombstone && (await judgeDeleted(migration, tombstone))
   const hasCommitted = isContained(migration, id) || verdict === 'unchanged'
-  const relinked = hasCommitted && split.isRelated ? migrated : { ...migrated, text: relink(migrated) }
+  const relinked =
+    hasCommitted && split.isRelated ? migrated : { ...migrated, text: relink(migrated) }
   // Other devices may bring the same parcels to a related group. They stay parcels, so that they are applied once.
   const isCarried = !from.state.notes.has(id) && from.pending.get(id)?.carried !== undefined
   if (hasCommitted || (isCarried && split.isRelated && relinked.text === migrated.text)) {
