@@ -67,9 +67,11 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   const { events } = member.options
   const { outbox, store } = member.files
   const { attachments, documents, history } = member
-  outbox.recordApplied({ index: at.index, term: at.term, reporterTerm: member.replica.term })
+  // A bundle's command has an earlier position than the entry that applied it.
+  const { index, term } = member.machine.state
+  outbox.recordApplied({ index, term, reporterTerm: member.replica.term })
   // A single device has nobody to compare with.
-  if (member.machine.state.members.size > 1) member.logSamples?.onApplied(at)
+  if (member.machine.state.members.size > 1) member.logSamples?.onApplied({ index, term })
   events.entry?.(applied, at.index)
   if (applied.kind === 'rename') member.renames.lateTexts.check()
   documents.log.onApplied(applied)
@@ -86,7 +88,7 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
     if (member.self.isStoreBased) store.onPurged(noteId, at.index)
     views.purged(noteId)
   } else {
-    history.onApplied({ command, note, change }, at)
+    history.onApplied({ command, note, change }, at, index)
     if (member.self.isStoreBased) store.reflect(note)
     views.changed(noteId, 'applied')
   }

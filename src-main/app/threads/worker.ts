@@ -13,6 +13,7 @@ import { reinsertPassage } from '../../features/history/deleted/reinsertion.ts'
 import { mergeVersion, remerge } from '../../features/history/remerge.ts'
 import { revertChange } from '../../features/history/revert-change.ts'
 import { advance } from '../../logic/edits/advance.ts'
+import { encodeContents } from '../../logic/edits/bundles.ts'
 import { receive, replayAll } from '../../logic/edits/parcels/carrying.ts'
 import { rebaseEdit, rebaseFile } from '../../logic/edits/rebase.ts'
 import { returnedPassages } from '../../logic/edits/removal.ts'
@@ -36,6 +37,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   decodeMarkdown,
   deriveText,
   encodeCommand,
+  encodeContents,
   encodeFrames,
   encodeNote,
   encodeRecord,

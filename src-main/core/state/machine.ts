@@ -37,7 +37,7 @@ import { allLoaded, frozenRecords } from './frozen-records.ts'
 import { type StateHash, StateHashes } from './state-hashes.ts'
 
 export interface MachineEvents {
-  /** One committed entry was applied. */
+  /** One committed entry was applied. Each command of a bundle is reported by itself, at its own position, when the state has them all. */
   applied(applied: Applied, at: LogPosition): void
   /** All entries that were committed together are applied. */
   settled(): void
@@ -139,8 +139,8 @@ export class StateMachine implements Machine {
       if (applied.kind === 'newer') return this.#waitForUpdate(applied.version, entry.index)
       if (applied.kind === 'part') this.state.seriesSeen.add(applied.client)
       if (applied.kind === 'rename') this.#reportMoves(applied.moved, entry)
-      this.#events.applied(applied, entry)
-      if (applied.kind === 'note') this.#copiedLength += applied.note?.body.length ?? 0
+      if (applied.kind !== 'bundle') this.#report(applied, entry)
+      else for (const step of applied.steps()) this.#report(step, step.at)
       if (this.#copiedLength <= turnLengthMax(this.#offload)) continue
       this.#copiedLength = 0
       this.#events.settled()
@@ -222,6 +222,11 @@ export class StateMachine implements Machine {
   /** Applying has stopped at an entry in a newer format. */
   get isWaiting(): boolean {
     return this.#isWaiting
+  }
+
+  #report(applied: Applied, at: LogPosition): void {
+    this.#events.applied(applied, at)
+    if (applied.kind === 'note') this.#copiedLength += applied.note?.body.length ?? 0
   }
 
   /** To listeners, each note that a rename has moved looks like an applied command. */

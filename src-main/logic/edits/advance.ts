@@ -183,7 +183,7 @@ function finishWalk(document: Document, walk: Walk): Document {
     offlineUpTo: nextOfflineUpTo(walk),
     pendingSource: pending.commands.length === 0 ? undefined : document.pendingSource,
     proposedSeq: isMapped ? 0 : document.proposedSeq,
-    isSeqConfirmed: document.isSeqConfirmed || confirmed > 0,
+    isSeqConfirmed: document.isSeqConfirmed || (confirmed > 0 && pending.sentCount === 0),
   }
 }
 

@@ -54,7 +54,10 @@ export interface Document {
   readonly steps: readonly TextStep[]
   /** Up to this seq the commands were proposed in their present form; 0: none was. */
   readonly proposedSeq: number
-  /** One of our commands was confirmed since the document was opened, so our seqs are known to be right. */
+  /**
+   * The first command since the document was opened is confirmed, so our seqs are known to be right. Until then nothing else is sent.
+   * The same holds for a bundle.
+   */
   readonly isSeqConfirmed: boolean
   /** The result of merging the note's parcels. Absent if it has none. */
   readonly replay?: Replay

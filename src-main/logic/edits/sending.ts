@@ -13,7 +13,7 @@ import type { PendingNote } from './pending.ts'
 export const longQueueMin = 256
 export const longQueueInFlightMax = 64
 
-/** Offline versions are sent together, so that no other device's edit is committed on one that the next takes back. */
+/** Where the group reads no bundles, offline versions are at least sent together, so that other edits rarely come between them. */
 function inFlightLimitOf({ pending: { commands }, offlineUpTo }: Document): number {
   if (commands.length > longQueueMin) return longQueueInFlightMax
   const offlineCount = offlineUpTo - (commands[0]?.seq ?? 0) + 1
@@ -33,15 +33,21 @@ export function markSent(
   // (Power may fail before a confirmation reaches our disk.)
   const limit = isSeqConfirmed ? inFlight : 1
   const first = pending.commands.slice(0, limit)
-  // Send nothing after a review choice. If it is rejected, a no-op takes its seq and makes no revision. A late duplicate of the next
-  // change could then apply to a revision that it was not made for.
-  const choice = first.findIndex((c) => c.kind === 'note.change' && c.resolves)
-  const ready = choice < 0 ? first.length : choice + 1
+  const ready = upToReviewChoice(first).length
   // Without a leader, stop before a command that cannot become a parcel. Once sent, it would block the note's exchange of parcels.
   const withdrawable = hasLeader ? -1 : first.findIndex(isWithdrawable)
   const sendable = Math.min(withdrawable < 0 ? ready : withdrawable, ready)
   if (sendable <= pending.sentCount) return document
   return { ...document, pending: { ...pending, sentCount: sendable } }
+}
+
+/**
+ * Nothing is sent after a review choice. If it is rejected, a no-op takes its seq and makes no revision. A late duplicate of the next
+ * change could then apply to a revision that it was not made for.
+ */
+export function upToReviewChoice(commands: readonly NoteCommand[]): readonly NoteCommand[] {
+  const choice = commands.findIndex((each) => each.kind === 'note.change' && each.resolves)
+  return choice < 0 ? commands : commands.slice(0, choice + 1)
 }
 
 export interface Proposals {

@@ -12,9 +12,12 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import type { Series } from '../../../src-shared/notes/replicated/note.ts'
 import { redirectCommand, unseenRenames } from '../../../src-shared/notes/replicated/renaming.ts'
 import { type AppliedNote, applyNote } from './apply.ts'
+import { type AppliedBundle, applyBundle } from './apply-bundle.ts'
 import { type AppliedRename, applyRename } from './apply-rename.ts'
+import { decodeBundle } from './bundle-codec.ts'
 import { type ChainLink, chainAfter, chainStart, type LogPosition, rememberLink } from './chain.ts'
 import {
+  bundleFormat,
   type CommandPart,
   type Decoded,
   decodeEntry,
@@ -32,7 +35,15 @@ import {
   isTombstoned,
   type MemberChange,
 } from './members/table.ts'
-import { type NotesState, putFile, putMembers, putSeries, switchToFormat } from './state.ts'
+import { touchedAt } from './purging.ts'
+import {
+  loadedNote,
+  type NotesState,
+  putFile,
+  putMembers,
+  putSeries,
+  switchToFormat,
+} from './state.ts'
 
 export type Applied =
   /** A new leader's entry without data (paper §8), or an entry that only switches the format. */
@@ -51,7 +62,8 @@ export type Applied =
     }
   /** A part was stored or ignored; no command is complete yet. */
   | { readonly kind: 'part'; readonly client: DeviceId }
-  /** The last part arrived but an earlier one is missing. The device proposes the command again. */
+  | AppliedBundle
+  /** The last part arrived but an earlier one is missing, or the note was changed between a bundle's parts. The device proposes it again. */
   | {
       readonly kind: 'torn'
       readonly client: DeviceId
@@ -77,6 +89,7 @@ export function applyEntry(
   if (decoded.value.seen !== undefined && applied.kind !== 'evicted') switchToFormat(state, 2)
   if (decoded.value.kind === 'replace') switchToFormat(state, 3)
   if (decoded.value.kind === 'data-notes') switchToFormat(state, 5)
+  if (decoded.value.kind === 'bundle-part') switchToFormat(state, bundleFormat)
   return applied
 }
 
@@ -89,6 +102,7 @@ function applyDecoded(
   if (decoded.kind === 'data-notes') return { kind: 'empty' }
   if (decoded.kind === 'rename') return applyRename(state, decoded.command, decoded.seen, at)
   if (decoded.kind === 'part') return applyPart(state, decoded, at, assembled)
+  if (decoded.kind === 'bundle-part') return applyBundlePart(state, decoded.part, at)
   if (decoded.kind === 'replace') return applyFiles(state, decoded.command, at.index)
   if (decoded.kind === 'purge') return applyPurge(state, decoded, at)
   const { command, seen } = decoded
@@ -121,7 +135,10 @@ function applyFiles(state: NotesState, command: FileCommand | ReplaceFile, index
   return { kind: 'files', command, result }
 }
 
-function needsEvictedText(state: NotesState, { noteId }: NoteCommand): Applied | null {
+function needsEvictedText(
+  state: NotesState,
+  { noteId }: { readonly noteId: NoteId },
+): Applied | null {
   const note = state.notes.get(noteId)
   return note === undefined || isLoaded(note) ? null : { kind: 'evicted', noteId }
 }
@@ -151,16 +168,17 @@ export function applyMembers(
   for (const id of change.removed) putSeries(state, id, null)
 }
 
+/** The caller removes it from the state, once it knows that no evicted text is needed. */
+interface CompleteSeries {
+  readonly kind: 'complete'
+  readonly series: Series
+}
+
 /**
  * Parts are accepted only in order: duplicates and parts after a gap are ignored. The first part of another series replaces the
  * device's current series.
  */
-function applyPart(
-  state: NotesState,
-  { part, seen }: Extract<Decoded, { kind: 'part' }>,
-  at: LogPosition,
-  ahead?: Assembled,
-): Applied {
+function collectPart(state: NotesState, part: CommandPart): Applied | CompleteSeries {
   const { client } = part
   if (isTombstoned(state.members, client)) return { kind: 'part', client }
   const before = state.series.get(client)
@@ -170,11 +188,35 @@ function applyPart(
   if (part.part <= storedParts) return { kind: 'part', client }
   if (part.part > storedParts + 1) return skipPart(part)
   const series = withPart(isSame ? before : null, part)
-  if (part.part < part.of) {
-    putSeries(state, client, series)
-    return { kind: 'part', client }
-  }
-  const assembled = ahead ?? assemble(assemblyFor(state, series, at))
+  if (part.part === part.of) return { kind: 'complete', series }
+  putSeries(state, client, series)
+  return { kind: 'part', client }
+}
+
+function applyBundlePart(state: NotesState, part: CommandPart, at: LogPosition): Applied {
+  const collected = collectPart(state, part)
+  if (collected.kind !== 'complete') return collected
+  const evicted = needsEvictedText(state, part)
+  if (evicted !== null) return evicted
+  putSeries(state, part.client, null)
+  const commands = decodeBundle(collected.series)
+  if (!commands.ok) return commands.error
+  const note = loadedNote(state, part.noteId) ?? null
+  // The commands get the indices up to this entry's, and a note's history is in the order of its indices.
+  if (note !== null && touchedAt(note) > at.index - commands.value.length) return skipPart(part)
+  return applyBundle(state, note, commands.value, at)
+}
+
+function applyPart(
+  state: NotesState,
+  { part, seen }: Extract<Decoded, { kind: 'part' }>,
+  at: LogPosition,
+  ahead?: Assembled,
+): Applied {
+  const { client } = part
+  const collected = collectPart(state, part)
+  if (collected.kind !== 'complete') return collected
+  const assembled = ahead ?? assemble(assemblyFor(state, collected.series, at))
   const evicted = assembled.ok ? needsEvictedText(state, assembled.value.command) : null
   if (evicted !== null) return evicted
   putSeries(state, client, null)

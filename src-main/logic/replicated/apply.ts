@@ -64,9 +64,9 @@ export function applyNote(
   seen?: number,
 ): AppliedNote {
   const note = loadedNote(state, command.noteId) ?? null
-  const error = checkCommand(state, note, command)
-  if (error !== null) return { result: error, note, change: null }
   if (command.kind === 'note.purge') {
+    const error = checkCommand(state, note, command)
+    if (error !== null) return { result: error, note, change: null }
     const { noteId: id, client, seq } = command
     if (note !== null && seen !== undefined && isChangedByOthers(note, client, seen)) {
       return { result: invalid(changedSinceSeen), note, change: null }
@@ -76,9 +76,22 @@ export function applyNote(
     const rev = note?.rev ?? 0
     return { result: { kind: 'applied', rev, index: at.index }, note: null, change: null }
   }
-  const after = effectOf(note, command, at)
+  const applied = resultOf(state, note, command, at)
+  if (applied.result.kind === 'applied') putNote(state, applied.note as Note)
+  return applied
+}
+
+type Group = Pick<NotesState, 'members' | 'purged'>
+
+/** What a command would do to `note`. It changes no state, and rejects a purge. */
+export function resultOf(
+  group: Group,
+  note: Note | null,
+  command: NoteCommand,
+  at: LogPosition,
+): AppliedNote {
+  const after = checkCommand(group, note, command) ?? effectOf(note, command, at)
   if (after.kind !== 'done') return { result: after, note, change: null }
-  putNote(state, after.note)
   const { rev } = after.note
   return {
     result: { kind: 'applied', rev, index: at.index },
@@ -88,7 +101,7 @@ export function applyNote(
 }
 
 /** The checks that all kinds of command share. */
-function checkCommand(state: NotesState, note: Note | null, command: NoteCommand): Result | null {
+function checkCommand(state: Group, note: Note | null, command: NoteCommand): Result | null {
   const { client, seq } = command
   if (isTombstoned(state.members, client)) return { kind: 'removed' }
   const purged = state.purged.get(command.noteId)

@@ -7,7 +7,8 @@
  *
  * An entry of format 2 has six bytes after the version: the log index that its author had seen, big-endian. Then comes the same as
  * in format 1, or a rename. An entry of format 3 is the version and the tuple of a file's replacement. An entry of format 4
- * is a purge, laid out as in format 2. An entry of format 5 is the version and a fixed mark.
+ * is a purge, laid out as in format 2. An entry of format 5 is the version and a fixed mark. An entry of format 6 is a part of a
+ * bundle (bundle-codec.ts), laid out as a part of format 1.
  *
  * [C1] An entry carries at most `entryBytesMax` of a command.
  * [C2] What one version writes, the same version reads back equal; a newer version is told apart from damage.
@@ -20,6 +21,7 @@ import { fromUtf8, toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import type { ReplaceFile } from '../../../src-shared/files/command.ts'
 import type { NoteCommand, PurgeNote } from '../../../src-shared/notes/replicated/command.ts'
 import {
+  bundlePartsMax,
   commandBytesMax,
   entryBytesMax,
   partsMax,
@@ -38,7 +40,8 @@ import { type Command, commandFromTuple, commandToTuple, isNoteCommand } from '.
 import { replaceFrom, replaceToTuple } from './files/codec.ts'
 
 /** The newest format that this app reads. Every member announces its own in the log (see "Formats" in README.md). */
-export const commandVersion = 5
+export const commandVersion = 6
+export const bundleFormat = 6
 
 /** A slice of a long command. Parts of one series are slices of the same bytes, whoever proposed them and however often. */
 export interface CommandPart {
@@ -61,6 +64,7 @@ export type Decoded =
   | { readonly kind: 'purge'; readonly command: PurgeNote; readonly seen: number }
   | { readonly kind: 'replace'; readonly command: ReplaceFile; readonly seen?: never }
   | { readonly kind: 'data-notes'; readonly seen?: never }
+  | { readonly kind: 'bundle-part'; readonly part: CommandPart; readonly seen?: never }
 
 type InFormat1 = Extract<Decoded, { readonly kind: 'command' | 'part' }>
 
@@ -78,7 +82,10 @@ export function encodeCommand(
   if (!isNoteCommand(command)) return fail({ kind: 'too-long' })
   const long = toLongForm(command)
   if (long.length > commandBytesMax) return fail({ kind: 'too-long' })
-  return ok(splitIntoParts(command, long))
+  const { client, noteId, seq } = command
+  const of = Math.ceil(long.length / entryBytesMax)
+  const head = { client, noteId, seq, series: seriesOf(long), of }
+  return ok(splitIntoParts(1, head, long, (part) => part * entryBytesMax))
 }
 
 /** Converts an entry of format 1 to format 2, which adds the log index that its author had seen. */
@@ -123,6 +130,11 @@ export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
     return readJson(bytes.subarray(1)) === dataNotesMark
       ? ok({ kind: 'data-notes' })
       : failMalformed('not a switch')
+  if (version === bundleFormat) {
+    if (bytes[1] !== partMark) return failMalformed('not a part')
+    const part = decodePart(bytes.subarray(2), bundlePartsMax)
+    return part.ok ? ok({ kind: 'bundle-part', part: part.value }) : part
+  }
   if (bytes.length <= 1 + seenBytes) return failMalformed('no index')
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   const seen = view.getUint16(1) * 2 ** 32 + view.getUint32(3)
@@ -141,7 +153,10 @@ export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
 }
 
 function decodeFormat1(bytes: Uint8Array): Outcome<InFormat1, EntryError> {
-  if (bytes[0] === partMark) return decodePart(bytes.subarray(1))
+  if (bytes[0] === partMark) {
+    const part = decodePart(bytes.subarray(1), partsMax)
+    return part.ok ? ok({ kind: 'part', part: part.value }) : part
+  }
   const command = commandFromTuple(readJson(bytes))
   return command === null ? failMalformed('not a command') : ok({ kind: 'command', command })
 }
@@ -164,12 +179,12 @@ export function seriesOf(long: Uint8Array): string {
 }
 
 const partMark = 0x50 // "P"; a tuple begins with "["
-const newline = 0x0a
+export const newline = 0x0a
 const renameMark = 'names'
 const dataNotesMark = 'data-notes'
 const seenBytes = 6
 
-function isShort(command: Command): boolean {
+export function isShort(command: Command): boolean {
   if (command.kind === 'note.create') return command.body.length <= entryBytesMax
   if (command.kind !== 'note.change') return true
   let length = 0
@@ -179,20 +194,24 @@ function isShort(command: Command): boolean {
   return length <= entryBytesMax
 }
 
-function splitIntoParts(command: NoteCommand, long: Uint8Array): [Uint8Array, ...Uint8Array[]] {
-  const { client, noteId, seq } = command
-  const series = seriesOf(long)
-  const of = Math.ceil(long.length / entryBytesMax)
+/** `offsetOf` gives the end of each part in `bytes`, and 0 for 0. */
+export function splitIntoParts(
+  format: number,
+  { client, noteId, seq, series, of }: Omit<CommandPart, 'part' | 'bytes'>,
+  bytes: Uint8Array,
+  offsetOf: (part: number) => number,
+): [Uint8Array, ...Uint8Array[]] {
   const entry = (part: number): Uint8Array => {
     const header = toUtf8(`P${JSON.stringify([client, noteId, seq, series, part, of])}\n`)
-    return format1Entry([header, long.subarray((part - 1) * entryBytesMax, part * entryBytesMax)])
+    const slice = bytes.subarray(offsetOf(part - 1), offsetOf(part))
+    return concatBytes([Uint8Array.of(format), header, slice])
   }
   return [entry(1), ...Array.from({ length: of - 1 }, (_, at) => entry(at + 2))]
 }
 
 const seriesPattern = /^[0-9a-f]{32}$/
 
-function decodePart(bytes: Uint8Array): Outcome<InFormat1, EntryError> {
+function decodePart(bytes: Uint8Array, countMax: number): Outcome<CommandPart, EntryError> {
   const end = bytes.indexOf(newline)
   const header = end < 0 ? undefined : readJson(bytes.subarray(0, end))
   if (!Array.isArray(header) || header.length !== 6) return failMalformed('no header of a part')
@@ -204,19 +223,16 @@ function decodePart(bytes: Uint8Array): Outcome<InFormat1, EntryError> {
   if (!isCount(seq) || seq === 0) return failMalformed('invalid sequence number in a part')
   if (typeof series !== 'string' || !seriesPattern.test(series))
     return failMalformed('invalid series in a part')
-  if (!isCount(part) || !isCount(of) || part < 1 || part > of || of > partsMax) {
+  if (!isCount(part) || !isCount(of) || part < 1 || part > of || of > countMax) {
     return failMalformed('invalid position of a part')
   }
   const slice = bytes.slice(end + 1)
   if (slice.length === 0 || slice.length > entryBytesMax)
     return failMalformed('invalid size of a part')
-  return ok({
-    kind: 'part',
-    part: { client, noteId, seq, series, part, of, bytes: slice },
-  })
+  return ok({ client, noteId, seq, series, part, of, bytes: slice })
 }
 
-function toLongForm(command: NoteCommand): Uint8Array {
+export function toLongForm(command: NoteCommand): Uint8Array {
   const { tuple, text } = longTuple(command)
   return concatBytes([toUtf8(`${JSON.stringify(tuple)}\n`), toUtf8(text)])
 }

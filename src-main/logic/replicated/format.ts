@@ -2,6 +2,7 @@
  * Decides which format of log entries a group may use. Members can run different releases, so a newer format is used only when all
  * have announced that they read it. See "Formats" in README.md.
  */
+import { bundleFormat } from './command-codec.ts'
 import { currentMembers } from './members/table.ts'
 import type { NotesState } from './state.ts'
 
@@ -27,6 +28,12 @@ export const dataNotesFormat = 5
 export function usesDataNotes(state: Pick<NotesState, 'members' | 'format'>): boolean {
   if (state.format >= dataNotesFormat) return true
   return state.members.size > 0 && membersBehind(state, dataNotesFormat).length === 0
+}
+
+/** Whether every member can apply a bundle. The first one switches the group, for good. */
+export function readsBundles(state: Pick<NotesState, 'members' | 'format'>): boolean {
+  if (state.format >= bundleFormat) return true
+  return state.members.size > 0 && membersBehind(state, bundleFormat).length === 0
 }
 
 /** The members that have not announced that they read this format. Replacing an attachment waits for them, even after the switch. */

@@ -4,7 +4,7 @@ import { isCount, isFields, isWallTime } from '../../../src-shared/basics/json.t
 import { isWellFormed } from '../../../src-shared/basics/utf8.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import { readFieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
-import { entryBytesMax, partsMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { bundlePartsMax, entryBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type {
   AppliedChange,
   ConflictRecord,
@@ -146,7 +146,7 @@ export function readMember(value: unknown): MemberEntry | null {
 export function readSeries(fields: Fields, raw: Uint8Array): Series | null {
   const { client, noteId, seq, series, of, lengths } = fields
   if (!isId(client, isDeviceId) || !isId(noteId, isNoteId) || !isCount(seq)) return null
-  if (typeof series !== 'string' || !isCount(of) || of > partsMax) return null
+  if (typeof series !== 'string' || !isCount(of) || of > bundlePartsMax) return null
   if (!Array.isArray(lengths) || lengths.length >= of) return null
   const parts: Uint8Array[] = []
   let at = 0

@@ -23,6 +23,7 @@ import { sortedMembers } from './members/table.ts'
 import { purgedToTuple } from './purging.ts'
 import { listOf, readMember, readNote, readPurged, readSeries } from './record-fields.ts'
 import {
+  type Format,
   type FrozenNotesState,
   type NotesState,
   newState,
@@ -39,7 +40,7 @@ import {
  * The newest version that this app reads. The head has the group's format as its version, and from 2 on holds the renames. From
  * format 4 on the record of the purged notes has version 4, and may hold their seqs. Other records have version 1.
  */
-export const snapshotVersion = 5
+export const snapshotVersion = 6
 
 export interface KeyedRecord {
   /** "head", "members", "purged", "note/ID", "series/CLIENT" or "files/NUMBER". */
@@ -184,10 +185,10 @@ export function readRecord(
   const { header, raw } = partsOf(bytes)
   const kind = kinds[(bytes[1] as number) - 1]
   if (!isFields(header) || kind === undefined) return failMalformed('no header')
-  if (kind === 'head' && (version === 2 || version === 3 || version === 4 || version === 5)) {
+  if (kind === 'head' && version >= 2) {
     const renames = listOf(header.renames, renameFromTuple)
     if (renames === null) return failMalformed('invalid renames')
-    switchToFormat(reading.state, version)
+    switchToFormat(reading.state, version as Format)
     putRenames(reading.state, renames)
   }
   const key = addRecord(reading, kind, header, raw)

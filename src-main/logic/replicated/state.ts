@@ -23,7 +23,7 @@ import {
   subtractHash,
 } from './digest.ts'
 
-export type Format = 1 | 2 | 3 | 4 | 5
+export type Format = 1 | 2 | 3 | 4 | 5 | 6
 
 /**
  * The replicated state. The maps are mutated in place but their values are immutable, so a shallow copy (`freeze`) is a

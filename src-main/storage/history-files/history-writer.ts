@@ -45,12 +45,17 @@ export interface HistoryOptions {
   failed(error: unknown): void
 }
 
+interface ReportedStep extends WaitingStep {
+  /** The log entry that applied it. */
+  readonly entryIndex: number
+}
+
 /** Writes applied commands to the history files in the background, and removes and trims files. */
 export class HistoryWriter {
   readonly #files: HistoryFiles
   readonly #options: HistoryOptions
   /** For each note: its unwritten steps, and the note after the last one. */
-  readonly #waiting = new Map<NoteId, { readonly steps: WaitingStep[]; note: Note }>()
+  readonly #waiting = new Map<NoteId, { readonly steps: ReportedStep[]; note: Note }>()
   #waitingLength = 0
   readonly #purged = new Set<NoteId>()
   /** Notes whose files may still hold forgotten versions. */
@@ -93,8 +98,8 @@ export class HistoryWriter {
   }
 
   /** `note` is the state after the step. */
-  add(note: Note, added: WaitingStep): void {
-    this.#index = added.step.index
+  add(note: Note, added: ReportedStep): void {
+    this.#index = added.entryIndex
     if (this.#isStopped || this.#index <= (this.#writtenBefore ?? 0)) return
     const waiting = this.#waiting.get(note.id) ?? { steps: [], note }
     waiting.steps.push(added)
@@ -208,7 +213,7 @@ export class HistoryWriter {
     const written = await this.#files.mark()
     this.#writtenBefore = written
     for (const [id, { steps }] of [...this.#waiting]) {
-      this.#dequeue(id, steps.filter(({ step }) => step.index <= written).length)
+      this.#dequeue(id, steps.filter(({ entryIndex }) => entryIndex <= written).length)
     }
   }
 

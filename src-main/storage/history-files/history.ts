@@ -84,15 +84,19 @@ export class History {
     for (const id of before.keys()) this.onPurged(id)
   }
 
-  /** A command was applied. Returns at once. */
-  onApplied({ command, note, change }: AppliedStep, { index, term }: LogPosition): void {
+  /** A command was applied. Returns at once. `entryIndex`: the entry that applied it, which is a later one for a bundle's commands. */
+  onApplied(
+    { command, note, change }: AppliedStep,
+    { index, term }: LogPosition,
+    entryIndex = index,
+  ): void {
     const before = this.#known.get(note.id) ?? beginning
     if (before.chain === note.chain) return // the command had no effect
     const mark = { rev: note.rev, index, chain: note.chain }
     this.#known.set(note.id, mark)
     if (command.kind === 'note.forget') this.#forgetOlder(note)
     const step: StepFrame = { kind: 'step', index, term, command, removed: change?.removed ?? '' }
-    this.#writer.add(note, { before, step, after: mark })
+    this.#writer.add(note, { before, step, after: mark, entryIndex })
   }
 
   /** The note was deleted permanently, and so is its history. */

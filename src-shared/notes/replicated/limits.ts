@@ -43,3 +43,6 @@ export const entryBytesMax = 64 * 1024
 /** A command at its longest, in bytes: 8 MiB of text, the structure of `sectionsMax` sections, and a conflict record. */
 export const commandBytesMax = bodyBytesMax + 3 * 1024 * 1024
 export const partsMax = commandBytesMax / entryBytesMax
+/** Limits on a bundle: the bytes of its commands, and its parts. It has at least one part for each command. */
+export const bundleBytesMax = 48 * 1024 * 1024
+export const bundlePartsMax = 32_768

@@ -8,6 +8,7 @@ import { raisesRev } from '../../../logic/edits/queue.ts'
 import { handleResult } from '../../../logic/edits/rejected-commands.ts'
 import { resend } from '../../../logic/edits/sending.ts'
 import type { Applied } from '../../../logic/replicated/apply-entry.ts'
+import { readsBundles } from '../../../logic/replicated/format.ts'
 import { changedSinceSeen } from '../../../logic/replicated/purging.ts'
 import { deletesText } from '../../state/deletions.ts'
 import type { CarriedNotes } from '../carrying/carried-notes.ts'
@@ -21,7 +22,7 @@ import {
 } from './open-note.ts'
 import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
 
-/** Another device's offline versions have all arrived after a pause this long. */
+/** In a group with a release that reads no bundles, another device's offline versions are taken to be complete after a pause this long. */
 export const backlogPauseMs = 400
 /** Offline edits wait no longer than this for that pause: the other device's user may go on typing. */
 export const backlogWaitMsMax = 10_000
@@ -63,7 +64,7 @@ export class LogFollower {
         if (this.#notes.byId.has(applied.command.noteId)) this.#onNoteCommand(applied)
         return
       case 'torn': {
-        // A long command lacked one of its parts in the log, so it must be proposed again.
+        // A long command or a bundle lacked one of its parts in the log, so it must be proposed again.
         const open = this.#notes.byId.get(applied.noteId)
         if (open === undefined) return
         // If it was a parcel, another device that holds it may be proposing too, and the two would interrupt each other again.
@@ -262,6 +263,7 @@ export class LogFollower {
     const { client, contact } = this.#ports
     const { commands, carried } = open.document.pending
     if (carried !== undefined || commands.length === 0) return false
+    if (readsBundles(this.#ports.state())) return false
     if (!received.some((each) => each.client !== client && contact.isBeforeContact(each.at)))
       return false
     const upTo = Math.max(open.document.offlineUpTo, this.#offlineUpTo(open))

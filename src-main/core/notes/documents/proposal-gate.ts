@@ -1,8 +1,14 @@
+import { type DeviceId, isPhoneId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
 import { inFormat2, inFormat4 } from '../../../logic/replicated/command-codec.ts'
-import { isSoleMember, usesFormat2, usesFormat4 } from '../../../logic/replicated/format.ts'
+import {
+  isSoleMember,
+  readsBundles,
+  usesFormat2,
+  usesFormat4,
+} from '../../../logic/replicated/format.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 
 export interface ProposalGatePorts {
@@ -43,6 +49,23 @@ export class ProposalGate {
     if (isSoleMember(state) || this.#caughtUp === noteId) return true
     if (!this.#catchingUp.has(noteId)) void this.#retryCaughtUp(noteId, retry)
     return false
+  }
+
+  /**
+   * Whether the note's waiting versions are proposed as a bundle. A device that is alone needs one only for a phone's, and otherwise
+   * stays in a format that an earlier release can join.
+   */
+  usesBundles({ pending }: Document): boolean {
+    const state = this.#ports.state()
+    if (!readsBundles(state)) return false
+    if (!isSoleMember(state)) return true
+    return pending.carried?.parcels.some(({ command }) => isPhoneId(command.client)) ?? false
+  }
+
+  /** How many parts of this device's series the log has already. */
+  storedPartsOf(proposer: DeviceId, series: string): number {
+    const stored = this.#ports.state().series.get(proposer)
+    return stored?.series === series ? stored.parts.length : 0
   }
 
   /** The log index that the command's author had seen, for an entry of format 2 or 4. Null: the command travels in format 1. */

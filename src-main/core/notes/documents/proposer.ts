@@ -3,6 +3,8 @@
  * leader once they are durable [E1], and proposed again until they are applied, because Raft may lose a proposal without notice. No
  * other module may send a note's command from this device.
  *
+ * Versions that waited for the group go as one bundle, which takes effect whole [A9].
+ *
  * A queue may also hold parcels: commands that devices exchanged while they had no leader. Each device that holds a parcel may
  * propose it, so the holders take turns.
  */
@@ -10,6 +12,8 @@ import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { beginsBacklog, markBundle, takeBundle } from '../../../logic/edits/bundles.ts'
+import type { Document } from '../../../logic/edits/document.ts'
 import type { Carried } from '../../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { markSent, resend, takeProposals } from '../../../logic/edits/sending.ts'
@@ -18,6 +22,7 @@ import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { TransientFailure } from '../../../storage/disk/disk.ts'
 import { isTransient } from '../../../storage/disk/durable.ts'
 import type { Outbox } from '../../../storage/outbox/outbox.ts'
+import { BundleEncoder, nextEntries } from './bundle-encoder.ts'
 import { CommandEncoder } from './command-encoder.ts'
 import { DiskRetry, Stopped } from './disk-retry.ts'
 import { InFlight } from './in-flight.ts'
@@ -31,7 +36,7 @@ export interface ProposerPorts {
   readonly offload: Offload
   /** Hands an entry to the leader. Fails when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
-  readonly gate: Pick<ProposalGate, 'admits' | 'inFormat'>
+  readonly gate: Pick<ProposalGate, 'admits' | 'inFormat' | 'usesBundles' | 'storedPartsOf'>
   isRemoved(id: DeviceId): boolean
   /** How long this device waits for other holders to propose these parcels, before it does so itself. */
   parcelDelayMs(carried: Carried): number
@@ -51,6 +56,14 @@ export const resendMsMax = 20_000
 /** Committed commands leave the outbox with the next keystroke's write. After a pause this long, they get a write of their own. */
 export const typingPauseMs = 500
 
+/** What is about to be proposed for a note, and the document that counts it as proposed. */
+interface Prepared {
+  readonly document: Document
+  readonly commands: readonly NoteCommand[]
+  /** Null: a command is too long. */
+  entries(): readonly Uint8Array[] | null
+}
+
 export class Proposer {
   readonly scrubber: Scrubber
   readonly #ports: ProposerPorts
@@ -60,6 +73,7 @@ export class Proposer {
   /** Notes held back by the in-flight limits, in order. */
   readonly #waitingForRoom = new Set<NoteId>()
   readonly #encoder: CommandEncoder
+  readonly #bundles: BundleEncoder
   #mayPropose = false
   /** When a message to the leader was last reported lost. */
   #lostAt = Number.NEGATIVE_INFINITY
@@ -71,6 +85,7 @@ export class Proposer {
     this.#ports = ports
     this.scrubber = new Scrubber(ports.outbox)
     this.#encoder = new CommandEncoder(ports.offload, ports.failed)
+    this.#bundles = new BundleEncoder(ports.offload, ports.failed)
     this.#diskRetry = new DiskRetry(ports.clock, (reason) => ports.blocked(reason))
   }
 
@@ -112,6 +127,7 @@ export class Proposer {
   saveAndSend(open: OpenNote): Promise<void> {
     open.cancelBurst?.()
     open.cancelBurst = null
+    if (beginsBacklog(open.document)) this.#markBundle(open)
     open.document = markSent(open.document, undefined, this.#mayPropose)
     if (open.document.pending !== open.lastPut) open.savedAt = this.#ports.clock.now()
     return this.saveOnly(open)
@@ -163,6 +179,7 @@ export class Proposer {
     if (!mayPropose) return
     for (const open of this.#pending.values()) {
       open.yieldedAt = this.#ports.clock.now()
+      this.#markBundle(open)
       this.saveAndSend(open).catch(() => undefined) // #put has reported the error
       this.#resend(open)
     }
@@ -197,6 +214,9 @@ export class Proposer {
     for (const open of this.#pending.values()) {
       const waitMs = open.proposedAt <= this.#lostAt ? resendMs : timeoutMs
       if (open.document.proposedSeq > 0 && now - open.proposedAt < waitMs) continue
+      // The link may have been down unnoticed, while more versions were written.
+      if (open.document.proposedSeq > 0 && this.#markBundle(open))
+        this.saveAndSend(open).catch(() => undefined) // #put has reported the error
       this.#resend(open)
     }
     this.#proposeWaiting()
@@ -243,6 +263,14 @@ export class Proposer {
     }
   }
 
+  /** Returns whether the queue has changed, and must be saved. */
+  #markBundle(open: OpenNote): boolean {
+    const { document } = open
+    if (this.#mayPropose && this.#ports.gate.usesBundles(document))
+      open.document = markBundle(document)
+    return open.document.pending !== document.pending
+  }
+
   #resend(open: OpenNote): void {
     this.#inFlight.remove(open.document.noteId)
     open.document = resend(open.document)
@@ -262,43 +290,65 @@ export class Proposer {
   #propose(open: OpenNote): void {
     if (!this.#mayPropose || this.#isStopped || open.durable === null) return
     const { noteId, pending } = open.document
-    const { clock, parcelDelayMs, isRemoved } = this.#ports
+    const { clock, parcelDelayMs } = this.#ports
     if (pending.carried && clock.now() < open.yieldedAt + parcelDelayMs(pending.carried)) return
     if (!this.#inFlight.has(noteId) && !this.#inFlight.hasRoom) {
       this.#waitingForRoom.add(noteId)
       return
     }
-    const { document, commands } = takeProposals(open.document, open.durable, isRemoved)
     const retry = () => this.#propose(open)
-    if (commands.length === 0) return
-    if (!commands.every((each) => this.#encoder.isReady(each, retry))) return
-    if (!this.#ports.gate.admits(open.document, commands, retry)) {
+    const prepared = this.#prepare(open.document, open.durable, retry)
+    if (prepared === null) return
+    if (!this.#ports.gate.admits(open.document, prepared.commands, retry)) {
       // Reserve the note's slot. If none were free after the gate's catch-up, the note would have to catch up again.
       this.#inFlight.add(noteId, 0)
       return
     }
-    open.document = document
+    open.document = prepared.document
     open.proposedAt = this.#ports.clock.now()
-    const bytes = this.#proposeAll(commands)
-    if (bytes === null) {
+    const entries = prepared.entries()
+    if (entries === null || !entries.every((entry) => this.#ports.propose(entry).ok)) {
       open.document = resend(open.document) // the next tick tries again
       return
     }
+    const bytes = entries.reduce((sum, entry) => sum + entry.length, 0)
     this.#inFlight.add(noteId, bytes)
   }
 
-  /** Returns the bytes proposed; null: a proposal was refused. */
-  #proposeAll(commands: readonly NoteCommand[]): number | null {
-    let bytes = 0
+  /** Null: nothing can be proposed now. If that is because a thread is encoding it, `ready` is called afterwards. */
+  #prepare(document: Document, durable: PendingNote, ready: () => void): Prepared | null {
+    const { gate, isRemoved } = this.#ports
+    const taken = gate.usesBundles(document) ? takeBundle(document, durable, isRemoved) : null
+    if (taken === 'waiting') return null
+    if (taken === null) return this.#prepareSingly(document, durable, ready)
+    const encoded = this.#bundles.encode(taken.bundle, document.client, ready)
+    if (encoded === 'waiting') return null
+    // The group will reject one of the first parcels. That is handled for a single one.
+    if (encoded === null) return this.#prepareSingly(document, durable, ready)
+    const { bundle } = taken
+    const commands =
+      bundle.kind === 'commands'
+        ? bundle.commands
+        : bundle.list.parcels.map(({ command }) => command)
+    const entries = () => nextEntries(encoded, gate.storedPartsOf(document.client, encoded.series))
+    return { document: taken.document, commands, entries }
+  }
+
+  #prepareSingly(before: Document, durable: PendingNote, ready: () => void): Prepared | null {
+    const { document, commands } = takeProposals(before, durable, this.#ports.isRemoved)
+    if (commands.length === 0) return null
+    if (!commands.every((each) => this.#encoder.isReady(each, ready))) return null
+    return { document, commands, entries: () => this.#entriesOf(commands) }
+  }
+
+  #entriesOf(commands: readonly NoteCommand[]): readonly Uint8Array[] | null {
+    const all: Uint8Array[] = []
     for (const command of commands) {
       const entries = this.#encoder.entries(command)
       if (entries === null) return null
-      for (const entry of entries.map((each) => this.#ports.gate.inFormat(command, each))) {
-        if (!this.#ports.propose(entry).ok) return null
-        bytes += entry.length
-      }
+      for (const entry of entries) all.push(this.#ports.gate.inFormat(command, entry))
     }
-    return bytes
+    return all
   }
 
   #removePending(noteId: NoteId): void {

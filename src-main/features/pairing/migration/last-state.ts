@@ -132,6 +132,7 @@ function applyRest(
     assert(applied.kind !== 'evicted', 'all texts were loaded')
     if (applied.kind === 'newer') return false
     if (applied.kind === 'note') tail.add(applied, { index, term })
+    for (const step of applied.kind === 'bundle' ? applied.steps() : []) tail.add(step, step.at)
     for (const { command, note } of applied.kind === 'rename' ? applied.moved : []) {
       const result = { kind: 'applied', rev: note.rev, index } as const
       tail.add({ command, note, result, change: null }, { index, term })

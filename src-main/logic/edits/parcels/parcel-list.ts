@@ -69,7 +69,7 @@ function repack(start: string, items: Iterable<Unpacked>): Parcel[] {
 }
 
 /** The list from its parcel `at` on. */
-function listFrom(list: ParcelList, at: number): ParcelList {
+export function listFrom(list: ParcelList, at: number): ParcelList {
   return { start: textAfterParcels(list, at), parcels: list.parcels.slice(at) }
 }
 

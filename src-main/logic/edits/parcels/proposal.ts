@@ -31,11 +31,15 @@ import { mergeSecondCreation, rewritesAmong } from './replay.ts'
 import { runEnd } from './runs.ts'
 import { aliasOf, slotOf } from './slots.ts'
 
-/** Returns null if the note's creation has yet to arrive. `run` is the merge state of the run that the first parcel continues. */
+/**
+ * Returns null if the note's creation has yet to arrive. `run` is the merge state of the run that the first parcel continues.
+ * `isBundled`: the rest of the run takes effect together with this parcel.
+ */
 export function proposalFor(
   note: Note | null,
   list: ParcelList,
   run: RunMerge | null,
+  isBundled = false,
 ): Proposal | null {
   const first = unpackParcels(list).next().value as Unpacked
   const { parcel } = first
@@ -45,7 +49,7 @@ export function proposalFor(
     return { parcel, command: convertLateCreation(note, command), run }
   if (isReviewed(note, command)) return { parcel, command: withoutEffect(note, command), run }
   if (command.kind !== 'note.change') return { parcel, command, run }
-  return mergeParcel(note, list, first, run)
+  return mergeParcel(note, list, first, run, isBundled)
 }
 
 /** Gives the command the client and seq under which it enters the log (slots.ts). `isRemoved`: the group has removed its author. */
@@ -116,6 +120,7 @@ function mergeParcel(
   list: ParcelList,
   { parcel, before, after }: Unpacked,
   earlier: RunMerge | null,
+  isBundled: boolean,
 ): Proposal {
   const sealed = parcel.command as ChangeNote
   const { resolves, receipt: conflict } = sealed
@@ -143,11 +148,11 @@ function mergeParcel(
   const change = { ...changeOf(note, sealed, boundedDiff(note.body, text)), ...own }
   const rest = list.parcels.slice(1, runEnd(list.parcels, 0))
   const isLast = rest.every(({ command }) => command.kind !== 'note.change')
-  // The first conflict is reported at once, in case this device stops. The run's last command replaces that record.
+  // Outside a bundle the first conflict is reported at once, in case this device stops. The run's last command replaces that record.
   const open = note.conflicts.find(({ kind, rev }) => kind === 'text' && rev === run.reportedRev)
   const replaces = open !== undefined && isLast && resolves === undefined
   // A command holds one conflict record. If it has one already, a later command reports the run's conflict; the last extends its own.
-  const defersReport = own.receipt !== undefined && !isLast
+  const defersReport = (isBundled || own.receipt !== undefined) && !isLast
   const reports = hasConflict && !defersReport && (open === undefined || replaces)
   const command: ChangeNote = {
     ...change,
