@@ -164,6 +164,17 @@ function createService(): TurndownService {
       filter: (node) => filter(node as unknown as HtmlElement),
       replacement: (content, node) => write(content, node as unknown as HtmlElement),
     })
+  // Code with any text has become Markdown by now. Turndown's own rules would drop a picture in the rest.
+  add(
+    'listing',
+    ({ nodeName }) => nodeName === 'PRE',
+    (content) => `\n\n${content}\n\n`,
+  )
+  add(
+    'listed code',
+    ({ nodeName, parentNode }) => nodeName === 'CODE' && parentNode?.nodeName === 'PRE',
+    (content) => content,
+  )
   const byName = new Map<string, Replacement>()
   for (const [names, write] of Object.entries(rules))
     for (const name of names.split(' ')) byName.set(name.toUpperCase(), write)

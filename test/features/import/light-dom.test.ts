@@ -58,6 +58,12 @@ test('gives the same Markdown as the full parser', () => {
   )
 })
 
+test.each(['', '<!-- c -->'])('keeps a picture that is all of a listing, after “%s”', (comment) => {
+  const html = `<pre>${comment}<code><img src="p.png" alt="q"></code></pre>`
+  expect(elementToMarkdown(parseWellFormed(html))).toContain('![q](p.png)')
+  expect(htmlToMarkdown(html)).toBe(elementToMarkdown(parseWellFormed(html)))
+})
+
 test.each([
   '<p>a<p>b',
   '<b><i>a</b></i>',
