@@ -171,7 +171,7 @@ export class FileNames {
           this.#add(path, { file, isFormer: true })
       }
     }
-    if (files.some(({ path, beforeChanges }) => path !== (beforeChanges?.path ?? path))) {
+    if (files.some(hasPendingRename)) {
       const now = new Map(files.map((file) => [file.beforeChanges ?? file, file]))
       this.#beforeRenames = { names: new FileNames(now.keys()), files: now }
     }
@@ -237,6 +237,11 @@ export class FileNames {
     this.#mention ??= new RegExp(`(?:\\.|%2e)(?:${[...this.#endings].join('|')})`, 'i')
     return this.#endings.size > 0 && this.#mention.test(text)
   }
+}
+
+/** A rename that was taken back counts too: the path in between has become a former one. */
+function hasPendingRename({ path, formerPaths, beforeChanges: before }: FileRecord): boolean {
+  return before !== undefined && (path !== before.path || formerPaths !== before.formerPaths)
 }
 
 /** Follows the rule for paths. Failing that, the end of the path and then the bare name count, as in a link that was copied. */

@@ -62,3 +62,22 @@ test('each file is shown once as it was last changed, and every link keeps its f
     cases(200),
   )
 })
+
+test('a rename that was taken back takes no link from the file that has the name in between', () => {
+  const records = ['Pics/image.png', 'Pics/a.png'].map((path) => ({
+    source: '',
+    path,
+    hash: path,
+    state: 'active',
+  }))
+  const rename = (from: string, to: string) => ({
+    at: '',
+    source: '',
+    paths: [from, 'Pics/image.png'],
+    hashes: ['Pics/image.png'],
+    action: { kind: 'rename', to },
+  })
+  const changes = [rename('Pics/image.png', 'a.png'), rename('a.png', 'Pics/image.png')]
+  const names = new FileNames([...applyChanges(records, changes).shown.values(), records[1]])
+  expect(names.find('a.png', homes[0])).toBe(records[1])
+})
