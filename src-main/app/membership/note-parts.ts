@@ -58,7 +58,13 @@ export function createNoteParts(
     failed: halt,
     parcelDelayMs: (carried) => parcelDelayOf(selfId, peers.online(), carried),
     propose: (entry) => replica.propose(entry),
-    gate: new ProposalGate({ state, catchUp, isRenaming: () => renames.isRenaming }),
+    gate: new ProposalGate({
+      state,
+      catchUp,
+      reachMajority: () => replica.probe(catchUpTicks),
+      isContactProven: () => parts.contact.isProven,
+      isRenaming: () => renames.isRenaming,
+    }),
     blocked: (reason) => {
       parts.blocked('outbox', reason)
       events.notes(proposer.noteIds)

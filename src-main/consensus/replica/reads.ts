@@ -26,6 +26,8 @@ export class Reads {
   /** Keeps late responses to an earlier run of this member from matching our requests (etcd#20418). */
   readonly #nonce: Uint8Array
   readonly #open = new Set<Reader>()
+  /** The open readers that any answer satisfies. */
+  readonly #probes = new Set<Reader>()
   #requested = 0
   #round: Round | null = null
   #waiting: Reader[] = []
@@ -40,11 +42,18 @@ export class Reads {
 
   /** Resolves with an applied index that includes every write acknowledged before the call. Fails after `ticksMax` ticks. */
   read(ticksMax: number): Promise<Outcome<number, ReadError>> {
+    return new Promise((resolve) => this.#add({ settle: resolve, ticksLeft: ticksMax }))
+  }
+
+  /**
+   * Resolves to true at the next answer, which shows that a majority is in reach. It confirms no read, so an answer to any round will
+   * do, also on a link that is slower than `readRetryTicks`.
+   */
+  probe(ticksMax: number): Promise<boolean> {
     return new Promise((resolve) => {
-      const reader: Reader = { settle: resolve, ticksLeft: ticksMax }
-      this.#open.add(reader)
-      this.#waiting.push(reader)
-      if (this.#round === null) this.#begin()
+      const reader: Reader = { settle: (outcome) => resolve(outcome.ok), ticksLeft: ticksMax }
+      this.#probes.add(reader)
+      this.#add(reader)
     })
   }
 
@@ -54,11 +63,13 @@ export class Reads {
 
   /** Raft's answer to the round with this context; answers to rounds that were given up are dropped. */
   confirm(context: Uint8Array, index: number): void {
+    for (const probe of this.#probes) this.#settle(probe, ok(index))
     const round = this.#round
     if (round === null || round.context !== context.join()) return
     this.#round = null
     this.#confirmed.push({ index, readers: round.readers })
     this.onApplied(this.#applied)
+    this.#waiting = this.#waiting.filter((reader) => this.#open.has(reader))
     if (this.#waiting.length > 0) this.#begin()
   }
 
@@ -88,7 +99,14 @@ export class Reads {
     this.#round = null
   }
 
+  #add(reader: Reader): void {
+    this.#open.add(reader)
+    this.#waiting.push(reader)
+    if (this.#round === null) this.#begin()
+  }
+
   #settle(reader: Reader, outcome: Outcome<number, ReadError>): void {
+    this.#probes.delete(reader)
     if (this.#open.delete(reader)) reader.settle(outcome)
   }
 

@@ -231,6 +231,14 @@ export class Replica {
     return reading
   }
 
+  /** See Reads.probe. */
+  probe(ticksMax: number): Promise<boolean> {
+    if (this.#isStopped) return Promise.resolve(false)
+    const probing = this.#reads.probe(ticksMax)
+    this.#events.working?.()
+    return probing
+  }
+
   get isReading(): boolean {
     return this.#reads.isWaiting
   }

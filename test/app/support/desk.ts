@@ -52,6 +52,8 @@ export class Desk {
   readonly notPurged: string[] = []
   /** False: nobody takes a proposal. */
   hasLeader = true
+  /** False: it is cut off, whether or not it has noticed. */
+  isInReach = true
   /** Null: long merges are made in one turn. */
   longMerges: LongMerges | null = null
   /** For the machine, the proposer and the writes. */
@@ -94,6 +96,8 @@ export class Desk {
       gate: new ProposalGate({
         state: () => this.machine.state,
         catchUp: async () => true,
+        reachMajority: async () => this.isInReach,
+        isContactProven: () => this.contact.isProven,
         isRenaming: () => false,
       }),
       isRemoved: () => false,

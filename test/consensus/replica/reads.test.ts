@@ -72,6 +72,18 @@ test('an unconfirmed round is repeated with another context, and the old respons
   expect((await read).ok).toBe(true)
 })
 
+test('a probe is satisfied by a late answer, which confirms no read, and fails at its timeout', async () => {
+  const { reads, answer } = world(0)
+  const probe = reads.probe(100)
+  const read = reads.read(2 * readRetryTicks)
+  for (let n = 0; n < readRetryTicks; n++) reads.tick()
+  answer(0, 5)
+  expect(await probe).toBe(true)
+  const unanswered = reads.probe(readRetryTicks)
+  for (let n = 0; n < readRetryTicks; n++) reads.tick()
+  expect([await unanswered, (await read).ok, reads.isWaiting]).toEqual([false, false, false])
+})
+
 test('every round has the same timeout', () => {
   const { requests, reads } = world()
   void reads.read(100)

@@ -170,6 +170,6 @@ export const replicaMutants: readonly Mutant[] = [
     name: 'who asks while a round is out is answered by it',
     file: 'src-main/consensus/replica/reads.ts',
     from: 'this.#waiting.push(reader)\n',
-    to: 'if (this.#round === null) this.#waiting.push(reader)\n      else (this.#round.readers as Reader[]).push(reader)\n',
+    to: 'if (this.#round === null) this.#waiting.push(reader)\n    else (this.#round.readers as Reader[]).push(reader)\n',
   },
 ]

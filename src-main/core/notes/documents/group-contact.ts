@@ -9,6 +9,8 @@ export const sleptMs = 1_000
 export const catchingUpMs = 1_000
 /** Without a leader for this long, a device is cut off from its group. An election takes less. */
 const cutOffMs = 3_000
+/** An applied entry proves the contact for this long. Writes that follow each other at once then need no other proof. */
+export const provenMs = 20
 /** How many arrivals are remembered; older ones count as not live. */
 const arrivalsMax = 4_096
 
@@ -33,6 +35,7 @@ export class GroupContact {
   #lostAt: number
   #refreshedAt: number
   #gapMs = 0
+  #appliedAt = Number.NEGATIVE_INFINITY
   #arrivals: Arrival[] = []
 
   /** `expectsLeader`: false for a guest, which has no election to wait for. */
@@ -46,6 +49,16 @@ export class GroupContact {
   /** Only a device that is cut off offers its pending edits to the devices that it meets. */
   get isCutOff(): boolean {
     return this.#since === null && this.#clock.now() - this.#lostAt >= this.#cutOffMs
+  }
+
+  /** Whether a majority was in reach a moment ago. Having a leader does not show that: its loss is noticed only after a timeout. */
+  get isProven(): boolean {
+    return this.#clock.now() - this.#appliedAt <= provenMs
+  }
+
+  /** Call when entries were applied. */
+  recordProgress(): void {
+    this.#appliedAt = this.#clock.now()
   }
 
   setHasLeader(hasLeader: boolean): void {

@@ -81,6 +81,7 @@ export class LogFollower {
 
   /** Called after each batch of applied entries. */
   finishBatch(): void {
+    this.#ports.contact.recordProgress()
     if (this.#appliedInBatch.size === 0) return
     const received = this.#appliedInBatch
     this.#appliedInBatch = new Map()

@@ -1,7 +1,8 @@
-import { type DeviceId, isPhoneId } from '../../../../src-shared/basics/ids.ts'
+import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
+import { raisesRev } from '../../../logic/edits/queue.ts'
 import { inFormat2, inFormat4 } from '../../../logic/replicated/command-codec.ts'
 import {
   isSoleMember,
@@ -15,9 +16,15 @@ export interface ProposalGatePorts {
   state(): NotesState
   /** Resolves to true when this device has applied everything that was committed before the call. */
   catchUp(): Promise<boolean>
+  /** Resolves to true when a majority has answered. */
+  reachMajority(): Promise<boolean>
+  /** Whether the group has committed an entry just now. See `GroupContact.isProven`. */
+  isContactProven(): boolean
   /** A rename made on this device must reach the log before any further use of a name. */
   isRenaming(): boolean
 }
+
+type Check = 'catchUp' | 'reachMajority'
 
 /**
  * Decides when, and in which log format, the proposer may send a command that has a precondition. A purge requires that no other
@@ -26,12 +33,16 @@ export interface ProposalGatePorts {
  *
  * The state machine checks only purges, and only from format 2 on. In the other cases this device first catches up with the group,
  * which withdraws the commands that are outdated (`withdrawOutdated`).
+ *
+ * A change of the text needs a majority that is in reach now. A device learns only seconds later that it is cut off. What it proposed
+ * meanwhile would wait in a log or a socket, and be committed at the reunion without the versions that have replaced it [D12].
  */
 export class ProposalGate {
   readonly #ports: ProposalGatePorts
-  readonly #catchingUp = new Set<string>()
-  /** The note whose `retry` is running right after a catch-up. Any later proposal must catch up again. */
-  #caughtUp: string | null = null
+  /** The checks that are under way, each with its note. */
+  readonly #running = new Set<string>()
+  /** The check whose `retry` is running. Any later proposal must be checked again. */
+  #passed: string | null = null
 
   constructor(ports: ProposalGatePorts) {
     this.#ports = ports
@@ -40,15 +51,16 @@ export class ProposalGate {
   /** Whether the commands may be proposed now. If not, `retry` may be called, and the caller tries again at its next tick. */
   admits({ noteId, note }: Document, commands: readonly NoteCommand[], retry: () => void): boolean {
     if (this.#ports.isRenaming() && commands.some(usesNames)) return false
-    const hasMove = commands.some(isMove)
-    if (!hasMove && !commands.some(({ kind }) => kind === 'note.purge')) return true
     const state = this.#ports.state()
-    if (state.format >= 2 && !hasMove) return true
-    // During a long merge the document lags behind the state.
-    if (note?.chain !== state.notes.get(noteId)?.chain) return false
-    if (isSoleMember(state) || this.#caughtUp === noteId) return true
-    if (!this.#catchingUp.has(noteId)) void this.#retryCaughtUp(noteId, retry)
-    return false
+    const hasPurge = commands.some(({ kind }) => kind === 'note.purge')
+    if (commands.some(isMove) || (hasPurge && state.format < 2)) {
+      // During a long merge the document lags behind the state.
+      if (note?.chain !== state.notes.get(noteId)?.chain) return false
+      return isSoleMember(state) || this.#hasPassed('catchUp', noteId, retry)
+    }
+    if (this.#ports.isContactProven() || !commands.some(raisesRev)) return true
+    if (isSoleMember(state) || !readsBundles(state)) return true
+    return this.#hasPassed('reachMajority', noteId, retry)
   }
 
   /**
@@ -83,13 +95,21 @@ export class ProposalGate {
     return keepsSeqs ? inFormat4(entry, seen) : inFormat2(entry, seen)
   }
 
-  async #retryCaughtUp(noteId: string, retry: () => void): Promise<void> {
-    this.#catchingUp.add(noteId)
-    const isCaughtUp = await this.#ports.catchUp()
-    this.#catchingUp.delete(noteId)
-    if (!isCaughtUp) return
-    this.#caughtUp = noteId
+  /** True only within the `retry` that follows the check. Otherwise it starts the check. */
+  #hasPassed(check: Check, noteId: NoteId, retry: () => void): boolean {
+    const key = `${check} ${noteId}`
+    if (this.#passed === key) return true
+    if (!this.#running.has(key)) void this.#retryAfter(check, key, retry)
+    return false
+  }
+
+  async #retryAfter(check: Check, key: string, retry: () => void): Promise<void> {
+    this.#running.add(key)
+    const hasPassed = await this.#ports[check]()
+    this.#running.delete(key)
+    if (!hasPassed) return
+    this.#passed = key
     retry()
-    this.#caughtUp = null
+    this.#passed = null
   }
 }

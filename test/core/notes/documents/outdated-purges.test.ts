@@ -67,6 +67,7 @@ test('beside an older member, every proposal of a purge waits until the device h
   )
   const responses = [false, true]
   const gate = new ProposalGate({
+    isContactProven: () => true,
     state: () => state,
     catchUp: async () => responses.shift(),
     isRenaming: () => false,

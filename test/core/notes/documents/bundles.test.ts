@@ -1,0 +1,167 @@
+/** [D12] on two devices of a group that reads bundles, with a log that the test fills by hand. */
+import { expect, test } from 'vitest'
+import { provenMs } from '../../../../src-main/core/notes/documents/group-contact.ts'
+import { resendMs, resendMsMax } from '../../../../src-main/core/notes/documents/proposer.ts'
+import { versionPauseMs } from '../../../../src-main/logic/edits/queue.ts'
+import { bundleFormat } from '../../../../src-main/logic/replicated/command-codec.ts'
+import { commandBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { Desk, deskWithNote, turns } from '../../../app/support/desk.ts'
+import { value } from '../../../app/support/devices.ts'
+
+const base = 'We meet at the harbor.\n'
+const atBeach = 'We meet at the beach.\n'
+
+/** `reads`: the format that each member has announced. */
+async function pair(reads = [bundleFormat, bundleFormat]) {
+  const { desk: laptop, log, id } = await deskWithNote(base)
+  const desktop = await Desk.open('2', undefined, log)
+  const both = [laptop, desktop]
+  const members = reads.map((each, at) => ({ id: `${at + 1}`, reads: each, removedAt: null }))
+  for (const { machine } of both)
+    machine.state.members = new Map(members.map((each) => [each.id, each]))
+  const committed = () => laptop.machine.state.notes.get(id)
+  const textOf = (desk: Desk) =>
+    desk.documents.get(id)?.text ?? desk.machine.state.notes.get(id).body
+  const pass = async (ms: number) => {
+    for (const desk of both) desk.clock.advance(ms)
+    await turns()
+  }
+  return {
+    laptop,
+    desktop,
+    id,
+    committed,
+    textOf,
+    pass,
+    async setHasLeader(hasLeader: boolean) {
+      for (const desk of both) {
+        desk.contact.setHasLeader(hasLeader)
+        desk.proposer.setMayPropose(hasLeader)
+      }
+      await turns()
+    },
+    async write(desk: Desk, ...bodies: string[]) {
+      for (const body of bodies) {
+        await pass(versionPauseMs)
+        value(await desk.writes.putText(id, { body, baseRev: null }, { ms: 0 }))
+        await turns()
+      }
+    },
+    /** The log takes these entries, and both apply them. */
+    async commit(entries: readonly Uint8Array[]) {
+      for (const entry of entries) log.add(entry)
+      for (const desk of both) await desk.learn(log)
+    },
+  }
+}
+
+async function afterSlip(reads?: number[]) {
+  const story = await pair(reads)
+  await story.setHasLeader(false)
+  await story.write(story.laptop, 'x', base)
+  await story.write(story.desktop, atBeach)
+  return story
+}
+
+test('the other device never shows a slip, however long its entries take', async () => {
+  const { laptop, desktop, setHasLeader, commit, pass, textOf, committed } = await afterSlip()
+  await setHasLeader(true)
+  for (const entry of laptop.sent.splice(0)) {
+    await commit([entry])
+    await pass(versionPauseMs)
+    expect([textOf(desktop), committed().body]).toEqual([atBeach, base])
+  }
+  await commit(desktop.sent.splice(0))
+  expect(committed()).toMatchObject({ body: atBeach, rev: 4, conflicts: [] })
+})
+
+test('the versions of a device that is lost halfway count not at all', async () => {
+  const { laptop, desktop, setHasLeader, commit, committed } = await afterSlip()
+  await setHasLeader(true)
+  await commit([...laptop.sent.slice(0, -1), ...desktop.sent.splice(0)])
+  expect(committed()).toMatchObject({ body: atBeach, rev: 2, conflicts: [] })
+})
+
+test('a bundle that comes second is merged, and keeps its versions', async () => {
+  const { laptop, desktop, setHasLeader, commit, committed } = await afterSlip()
+  await setHasLeader(true)
+  await commit([...desktop.sent.splice(0), ...laptop.sent.splice(0)])
+  await commit(laptop.sent.splice(0))
+  expect(committed()).toMatchObject({ body: atBeach, rev: 4, conflicts: [] })
+})
+
+test('parcels go as one bundle, with the version on top of them that takes the slip back', async () => {
+  const { laptop, desktop, id, setHasLeader, write, commit, committed } = await pair()
+  await setHasLeader(false)
+  await write(laptop, 'x')
+  await laptop.documents.carried.seal(laptop.documents.find(id))
+  await write(laptop, base)
+  await write(desktop, atBeach)
+  await setHasLeader(true)
+  await commit([...desktop.sent.splice(0), ...laptop.sent.splice(0)])
+  for (const entry of laptop.sent.splice(0)) {
+    await commit([entry])
+    expect(committed().body).toBe(atBeach)
+  }
+  expect(committed()).toMatchObject({ rev: 4, conflicts: [] })
+  expect(laptop.documents.pending(id)).toBeNull()
+})
+
+test('a device that is cut off and has not noticed proposes no version', async () => {
+  const { laptop, write } = await pair()
+  laptop.isInReach = false
+  await write(laptop, 'x', base)
+  expect(laptop.sent).toEqual([])
+})
+
+test.each([
+  [provenMs, 1],
+  [provenMs + 1, 0],
+])('%i ms after an applied entry, %i change is proposed without asking', async (ms, count) => {
+  const { laptop, id, write, commit, pass } = await pair()
+  await write(laptop, atBeach)
+  await commit(laptop.sent.splice(0))
+  laptop.isInReach = false
+  await pass(ms)
+  value(await laptop.writes.putText(id, { body: base, baseRev: null }, { ms: 0 }))
+  await turns()
+  expect(laptop.sent).toHaveLength(count)
+})
+
+test('after a proposal that got no answer, all versions go together', async () => {
+  const { laptop, write, commit, pass, committed } = await pair()
+  await write(laptop, 'x', 'xx', 'xxx', 'xxxx', 'xxxxx', atBeach)
+  laptop.sent.length = 0
+  await pass(resendMs)
+  laptop.proposer.tick()
+  await turns()
+  await commit(laptop.sent.slice(0, -1))
+  expect(committed().body).toBe(base)
+  await commit(laptop.sent.slice(-1))
+  expect(committed()).toMatchObject({ body: atBeach, rev: 7 })
+})
+
+test('a bundle that is longer than a command goes in turns, and takes effect with the last', async () => {
+  const { laptop, setHasLeader, write, commit, pass, committed } = await pair()
+  await setHasLeader(false)
+  const pasted = 'y'.repeat(0.55 * commandBytesMax)
+  await write(laptop, pasted, '', pasted, atBeach)
+  await setHasLeader(true)
+  await commit(laptop.sent.splice(0))
+  expect(committed().rev).toBe(1)
+  await pass(resendMsMax)
+  laptop.proposer.tick()
+  await turns()
+  await commit(laptop.sent.splice(0))
+  expect(committed()).toMatchObject({ body: atBeach, rev: 5 })
+})
+
+test.each([
+  ['beside an earlier release', [bundleFormat, bundleFormat - 1]],
+  ['on a device that is alone', [bundleFormat]],
+])('%s, the group keeps its format', async (_, reads) => {
+  const { laptop, setHasLeader, commit, committed } = await afterSlip(reads)
+  await setHasLeader(true)
+  while (laptop.sent.length > 0) await commit(laptop.sent.splice(0))
+  expect([committed().rev, laptop.machine.state.format]).toEqual([3, 1])
+})
