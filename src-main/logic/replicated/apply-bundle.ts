@@ -13,7 +13,7 @@ import type { LogPosition } from './chain.ts'
 import { type NotesState, putNote } from './state.ts'
 
 /** One command of a bundle, with the note as it left it. */
-export interface BundleStep extends AppliedNote {
+interface BundleStep extends AppliedNote {
   readonly kind: 'note'
   readonly command: NoteCommand
   /** Its place in the note's chain and history. The last applied command has the position of the bundle's last entry. */

@@ -187,9 +187,9 @@ export class Device {
   /** Applies the group's entries up to `index` as one batch. */
   learn(index: number): void {
     while (this.applied < index) {
-      const applied = this.world.log.applyTo(this.state, ++this.applied)
+      const reported = this.world.log.applyTo(this.state, ++this.applied)
       this.outbox.recordApplied({ index: this.applied, term: 1 })
-      this.documents.log.onApplied(applied)
+      for (const applied of reported) this.documents.log.onApplied(applied)
     }
     this.documents.log.finishBatch()
     if (isTombstoned(this.state.members, this.id)) this.proposer.stop()

@@ -28,7 +28,10 @@ export class GroupLog {
 
   append(entry: Entry): void {
     const index = this.#entries.push(entry)
-    const applied = this.applyTo(this.state, index)
+    for (const applied of this.applyTo(this.state, index)) this.#record(applied, index)
+  }
+
+  #record(applied: Applied, index: number): void {
     if (applied.kind === 'newer' || applied.kind === 'malformed') throw new Error(applied.kind)
     if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
     const { command, note } = applied
@@ -41,13 +44,17 @@ export class GroupLog {
     this.#times.add(time)
   }
 
-  applyTo(state: NotesState, index: number): Applied {
+  /** Returns what the state machine reports: for a bundle, each of its commands. */
+  applyTo(state: NotesState, index: number): readonly Applied[] {
     const entry = this.#entries[index - 1] as Entry
-    if (entry instanceof Uint8Array) return applyEntry(state, entry, { index, term: 1 })
+    if (entry instanceof Uint8Array) {
+      const applied = applyEntry(state, entry, { index, term: 1 })
+      return applied.kind === 'bundle' ? [...applied.steps()] : [applied]
+    }
     const [id = ''] = [...entry.added, ...entry.removed]
     const context = { id, name: null, addresses: null, pin: null, by: id, reads: this.reads }
     applyMembers(state, { ...entry, kept: [] }, context, index)
-    return { kind: 'empty' }
+    return [{ kind: 'empty' }]
   }
 
   stateAt(index: number): NotesState {

@@ -60,6 +60,8 @@ export class CarryingWorld {
     this.#ids = Array.from({ length: 4 + dice.below(2) }, (_, at) => String(1001 + at))
     if (dice.chance(30)) this.#old.add(dice.pick(this.#ids))
     if (this.#old.size > 0) this.log.reads = 2
+    // Beside 0.7.0, parcels are committed one by one.
+    else if (seed % 4 === 0) this.log.reads = 5
     // In percent of the steps or messages; `power` in percent of the disk's calls.
     this.#climate = {
       loss: upTo(25),

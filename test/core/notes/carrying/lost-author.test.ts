@@ -1,12 +1,15 @@
 /** Found by `npm run sim -- carrying`, in seed 805509873 of 0.4.0. */
 import { expect, test } from 'vitest'
-import { Stage } from './stage.ts'
+import { Stage, withoutBundles } from './stage.ts'
 import { reviewsOf } from './ways.ts'
 
 test.each([0, 1])(
-  'a conflict is listed although its device is lost before a later edit arrives; %i more remote edits',
+  'without bundles, a conflict is listed although its device is lost before a later edit arrives; %i more remote edits',
   async (more) => {
-    const { stage, a, home } = await Stage.withNote('Take 5 mg\n\n## List\n\n- milk\n')
+    const { stage, a, home } = await Stage.withNote(
+      'Take 5 mg\n\n## List\n\n- milk\n',
+      withoutBundles,
+    )
     await stage.write(a, (text) => text.replace('5', '15'))
     await stage.pass(1)
     await stage.write(a, (text) => `${text}- tea\n`)

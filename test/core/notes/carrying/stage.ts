@@ -8,6 +8,8 @@ import { LyingDisk } from '../../../support/lying-disk.ts'
 export const id = '1'.repeat(32)
 export const blank = { title: null, tags: [], fields: {}, origin: null }
 export const now = { ms: 0 }
+/** The format of a group in which versions are committed one by one. */
+export const withoutBundles = 5
 
 /** Scripts meetings of the simulator's devices. Devices 1, 2 and 3 are members; `home` has a leader from the start. */
 export class Stage {
