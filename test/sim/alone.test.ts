@@ -7,7 +7,7 @@ import { expectKinds, withCommand } from './seeds.ts'
 const seeds = [1, 2, 3, 4, 5, 6]
 
 function play(seed: number): Promise<Record<string, number>> {
-  return withCommand(`alone --seed ${seed} --runs 1`, () => playTwice(seed))
+  return withCommand(`alone --part story --seed ${seed} --runs 1`, () => playTwice(seed))
 }
 
 test('a story gives the same notes, files, searches and deleted text alone as on a single device', async () => {

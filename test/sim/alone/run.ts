@@ -78,7 +78,7 @@ async function playOnBoth(single: Player, paired: Player, action: Action): Promi
   return refusal === null
 }
 
-function settle(desk: Desk, machines: readonly Machine[]): Promise<void> {
+export function settle(desk: Desk, machines: readonly Machine[]): Promise<void> {
   return desk.waitFor('a settled group', async () => {
     const indices = new Set<number>()
     for (const { device } of machines) {

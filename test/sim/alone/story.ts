@@ -5,7 +5,7 @@ const subjects = ['The ferry', 'Our guide', 'My sister']
 const verbs = ['leaves', 'waits', 'returns']
 const places = ['at the harbor', 'near the market', 'behind the station']
 const days = ['Monday', 'Friday', 'Sunday']
-const repeatedLines = ['- [ ] water the plants', '- socks', 'Nothing new.']
+export const repeatedLines = ['- [ ] water the plants', '- socks', 'Nothing new.']
 const titles = ['Trip', 'Garden', 'Diary']
 const addedNames = ['map.png', 'ticket.png']
 /** None of `addedNames`: without a majority those get another suffix, so they would be free on one device and taken on the other. */
@@ -64,7 +64,7 @@ export function drawStory(seed: number): Story {
   return { together, alone, ending: dice.pick(['reunion', 'reunion', 'recover', 'join'] as const) }
 }
 
-function drawSentence(dice: Dice): string {
+export function drawSentence(dice: Dice): string {
   return `${dice.pick(subjects)} ${dice.pick(verbs)} ${dice.pick(places)} on ${dice.pick(days)}.`
 }
 

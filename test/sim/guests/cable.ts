@@ -61,8 +61,9 @@ export class Cable {
   }
 
   #carry(to: End, deliver: () => unknown): void {
-    const { schedule, dice } = this.#world
-    to.arrival = Math.max(schedule.now + 100 + dice.below(delayUsMax), to.arrival + 1)
+    const { schedule, dice, wires } = this.#world
+    const delayUs = 100 + dice.below(delayUsMax) + wires.extraDelayUs()
+    to.arrival = Math.max(schedule.now + delayUs, to.arrival + 1)
     schedule.after(to.arrival - schedule.now, 'a message', to.incarnation, deliver)
   }
 }

@@ -132,9 +132,9 @@ export function hasBadges(phone: Phone, badges: readonly string[]): boolean {
 }
 
 /** Null: all devices have the same state, and nothing is pending. Otherwise the first that is behind. */
-export async function unsettled(world: GuestsWorld): Promise<string | null> {
-  const host = await world.memberOf(world.host)
-  if (host === null) return world.host.name
+export async function unsettled(world: GuestsWorld, first = world.host): Promise<string | null> {
+  const host = await world.memberOf(first)
+  if (host === null) return first.name
   const isLevel = ({ machine, documents, attachments }): boolean =>
     digestHex(machine.state.digest) === digestHex(host.machine.state.digest) &&
     machine.index === host.machine.index &&
@@ -148,7 +148,7 @@ export async function unsettled(world: GuestsWorld): Promise<string | null> {
   for (const record of host.attachments.records()) {
     if (host.attachments.info(record).isHere) continue
     for (const machine of world.remaining) {
-      if ((await world.memberOf(machine))?.attachments.info(record).isHere) return world.host.name
+      if ((await world.memberOf(machine))?.attachments.info(record).isHere) return first.name
     }
   }
   const isSynced = (phone: Phone) =>

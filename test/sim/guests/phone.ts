@@ -149,7 +149,10 @@ export class Phone {
     return {
       disk,
       contents: new Contents({ disk, warn: print }),
-      clock: virtualClock(world.schedule, incarnation, { driftPercent: 0, wallOffMs: 0 }),
+      clock: virtualClock(world.schedule, incarnation, {
+        driftPercent: 0,
+        wallOffMs: world.wallOffMs(name),
+      }),
       random: seededRandom(world.dice.below(2 ** 31)),
       log: { debug: nothing, info: print, warn: print, error: print },
       offload: noOffload,
@@ -176,8 +179,10 @@ export class Phone {
     return new Promise((resolve) => {
       if (!incarnation.isAlive) return
       if (verb !== 'read' && verb !== 'list' && this.changesLeft-- <= 0) return this.crash()
-      const max = verb.startsWith('sync') ? 8_000 : 200
-      schedule.after(1 + dice.below(max), verb, incarnation, () => resolve(null))
+      const us = verb.startsWith('sync')
+        ? dice.below(8_000) + this.#world.extraFlushUs(this.name)
+        : dice.below(200)
+      schedule.after(1 + us, verb, incarnation, () => resolve(null))
     })
   }
 

@@ -45,6 +45,10 @@ export class Wires {
   lookUp: (name: string) => string | null = () => null
   /** The host at which a dial ends. Null: it is dropped on the way. */
   route: (from: string, to: string, port: number) => string | null = (_from, to) => to
+  /** Whether the route between two hosts is cut. Call `heal` after a change. */
+  areApart: (one: string, other: string) => boolean = () => false
+  /** How much longer than usual the next message takes. */
+  extraDelayUs: () => number = () => 0
 
   constructor(schedule: Schedule, dice: Dice) {
     this.#schedule = schedule
@@ -100,7 +104,8 @@ export class Wires {
   /** To the other end of the same connection: in order, and after a moment. */
   carry(from: End, what: string, deliver: () => void): void {
     const { other } = from
-    const at = Math.max(this.#schedule.now + 50 + this.#dice.below(delayUsMax), from.arrival + 1)
+    const delayUs = 50 + this.#dice.below(delayUsMax) + this.extraDelayUs()
+    const at = Math.max(this.#schedule.now + delayUs, from.arrival + 1)
     from.arrival = at
     const arrive = (): void => {
       if (this.#isCut(from.host, other.host)) this.#held.push(arrive)
@@ -110,7 +115,7 @@ export class Wires {
   }
 
   #isCut(one: string, other: string): boolean {
-    return this.#isolated.has(one) || this.#isolated.has(other)
+    return this.#isolated.has(one) || this.#isolated.has(other) || this.areApart(one, other)
   }
 
   /** What a server does with a port. */

@@ -39,6 +39,10 @@ export class JoiningWorld {
   readonly violations: string[] = []
   /** More options for each start of a device. */
   optionsOf: (machine: Machine) => Partial<DeviceOptions> = () => ({})
+  /** How much longer than usual the next flush of the named machine or phone takes. */
+  extraFlushUs: (name: string) => number = () => 0
+  /** How far the date of the named machine or phone is off. */
+  wallOffMs: (name: string) => number = () => 0
   injectsFaults = true
   crashes = 0
   cuts = 0
@@ -142,7 +146,8 @@ export class JoiningWorld {
 
   async #open(machine: Machine, incarnation: Incarnation, host: string): Promise<void> {
     const { name } = machine
-    const clock = virtualClock(this.schedule, incarnation, { driftPercent: 0, wallOffMs: 0 })
+    const wrongness = { driftPercent: 0, wallOffMs: this.wallOffMs(name) }
+    const clock = virtualClock(this.schedule, incarnation, wrongness)
     const { share } = machine
     const check =
       share === null
@@ -191,8 +196,10 @@ export class JoiningWorld {
       if (!incarnation.isAlive) return
       const isChange = machine.incarnation === incarnation && !reading.has(verb)
       if (isChange && machine.changesLeft-- <= 0) return this.crash(machine)
-      const max = verb.startsWith('sync') ? 4_000 : 100
-      this.schedule.after(1 + this.dice.below(max), verb, incarnation, () => resolve(null))
+      const us = verb.startsWith('sync')
+        ? this.dice.below(4_000) + this.extraFlushUs(machine.name)
+        : this.dice.below(100)
+      this.schedule.after(1 + us, verb, incarnation, () => resolve(null))
     })
   }
 

@@ -1,0 +1,133 @@
+/** What may become of a note that two devices wrote in. It knows `merge`, and nothing of how versions travel. */
+import { isDeepStrictEqual } from 'node:util'
+import type { Review } from '../../../../src-shared/ipc/history.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { locateItems } from '../../../../src-shared/merging/data-notes/located-items.ts'
+import { merge } from '../../../../src-shared/merging/merge.ts'
+import type { Role } from './plan.ts'
+
+export interface Written {
+  readonly text: string
+  /** Its author's clock before the edit, and when it was saved. */
+  readonly from: string
+  readonly to: string
+}
+
+export interface Side {
+  readonly author: Role
+  readonly versions: readonly Written[]
+}
+
+export interface SharedNote {
+  readonly id: string
+  readonly kind: 'canvas' | null
+  readonly base: string
+  readonly sides: readonly [Side, Side]
+}
+
+/** A conflict is given by its two wordings, or in a canvas by its card. */
+interface Result {
+  readonly text: string
+  readonly conflicts: readonly string[]
+}
+
+const quotedLengthMax = 700
+
+export const quote = (text: string) => JSON.stringify(text.slice(0, quotedLengthMax))
+const sortedLines = (text: string) => text.split('\n').sort().join('\n')
+const wordings = (theirs: string, mine: string) => `${quote(theirs)} or ${quote(mine)}`
+
+export class Judge {
+  readonly note: SharedNote
+  /** Either device may commit first. */
+  readonly #merges: readonly Result[]
+
+  constructor(note: SharedNote) {
+    this.note = note
+    const [one, other] = note.sides.map((side) => this.#lastOf(side))
+    this.#merges = [this.#merge(one, other), this.#merge(other, one)]
+  }
+
+  get hasConflict(): boolean {
+    return this.#merges[0].conflicts.length > 0
+  }
+
+  /** The base and the two last texts, for a report. */
+  get inputs(): string {
+    const lasts = this.note.sides.map((side) => `${side.author} ${quote(this.#lastOf(side))}`)
+    return [`base ${quote(this.note.base)}`, ...lasts].join('\n    ')
+  }
+
+  /** A device has each last text whole or not at all, and an author has its own. */
+  mayShow(role: Role, text: string): boolean {
+    const { base, sides } = this.note
+    const own = sides.find(({ author }) => author === role)
+    const unmerged = own ? [this.#lastOf(own)] : [base, ...sides.map((side) => this.#lastOf(side))]
+    return unmerged.includes(text) || this.#merges.some((each) => each.text === text)
+  }
+
+  /** Null: the note has ended as it must. */
+  faultInResult(text: string, reviews: readonly Review[], lost: ReadonlySet<Role>): string | null {
+    const kept = this.note.sides.filter(({ author }) => !lost.has(author))
+    const alone = kept.length === 1 ? [{ text: this.#lastOf(kept[0]), conflicts: [] }] : []
+    const results = [...this.#merges, ...alone].filter((each) => each.text === text)
+    if (results.length === 0)
+      return `wrong text: ${quote(text)}\n    instead of ${quote(this.#merges[0].text)}`
+    const conflicts = reviews.flatMap((review) => this.#conflictsIn(review, text)).sort()
+    if (results.some((each) => isDeepStrictEqual(each.conflicts, conflicts))) return null
+    return `wrong conflicts: [${conflicts}]\n    instead of [${results[0].conflicts}]`
+  }
+
+  /**
+   * Null: History has each version with its time, as it was written or merged with the other side's last text. Only one that adds nothing
+   * to that text may be left out.
+   */
+  faultInHistory(history: readonly { at: string; text: string }[], lost: ReadonlySet<Role>) {
+    const { base, sides, kind } = this.note
+    for (const [side, { author, versions }] of sides.entries()) {
+      if (lost.has(author)) continue
+      const theirs = this.#lastOf(sides[1 - side])
+      const merged = (text: string) => sortedLines(merge(base, theirs, text, kind).text)
+      for (const [at, { text, from, to }] of versions.entries()) {
+        const listed = history.filter((each) => from <= each.at && each.at <= to)
+        if (listed.some((each) => each.text === text)) continue
+        const merges = [merged(text), sortedLines(merge(base, text, theirs, kind).text)]
+        if (listed.some((each) => merges.includes(sortedLines(each.text)))) continue
+        if (merges[0] === merged(versions[at - 1]?.text ?? base)) continue
+        const found = listed.map((each) => quote(each.text))
+        const fault = found.length === 0 ? 'lost version' : 'changed version'
+        return `${fault}: the ${author}'s of ${from}, ${quote(text)}\n    History has [${found}]`
+      }
+    }
+    return null
+  }
+
+  #lastOf({ versions }: Side): string {
+    return versions.at(-1)?.text ?? this.note.base
+  }
+
+  #merge(theirs: string, mine: string): Result {
+    const { base, kind } = this.note
+    const { text, conflicts } = merge(base, theirs, mine, kind)
+    const named = conflicts.map(({ committed, ours, merged }) =>
+      kind === 'canvas'
+        ? cardAt(text, merged)
+        : wordings(theirs.slice(committed.from, committed.to), mine.slice(ours.from, ours.to)),
+    )
+    return { text, conflicts: named.sort() }
+  }
+
+  #conflictsIn(review: Review, text: string): string[] {
+    if (review.kind !== 'text' || !review.places?.length) return ['a review without places']
+    return review.places.map((place) =>
+      this.note.kind === 'canvas' ? cardAt(text, place) : wordings(place.theirs, place.mine),
+    )
+  }
+}
+
+function cardAt(text: string, span: Span): string {
+  const found = [...locateItems(text).values()].find(
+    ({ from, to }) => from < span.to && span.from < to,
+  )
+  return found?.item.id ?? 'no card'
+}

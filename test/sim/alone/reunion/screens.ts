@@ -1,0 +1,41 @@
+/** The texts that the devices show as current. */
+import type { Member } from '../../guests/writing.ts'
+import { type Judge, quote } from './judge.ts'
+import type { Circle } from './plan.ts'
+import type { ReunionWorld } from './world.ts'
+
+/** Undefined while the device is off, or has not read the note from its disk. */
+export function textOn(member: Member | null, id: string): string | undefined {
+  if (member === null) return undefined
+  const text = member.documents.get(id)?.text ?? member.machine.state.notes.get(id)?.body
+  if (typeof text === 'string') return text
+  void member.texts.loadAll()
+  return undefined
+}
+
+export async function showTheSame(world: ReunionWorld, circle: Circle, ids: readonly string[]) {
+  const roles = circle.filter((role) => !world.lost.has(role))
+  const members = await Promise.all(roles.map((role) => world.memberAs(role)))
+  return ids.every((id) => {
+    const texts = members.map((member) => textOn(member, id))
+    return texts.every((text) => text !== undefined && text === texts[0])
+  })
+}
+
+/** Adds to `faults` the first text of each note that a device shows and may not. */
+export async function checkScreens(
+  world: ReunionWorld,
+  judges: readonly Judge[],
+  faults: Map<Judge, string>,
+): Promise<void> {
+  for (const role of world.survivors) {
+    const member = await world.memberAs(role)
+    for (const judge of judges) {
+      const text = textOn(member, judge.note.id)
+      if (text === undefined || faults.has(judge) || judge.mayShow(role, text)) continue
+      const fault = `replaced version shown: on the ${role}, ${quote(text)}`
+      world.log(fault)
+      faults.set(judge, fault)
+    }
+  }
+}
