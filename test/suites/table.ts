@@ -462,6 +462,7 @@ const sweep = [
   'core/notes/reading/first-text.test.ts',
   'entry/cli/device.test.ts',
   'features/activity/devices.test.ts',
+  'features/history/alone/slow-reunion.test.ts',
   'features/import/apply/large-notes.test.ts',
   'features/import/changed-conversion.test.ts',
   'features/import/reader.test.ts',
