@@ -1,4 +1,5 @@
 /** A device whose peer is off: at rest, typing, starting, meeting the others again, and importing. Beside 0.6.0, or `--against`. */
+import { measureBacklogs } from './alone/backlogs.ts'
 import { measureImport } from './alone/import.ts'
 import { measureRest } from './alone/rest.ts'
 import { measureKey, measureReunion, measureStart } from './alone/versions.ts'
@@ -9,6 +10,7 @@ const parts = {
   key: measureKey,
   start: measureStart,
   reunion: measureReunion,
+  backlogs: measureBacklogs,
   import: measureImport,
 }
 

@@ -26,18 +26,22 @@ const keyPauseMs = 60
 const words = `morning garden letter window harbor winter coffee ticket bridge market river station
   pencil orange meeting kitchen weekend journey picture evening forest message holiday`.split(/\s+/)
 
-function sentenceOf(n: number): string {
+export function sentenceOf(n: number): string {
   const chosen = Array.from({ length: 11 }, (_, at) => words[(n * 7 + at * 5) % words.length])
   return `Entry${n} ${chosen.join(' ')}.`
 }
 
-function noteText(): string {
+export function noteText(): string {
   const sentences = Array.from({ length: sentencesOfANote }, (_, n) => sentenceOf(n))
   return `# Journal\n\nA plan for Monday.\n\nEntries:\n\n${sentences.join('\n')}\n\nKeys: `
 }
 
 /** Replaces the oldest sentence, each time. Resolves to the last one that it has written. */
-async function writeVersions(window: SocketWindow, editor: Editor, count: number): Promise<string> {
+export async function writeVersions(
+  window: SocketWindow,
+  editor: Editor,
+  count: number,
+): Promise<string> {
   for (let n = 0; n < count; n++) {
     const oldest = sentenceOf(n)
     await window.edit(editor, (text) => {
