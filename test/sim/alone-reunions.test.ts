@@ -5,7 +5,7 @@ import { casts } from './alone/reunion/plan.ts'
 import { playReunion } from './alone/reunion/run.ts'
 import { expectKinds, withCommand } from './seeds.ts'
 
-const seedCount = 30
+const seedCount = 40
 
 function play(seed: number): Promise<Record<string, number>> {
   return withCommand(`alone --part reunion --seed ${seed} --runs 1`, () => playReunion(seed))
@@ -15,8 +15,7 @@ test('a reunion gives one merge of the last texts, and keeps every version', asy
   const runs: Record<string, number>[] = []
   for (let seed = 1; seed <= scaled(seedCount); seed++) runs.push(await play(seed))
   const faults = ['kill', 'power-cut', 'cut', 'leave', 'loss', 'recoveries']
-  const drawnCasts = Object.keys(casts).filter((cast) => cast !== 'trio')
-  expectKinds([...drawnCasts, ...faults, 'many', 'conflicts'], runs)
+  expectKinds([...Object.keys(casts), ...faults, 'many', 'conflicts'], runs)
 })
 
 test.each(newSeeds(50))('new seed %i: a reunion gives one merge', async (seed) => {
