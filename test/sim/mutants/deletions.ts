@@ -19,7 +19,7 @@ export const deletionsMutants: readonly Mutant[] = [
   {
     name: 'a purge of format 1 is sent without catching up',
     file: 'src-main/core/notes/documents/proposal-gate.ts',
-    from: 'isSoleMember(state) || this.#caughtUp === noteId',
+    from: "isSoleMember(state) || this.#hasPassed('catchUp', noteId, retry)",
     to: 'true',
     tests: ['test/core/notes/documents/outdated-purges.test.ts'],
   },

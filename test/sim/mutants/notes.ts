@@ -52,8 +52,8 @@ const outbox: readonly Mutant[] = [
   {
     name: 'a command leaves before the outbox holds it',
     file: 'src-main/core/notes/documents/proposer.ts',
-    from: 'const { document, commands } = takeProposals(open.document, open.durable, isRemoved)',
-    to: 'const { document, commands } = takeProposals(open.document, open.document.pending, isRemoved)',
+    from: 'this.#prepare(open.document, open.durable, retry)',
+    to: 'this.#prepare(open.document, open.document.pending, retry)',
     also: [
       {
         file: 'src-main/core/notes/documents/proposer.ts',
