@@ -5,7 +5,7 @@ import type { Circle } from './plan.ts'
 import type { ReunionWorld } from './world.ts'
 
 /** Undefined while the device is off, or has not read the note from its disk. */
-export function textOn(member: Member | null, id: string): string | undefined {
+function textOn(member: Member | null, id: string): string | undefined {
   if (member === null) return undefined
   const text = member.documents.get(id)?.text ?? member.machine.state.notes.get(id)?.body
   if (typeof text === 'string') return text
