@@ -2,7 +2,7 @@
  * Sends the versions that waited for the group as one bundle, which takes effect whole [A9]. Like single commands (sending.ts), they
  * are first marked, and taken once the outbox holds that mark [D1].
  *
- * [D12] When two devices meet, a note's text and conflicts are those of one merge of their last texts.
+ * [D13] When two devices meet, a note's text and conflicts are those of one merge of their last texts.
  */
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'

@@ -35,7 +35,7 @@ type Check = 'catchUp' | 'reachMajority'
  * which withdraws the commands that are outdated (`withdrawOutdated`).
  *
  * A change of the text needs a majority that is in reach now. A device learns only seconds later that it is cut off. What it proposed
- * meanwhile would wait in a log or a socket, and be committed at the reunion without the versions that have replaced it [D12].
+ * meanwhile would wait in a log or a socket, and be committed at the reunion without the versions that have replaced it [D13].
  */
 export class ProposalGate {
   readonly #ports: ProposalGatePorts

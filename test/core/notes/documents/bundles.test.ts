@@ -1,4 +1,4 @@
-/** [D12] on two devices of a group that reads bundles, with a log that the test fills by hand. */
+/** [D13] on two devices of a group that reads bundles, with a log that the test fills by hand. */
 import { expect, test } from 'vitest'
 import { provenMs } from '../../../../src-main/core/notes/documents/group-contact.ts'
 import { resendMs, resendMsMax } from '../../../../src-main/core/notes/documents/proposer.ts'
