@@ -380,6 +380,7 @@ const gate = [
   'shared/tasks/due.test.ts',
   'shared/tasks/edits.test.ts',
   'shared/views/editing/rewrite.test.ts',
+  'sim/alone-reunions.test.ts',
   'sim/alone.test.ts',
   'sim/carrying.test.ts',
   'sim/copied.test.ts',

@@ -37,15 +37,17 @@ export async function editsIn(tail: Tail): Promise<OverwrittenNote[]> {
   const notes = new Map<NoteId, Start & { readonly parcels: Parcel[] }>()
   for (const entry of tail.entries.filter(({ type }) => type === 'EntryNormal')) {
     const applied = await applyLoaded(tail, entry)
-    if (entry.index <= index || applied.kind !== 'note' || applied.result.kind !== 'applied')
-      continue
-    const { command, note, change } = applied
-    if (note === null) notes.delete(command.noteId)
-    if (note === null || isWithdrawable(command)) continue
-    const edits = notes.get(note.id) ?? { ...startOf(command, note, change), parcels: [] }
-    const clock = clockAfter(edits.parcels, command.client, 'last-run')
-    edits.parcels.push({ command: withSharedPositions(command, index, edits.rev), clock })
-    notes.set(note.id, edits)
+    if (entry.index <= index) continue
+    for (const step of applied.kind === 'bundle' ? applied.steps() : [applied]) {
+      if (step.kind !== 'note' || step.result.kind !== 'applied') continue
+      const { command, note, change } = step
+      if (note === null) notes.delete(command.noteId)
+      if (note === null || isWithdrawable(command)) continue
+      const edits = notes.get(note.id) ?? { ...startOf(command, note, change), parcels: [] }
+      const clock = clockAfter(edits.parcels, command.client, 'last-run')
+      edits.parcels.push({ command: withSharedPositions(command, index, edits.rev), clock })
+      notes.set(note.id, edits)
+    }
   }
   return Array.from(notes, ([id, list]) => {
     return { id, index, start: list.start, parcels: encodeParcels(list) }
