@@ -40,6 +40,8 @@ export class Computer extends Machine {
   readonly ids = new Set<string>()
   /** Oldest first. */
   readonly backups: Backup[] = []
+  /** The members that it listed until it was last put back from a backup. */
+  formerlyListed: readonly Computer[] = []
   /** The address that was last typed here for another computer. */
   readonly typed = new Map<Computer, string>()
 

@@ -60,6 +60,7 @@ async function restore(scene: Scene, victim = victimIn(scene), age?: number): Pr
   meetings.upkeep.onLoss(victim)
   world.raft.onRestored(victim)
   household.forgetAddresses(victim)
+  victim.formerlyListed = household.computers.filter((each) => victim.lists(each))
   victim.disk = backup.disk.copy()
   victim.notes = backup.notes
   victim.status = backup.status

@@ -251,6 +251,7 @@ export class Upkeep {
     const card = newcomer.members.find(({ id }) => id === unaware.id)
     if (
       !card?.isUnmet &&
+      !this.#isForgottenUnheard(newcomer, unaware) &&
       ![newcomer, unaware].some((each) => textsOn(each).includes('show a code'))
     )
       this.#world.fail('who needs a code says so', describe([newcomer, unaware]))
@@ -261,6 +262,12 @@ export class Upkeep {
     if (unaware.awaited) household.forgetAddresses(unaware)
     else if (answer.kind === 'accepted') this.#world.count('relinks')
     if (answer.kind === 'refused') await this.#onRefusal(newcomer, unaware, answer.message)
+  }
+
+  /** A backup has made one forget the other and its local address, and its firewall drops the other's dials. So neither can tell. */
+  #isForgottenUnheard(newcomer: Computer, unaware: Computer): boolean {
+    const isForgotten = unaware.formerlyListed.includes(newcomer)
+    return isForgotten && unaware.isFirewalled && unaware.site === newcomer.site
   }
 
   // ---- removing ----------------------------------------------------------------------------------------------------
