@@ -340,3 +340,31 @@ test('[E25] a backup from before a device was first added does not bring a delet
   expect(await noteOn(fourth, 'Kept')).toBeDefined()
   expect(await noteOn(fourth, 'Secret')).toBeUndefined()
 })
+
+test('a rename that a device brings along when it is added again is listed until a majority takes it', async () => {
+  const { world, laptop, home, work, ask, status, meet, noteOn } = await household()
+  await meet(laptop, work)
+  for (const body of ['Rome', 'Oslo'])
+    await ask(laptop.device.notes.create({ body, notebook: 'Trips' }, committed))
+  await meet(laptop, home)
+  await meet(home)
+  await ask(
+    notesOn(home.device).renameAll({ what: 'notebook', from: 'Trips', to: 'Tours' }, atOnce),
+  )
+  const formerId = home.device.id
+  await meet(laptop, work)
+  await ask(membersOn(laptop.device).remove(formerId))
+  await meet(laptop, home)
+  const { code, address } = await ask(home.device.pairing.open())
+  await ask(laptop.device.pairing.add({ ref: null, address, code, bring: true, queue: true }))
+  await meet(laptop, work)
+  await meet(laptop, home)
+  expect(home.device.id).not.toBe(formerId)
+  expect((await status(home)).waitingChanges).toMatchObject([
+    { count: 1, changes: [{ detail: 'Rename “Trips” to “Tours”' }] },
+  ])
+  for (const desktop of [work, home]) await meet(laptop, desktop)
+  expect((await status(home)).waitingChanges).toBeUndefined()
+  expect(await noteOn(laptop, 'Rome')).toMatchObject({ notebook: 'Tours' })
+  expect(world.violations).toEqual([])
+})
