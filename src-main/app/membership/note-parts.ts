@@ -93,6 +93,7 @@ export function createNoteParts(
       },
       onEditRejected: (id, reason) => log.warn(`app: note ${id}: ${reason}`),
       onPurgeWithdrawn: (note) => keptNotes.add(note),
+      logProgress: () => ({ applied: machine.index, committed: replica.commitInSight }),
       awaitsRename: (document) => renames.mustPrecede(document),
     },
     Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),

@@ -49,6 +49,8 @@ export class Replica {
   #term: number
   #isStopped = false
   #isHolding = false
+  /** The commit index of the member that last sent entries. */
+  #announcedCommit = 0
   /** A write has failed, and no successor was found for this leader yet. */
   #isHandOverDue = false
   #running: Promise<void> | null = null
@@ -129,6 +131,7 @@ export class Replica {
   /** The caller must have authenticated the sender. */
   receive(message: Message): void {
     if (this.#isHolding && message.type === 'MsgApp') return
+    if (message.type === 'MsgApp') this.#announcedCommit = message.commit
     if (message.type !== 'MsgApp') this.#duplicateAcks.forget()
     const stepped = this.#node.step(message)
     if (!stepped.ok && stepped.error.kind !== 'stopped') {
@@ -207,6 +210,7 @@ export class Replica {
 
   /** Takes the entries of another member's `appliedAfter`. */
   takeEntries(run: MessageOf<'MsgApp'>): Taking {
+    this.#announcedCommit = run.commit
     return this.#isHolding ? 'ignored' : this.#node.takeCommitted(run)
   }
 
@@ -277,6 +281,11 @@ export class Replica {
 
   get confState(): ConfState {
     return this.#applier.confState
+  }
+
+  /** How far the log is known to be committed, here or on the member that is sending it. */
+  get commitInSight(): number {
+    return Math.max(this.#announcedCommit, this.#node.basicStatus()?.hardState.commit ?? 0)
   }
 
   get applied(): number {

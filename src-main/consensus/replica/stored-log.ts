@@ -36,5 +36,5 @@ export function appliedRun(
   const entries = storage.entries(after + 1, applied + 1, bytesMax)
   assert(entries.ok, 'the log has no gap between an entry and the applied index')
   const run = { index: after, logTerm: previous.value, entries: entries.value }
-  return newMessage('MsgApp', { ...envelope, ...run })
+  return newMessage('MsgApp', { ...envelope, ...run, commit: applied })
 }

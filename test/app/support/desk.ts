@@ -54,6 +54,8 @@ export class Desk {
   hasLeader = true
   /** False: it is cut off, whether or not it has noticed. */
   isInReach = true
+  /** How far it has heard that the log is committed. */
+  commitInSight = 0
   /** Null: long merges are made in one turn. */
   longMerges: LongMerges | null = null
   /** For the machine, the proposer and the writes. */
@@ -120,6 +122,7 @@ export class Desk {
         offload,
         load: () => null,
         history: async () => [],
+        logProgress: () => ({ applied: this.machine.index, committed: this.commitInSight }),
         failed: (error) => this.failures.push(error),
         stepped: (steps) => this.steps.push(steps),
         changed: () => undefined,

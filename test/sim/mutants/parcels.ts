@@ -28,8 +28,8 @@ export const parcelsMutants: readonly Mutant[] = [
   {
     name: '[G5] a device passes on only its own parcels',
     file: `${carrying}/parcel-sender.ts`,
-    from: 'if (this.#confirmed.has(parcel.command)) continue',
-    to: 'if (this.#confirmed.has(parcel.command) || parcel.command.client !== open.document.client) continue',
+    from: '({ command }) => !this.#confirmed.has(command)',
+    to: '({ command }) => !this.#confirmed.has(command) && command.client === open.document.client',
     tests: worlds,
   },
   {

@@ -44,6 +44,8 @@ export class LogFollower {
   readonly #carried: CarriedNotes
   /** Changes applied in the current batch of entries. */
   #appliedInBatch = new Map<NoteId, AppliedChange[]>()
+  /** The notes whose offline edits are merged once the log is applied up to this index. */
+  readonly #awaitedIndices = new Map<OpenNote, number>()
   readonly #afterCatchUp = new WeakMap<OpenNote, readonly AfterCatchUp[]>()
 
   constructor(ports: DocumentsPorts, notes: OpenNotes, carried: CarriedNotes) {
@@ -82,16 +84,15 @@ export class LogFollower {
   /** Called after each batch of applied entries. */
   finishBatch(): void {
     this.#ports.contact.recordProgress()
-    if (this.#appliedInBatch.size === 0) return
     const received = this.#appliedInBatch
-    this.#appliedInBatch = new Map()
+    if (received.size > 0) this.#appliedInBatch = new Map()
     for (const [id, changes] of received) {
       const open = this.#notes.byId.get(id)
       if (open === undefined) continue
-      const isHeld = open.deferredChanges === null && this.#meetsBacklog(open, changes)
-      if (isHeld && this.#notes.committedNote(id) !== null) this.#awaitBacklog(open, changes)
-      else this.#catchUp(open, changes)
+      if (!this.#meetsOfflineText(open, changes)) this.#catchUp(open, changes)
+      else if (!this.#awaitLog(open, changes)) this.#mergeOffline(open, changes)
     }
+    this.#endAwaitedLogs()
   }
 
   /** Call when a snapshot has replaced the whole state. `isSuspect`: the previous state may have been damaged. */
@@ -103,6 +104,7 @@ export class LogFollower {
       if (isSuspect) open.document = { ...document, pending: { ...document.pending, base: -1 } }
       this.#catchUp(open, [])
     }
+    this.#endAwaitedLogs()
   }
 
   /** Reopens a note with parcels from the outbox. Catching up may need its history. */
@@ -259,16 +261,51 @@ export class LogFollower {
     this.#catchUp(open, result === null ? [...received, ...deferredChanges] : deferredChanges)
   }
 
-  /** Whether offline text waits here, and the changes may be only the beginning of another device's offline versions. */
-  #meetsBacklog(open: OpenNote, received: readonly AppliedChange[]): boolean {
-    const { client, contact } = this.#ports
-    const { commands, carried } = open.document.pending
-    if (carried !== undefined || commands.length === 0) return false
-    if (readsBundles(this.#ports.state())) return false
-    if (!received.some((each) => each.client !== client && contact.isBeforeContact(each.at)))
-      return false
-    const upTo = Math.max(open.document.offlineUpTo, this.#offlineUpTo(open))
-    return commands.some((command) => raisesRev(command) && command.seq <= upTo)
+  /** Whether another device's changes have to be merged with offline edits or parcels. */
+  #meetsOfflineText(open: OpenNote, received: readonly AppliedChange[]): boolean {
+    const { noteId, pending, offlineUpTo } = open.document
+    if (open.deferredChanges !== null || pending.commands.length === 0) return false
+    if (received.every(({ client }) => client === this.#ports.client)) return false
+    if (this.#notes.committedNote(noteId) === null) return false
+    const upTo = pending.carried
+      ? Number.POSITIVE_INFINITY
+      : Math.max(offlineUpTo, this.#offlineUpTo(open))
+    return pending.commands.some((command) => raisesRev(command) && command.seq <= upTo)
+  }
+
+  /**
+   * A device that catches up passes through versions that the group has replaced. Its user must not see a merge with one of them, or
+   * type on it [D13]. Returns whether the note waits for the rest of the log.
+   */
+  #awaitLog(open: OpenNote, received: readonly AppliedChange[]): boolean {
+    const progress = this.#ports.logProgress?.()
+    if (progress === undefined || progress.applied >= progress.committed) return false
+    open.deferredChanges = received
+    this.#awaitedIndices.set(open, progress.committed)
+    return true
+  }
+
+  #endAwaitedLogs(): void {
+    if (this.#awaitedIndices.size === 0) return
+    const { applied = 0, committed = 0 } = this.#ports.logProgress?.() ?? {}
+    for (const [open, index] of [...this.#awaitedIndices]) {
+      if (applied < Math.min(index, committed)) continue
+      this.#awaitedIndices.delete(open)
+      const arrived = open.deferredChanges ?? []
+      open.deferredChanges = null
+      if (this.#notes.byId.get(open.document.noteId) === open) this.#mergeOffline(open, arrived)
+    }
+  }
+
+  /** Without bundles, the changes may be only the beginning of another device's offline versions. */
+  #mergeOffline(open: OpenNote, received: readonly AppliedChange[]): void {
+    const { client, contact, state } = this.#ports
+    const mayContinue =
+      open.document.pending.carried === undefined &&
+      !readsBundles(state()) &&
+      received.some((each) => each.client !== client && contact.isBeforeContact(each.at))
+    if (mayContinue) this.#awaitBacklog(open, received)
+    else this.#catchUp(open, received)
   }
 
   /**

@@ -38,6 +38,8 @@ export interface OpenNote {
   /** Monotonic times of the last `Proposer.saveAndSend` and the last proposal. */
   savedAt: number
   proposedAt: number
+  /** When versions were last added to its bundle. */
+  bundledAt: number
   /** When the pending commands up to each seq were made; ascending in seq and time. */
   editTimes: readonly EditTime[]
   /** While a long merge, a read of the history or a wait for more versions runs, the applied changes wait here. Null: none does. */
@@ -98,6 +100,7 @@ export function newOpenNote(document: Document, durable: PendingNote | null): Op
     saving: Promise.resolve(),
     savedAt: Number.NEGATIVE_INFINITY,
     proposedAt: 0,
+    bundledAt: Number.NEGATIVE_INFINITY,
     editTimes: [],
     deferredChanges: null,
     lastKeystroke: null,

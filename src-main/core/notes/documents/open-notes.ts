@@ -53,6 +53,8 @@ export interface DocumentsPorts {
   onEditRejected(id: NoteId, reason: string): void
   /** This device's purge was withdrawn, because another device has changed the note. */
   onPurgeWithdrawn(note: Note): void
+  /** The applied log index, and the highest that is known to be committed. Absent: every batch brings all that is known. */
+  logProgress?(): { readonly applied: number; readonly committed: number }
   /** See `BulkRenames.mustPrecede`. Absent: this device renames nothing. */
   awaitsRename?(document: Document): boolean
 }

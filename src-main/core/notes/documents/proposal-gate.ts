@@ -1,4 +1,4 @@
-import { type DeviceId, isPhoneId, type NoteId } from '../../../../src-shared/basics/ids.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
@@ -64,14 +64,16 @@ export class ProposalGate {
   }
 
   /**
-   * Whether the note's waiting versions are proposed as a bundle. A device that is alone needs one only for a phone's, and otherwise
+   * Whether the note's waiting versions are proposed as a bundle. A device that is alone needs one only for a guest's, and otherwise
    * stays in a format that an earlier release can join.
    */
   usesBundles({ pending }: Document): boolean {
     const state = this.#ports.state()
     if (!readsBundles(state)) return false
     if (!isSoleMember(state)) return true
-    return pending.carried?.parcels.some(({ command }) => isPhoneId(command.client)) ?? false
+    return (
+      pending.carried?.parcels.some(({ command }) => !state.members.has(command.client)) ?? false
+    )
   }
 
   /** How many parts of this device's series the log has already. */

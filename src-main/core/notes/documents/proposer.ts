@@ -26,7 +26,7 @@ import { BundleEncoder, nextEntries } from './bundle-encoder.ts'
 import { CommandEncoder } from './command-encoder.ts'
 import { DiskRetry, Stopped } from './disk-retry.ts'
 import { InFlight } from './in-flight.ts'
-import { isIdle, type OpenNote } from './open-note.ts'
+import { isIdle, type OpenNote, waitingSince } from './open-note.ts'
 import type { ProposalGate } from './proposal-gate.ts'
 import { Scrubber } from './scrubber.ts'
 
@@ -215,7 +215,7 @@ export class Proposer {
       const waitMs = open.proposedAt <= this.#lostAt ? resendMs : timeoutMs
       if (open.document.proposedSeq > 0 && now - open.proposedAt < waitMs) continue
       // The link may have been down unnoticed, while more versions were written.
-      if (open.document.proposedSeq > 0 && this.#markBundle(open))
+      if ((open.document.proposedSeq > 0 || isHeldUp(open, now)) && this.#markBundle(open))
         this.saveAndSend(open).catch(() => undefined) // #put has reported the error
       this.#resend(open)
     }
@@ -268,7 +268,9 @@ export class Proposer {
     const { document } = open
     if (this.#mayPropose && this.#ports.gate.usesBundles(document))
       open.document = markBundle(document)
-    return open.document.pending !== document.pending
+    if (open.document.pending === document.pending) return false
+    open.bundledAt = this.#ports.clock.now()
+    return true
   }
 
   #resend(open: OpenNote): void {
@@ -357,4 +359,10 @@ export class Proposer {
     this.#inFlight.remove(noteId)
     this.#proposeWaiting()
   }
+}
+
+/** Whether a durable queue has waited as long as for an answer, without being proposed. Each bundle gets that time too, so typing cannot starve it. */
+function isHeldUp(open: OpenNote, now: number): boolean {
+  const since = Math.max(waitingSince(open) ?? now, open.bundledAt)
+  return open.durable === open.document.pending && now - since >= resendMs
 }

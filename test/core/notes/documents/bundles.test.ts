@@ -30,6 +30,7 @@ async function pair(reads = [bundleFormat, bundleFormat]) {
     laptop,
     desktop,
     id,
+    log,
     committed,
     textOf,
     pass,
@@ -107,11 +108,35 @@ test('parcels go as one bundle, with the version on top of them that takes the s
   expect(laptop.documents.pending(id)).toBeNull()
 })
 
-test('a device that is cut off and has not noticed proposes no version', async () => {
-  const { laptop, write } = await pair()
+test('offline edits are merged only when the device has caught up with what the group committed', async () => {
+  const { laptop, desktop, log, write, textOf, pass } = await pair()
+  desktop.contact.setHasLeader(false)
+  desktop.proposer.setMayPropose(false)
+  await write(desktop, atBeach)
+  for (const body of ['x', `Trip\n\n${base}`]) {
+    await write(laptop, body)
+    await laptop.commit(log)
+  }
+  desktop.commitInSight = log.entries.length
+  await desktop.machine.apply(log.entries.slice(1, -1))
+  await pass(versionPauseMs)
+  expect(textOf(desktop)).toBe(atBeach)
+  await desktop.learn(log)
+  expect(textOf(desktop)).toBe(`Trip\n\n${atBeach}`)
+})
+
+test('a device that is cut off and has not noticed proposes no version, and later all together', async () => {
+  const { laptop, write, commit, committed } = await pair()
   laptop.isInReach = false
   await write(laptop, 'x', base)
   expect(laptop.sent).toEqual([])
+  laptop.isInReach = true
+  laptop.proposer.tick()
+  await turns()
+  await commit(laptop.sent.slice(0, 1))
+  expect(committed().rev).toBe(1)
+  await commit(laptop.sent.slice(1))
+  expect(committed()).toMatchObject({ body: base, rev: 3 })
 })
 
 test.each([

@@ -34,6 +34,11 @@ export async function writeApart(
       if (world.dice.below(4 * roundCount) === 0) await restart(world, author)
     }
   }
+  const isCommittedAtHome = async () => {
+    const members = await Promise.all(home.map((role) => world.memberAs(role)))
+    return members.every((member) => member && ids.every((id) => !member.documents.pending(id)))
+  }
+  await world.desk.waitFor('nothing pending at home', isCommittedAtHome)
   await world.desk.waitFor('the same texts at home', () => showTheSame(world, home, ids))
   if (world.dice.chance(50)) await world.sleep(pauseMs)
   return texts.map(({ kind, base }, note) => {

@@ -7,6 +7,8 @@ import { settle } from '../run.ts'
 import { type Circle, castOf, type Fault, type Plan, type Role } from './plan.ts'
 
 const usPerMs = 1_000
+/** A host that recovers hangs up at once. */
+const redialMs = 250
 
 export class ReunionWorld extends GuestsWorld {
   readonly plan: Plan
@@ -20,6 +22,7 @@ export class ReunionWorld extends GuestsWorld {
   readonly #computers: Circle
   readonly #cutOff = new Set<Role>()
   #circles: readonly Circle[]
+  #redialAt = 0
 
   constructor(seed: number, plan: Plan, log?: (line: string) => void) {
     super(seed, log)
@@ -59,7 +62,11 @@ export class ReunionWorld extends GuestsWorld {
   override async step(): Promise<boolean> {
     const isMore = await super.step()
     const [phone] = this.phones
-    if (this.#areLinked('desk', 'phone') && this.host.device !== null) phone?.connect()
+    const isDue = phone !== undefined && !phone.cable?.isUp && this.schedule.now >= this.#redialAt
+    if (isDue && this.#areLinked('desk', 'phone') && this.host.device !== null) {
+      this.#redialAt = this.schedule.now + redialMs * usPerMs
+      phone.connect()
+    }
     await this.afterStep()
     return isMore
   }
