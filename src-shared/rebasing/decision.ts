@@ -75,7 +75,8 @@ const kindsOfText: Readonly<Record<string, Row>> = {
   },
   'words in a whole text': {
     mayApply: ({ source }) => source === 'text',
-    isGarbled: (changes) => writesInRemoved(changes) || mixesWords(changes),
+    isGarbled: (changes) =>
+      writesInRemoved(changes) || mixesWords(changes) || addsSameLine(changes),
   },
 }
 
@@ -199,6 +200,14 @@ function writesInRemoved(changes: Texted): boolean {
   return overlaps(changes).some(
     ({ ours, theirs }) => ours.insert !== '' && (theirs.from < ours.from || theirs.to > ours.to),
   )
+}
+
+/** Two mirrors may take in one save at the same moment, and mapping would add its words twice. */
+function addsSameLine({ ours, theirs }: Texted): boolean {
+  const linesOf = (changes: Changes) =>
+    editsOf(changes).flatMap(({ insert }) => insert.split('\n').map((line) => line.trim()))
+  const added = new Set(linesOf(ours))
+  return linesOf(theirs).some((line) => line !== '' && added.has(line))
 }
 
 /** The changes meet in a word, and mapping would not give the words that both wrote: "50" and "15", made of "5", would become "150". */
