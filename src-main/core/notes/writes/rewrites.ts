@@ -4,6 +4,7 @@
  */
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
+import { trashedAsField, trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import { hasStep, recordRewrites, stepRecord } from '../../../logic/edits/rewrites/records.ts'
@@ -36,7 +37,17 @@ export function withRewrites(
   // The record goes first, so that no device gets the text without it.
   const recorded = withRecords(document, records, at)
   if (!recorded.ok) return recorded
-  return keepDate(document, withTextEdits(recorded.value, edits, at), at)
+  const rewritten = withTextEdits(recorded.value, edits, at)
+  return keepDate(document, keepTrashRecord(document, rewritten, at), at)
+}
+
+/** A rewrite in Trash is nobody's unseen edit. */
+function keepTrashRecord(before: Document, after: Edited, at: string): Edited {
+  const shown = shownNoteOf(before)
+  if (!after.ok || !shown?.trashed) return after
+  const recordOf = ({ text }: Document) => trashRecordOf({ title: shown.title, text })
+  if (shown.fields[trashedAsField] !== recordOf(before).value) return after
+  return withMetadataEdits(after.value, [settingEdit(recordOf(after.value))], at)
 }
 
 export function isStepMade(document: Document, step: string): boolean {
