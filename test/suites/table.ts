@@ -468,6 +468,8 @@ const sweep = [
   'features/import/changed-conversion.test.ts',
   'features/import/reader.test.ts',
   'features/import/two-devices.test.ts',
+  'features/mirror/group-names.test.ts',
+  'features/mirror/twins.test.ts',
   'features/pairing/data-notes.test.ts',
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',

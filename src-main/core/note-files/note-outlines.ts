@@ -43,12 +43,16 @@ export function* exportedNotes(
   }
 }
 
-/** Captures the note as it is now. The function gives it with its text, or null if it is in the trash or purged. */
-export function capture(source: NoteSource, id: NoteId): () => Promise<ExportedNote | null> {
+/** Captures the note as it is now. The function gives it with its text, or by default null if it is in the trash or purged. */
+export function capture(
+  source: NoteSource,
+  id: NoteId,
+  toExported = exportedNote,
+): () => Promise<ExportedNote | null> {
   const note = source.note(id) ?? null
   const pending = source.pending(id) ?? null
   return async () =>
-    exportedNote(id, note === null || isLoaded(note) ? note : await source.whole(note), pending)
+    toExported(id, note === null || isLoaded(note) ? note : await source.whole(note), pending)
 }
 
 /** Other work gets a turn this often, in ms. */

@@ -1,6 +1,8 @@
 /** Which errors concern one file and which the whole folder, and what the user reads about them. */
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
 import { NewerFile } from '../../storage/disk/json-file.ts'
 
 /** Its message is for the user. */
@@ -90,4 +92,9 @@ export function messageOf(error: unknown, folder: Text): Text {
     folder,
     cause: causeOf(error),
   })
+}
+
+export function unwrap<T>(outcome: Outcome<T, ApiError>): T {
+  if (!outcome.ok) throw new MirrorError(causeOf(outcome.error))
+  return outcome.value
 }

@@ -3,6 +3,7 @@
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
+import { beginningOf } from '../../logic/matching/common-version.ts'
 import type { NoteToMatch } from '../../logic/matching/match-files.ts'
 import { continues, type Writing, writingOf } from '../../logic/matching/writing.ts'
 import type { NoteFile } from './note-files.ts'
@@ -17,6 +18,8 @@ export interface Suspect extends NoteToMatch {
   readonly stamp: string | undefined
   /** `originPath` is from an import, and not from a mirror. */
   readonly isImported: boolean
+  /** Another device's mirror has made it, and it has had no file here. */
+  readonly isFromOtherMirror: boolean
 }
 
 /** In the languages that Quire speaks. */
@@ -70,6 +73,10 @@ export class Evidence {
       if (await this.#isOwnersSave(file)) return false
       return this.#continues(file, note.id, await note.versions())
     }
+    if (note.isFromOtherMirror && !this.#session.isShared(file.path)) {
+      if (isLatest && from.normalize() === file.path.normalize()) return true
+      return this.#continues(file, note.id, await note.versions(), true)
+    }
     const hasName = [from, note.originPath ?? from].some((path) => hasSameName(path, file.path))
     if (isLastFile || (isLatest && (hasName || !file.isDefault))) return true
     // An imported note's first file goes by its path, like a second import.
@@ -95,21 +102,27 @@ export class Evidence {
     return writingOf(dataKindOfPath(path), now?.base?.text ?? '').parts.size === 0
   }
 
-  /** Whether the file goes on from one of the note's recorded texts, or from one of `more`. */
-  async #continues(file: NoteFile, id: NoteId, more: readonly string[]): Promise<boolean> {
+  /** Whether the file goes on from one of the note's recorded texts, or from one of `more`. `mayBeginAlike`: its first text proves nothing. */
+  async #continues(
+    file: NoteFile,
+    id: NoteId,
+    more: readonly string[],
+    mayBeginAlike = false,
+  ): Promise<boolean> {
     const kind = dataKindOfPath(file.path)
     const saved = this.#writings.get(file) ?? writingOf(kind, await file.text())
     this.#writings.set(file, saved)
     if (saved.parts.size === 0) return false
     const entries = await this.#session.records.entriesOf(id)
-    const [first] = entries
-    // What a new note begins with, before anybody types.
-    const isBegun =
-      kind === null &&
-      defaultName.test(fileNameOf(file.path)) &&
-      entries.some(({ hash }) => hash !== first?.hash)
-    const given = entries.filter((entry) => (isBegun && entry === first) || this.#isShared(entry))
+    const hasDefaultName = defaultName.test(fileNameOf(file.path))
+    const versions =
+      mayBeginAlike || hasDefaultName ? await this.#session.notes.recentTexts(id) : []
+    // What a new note begins with, before anybody types. A note's first file may still go on from its only text.
+    const beginning = mayBeginAlike ? beginningOf(versions) : (versions.at(-1) ?? '')
+    const isGiven = mayBeginAlike || entries.length > 0 || beginning !== versions[0]
+    const given = entries.filter((entry) => this.#isShared(entry))
     const templates = [
+      ...(isGiven ? [writingOf(kind, beginning)] : []),
       ...given.map(({ base }) => writingOf(kind, base?.text ?? '')),
       ...(this.#session.layout.isTemplate(id) ? [] : await this.#readTemplates()),
     ]

@@ -72,28 +72,35 @@ export async function identify(
     unknown.filter(({ path, inode }) => inodes.get(path) === inode).map(({ path }) => path),
   )
   const inodeOf = (path: string) => (inPlace.has(path) ? null : (inodes.get(path) ?? null))
-  const matches = await matchByKind(
-    unknown,
-    await candidatesFor(session, unknown, gone, inodeOf, formerOwners),
-    evidence,
-  )
+  const candidates = await candidatesFor(session, unknown, gone, inodeOf, formerOwners)
   const placed = new Set<NoteId>()
-  const matched = [...matches].map(([file, note]): Identified => {
-    const movedFrom = placed.has(note.id) ? null : sourceOf(session, file, note)
-    placed.add(note.id)
-    const isKnownContent = file.hashes.some((hash) => note.hashes.includes(hash))
-    return { file, noteId: note.id, movedFrom, isKnownContent }
-  })
+  const match = async (some: readonly NoteFile[], isFromOtherMirror: boolean) => {
+    const notes = candidates.filter((note) => note.isFromOtherMirror === isFromOtherMirror)
+    return [...(await matchByKind(some, notes, evidence))].map(([file, note]): Identified => {
+      const movedFrom = placed.has(note.id) ? null : sourceOf(session, file, note)
+      placed.add(note.id)
+      const isKnownContent = file.hashes.some((hash) => note.hashes.includes(hash))
+      return { file, noteId: note.id, movedFrom, isKnownContent }
+    })
+  }
+  // [I10] A file stays with its own note, also if another mirror's note of it has arrived. Those two are then folded.
+  const matched = await match(unknown, false)
   const moved = new Set(
     matched.flatMap(({ noteId, movedFrom }) => (movedFrom === null ? [] : noteId)),
   )
-  const others = unknown
-    .filter((file) => !matches.has(file))
-    .map((file) => {
-      const noteId = moved.has(ownerOf(file.path)) ? null : ownerOf(file.path)
-      return { file, noteId, movedFrom: null, isKnownContent: false, isRewritten: noteId !== null }
-    })
-  return [...edited, ...matched, ...others]
+  const lastingOwnerOf = ({ path }: NoteFile) => (moved.has(ownerOf(path)) ? null : ownerOf(path))
+  const ownerless = without(unknown, matched).filter((file) => lastingOwnerOf(file) === null)
+  const found = [...matched, ...(await match(ownerless, true))]
+  const others = without(unknown, found).map((file) => {
+    const noteId = lastingOwnerOf(file)
+    return { file, noteId, movedFrom: null, isKnownContent: false, isRewritten: noteId !== null }
+  })
+  return [...edited, ...found, ...others]
+}
+
+function without(files: readonly NoteFile[], found: readonly Identified[]): readonly NoteFile[] {
+  const identified = new Set(found.map(({ file }) => file))
+  return files.filter((file) => !identified.has(file))
 }
 
 /** A note never changes its kind, so a file that gets another ending is another note. */
@@ -220,6 +227,7 @@ async function candidatesFor(
       file: !isGone ? 'present' : hadFile ? 'gone' : 'none',
       stamp: last?.stamp,
       isImported,
+      isFromOtherMirror: origin !== null && !isImported && !notes.folding.isFoundHere(id),
       latestHashes,
       hashes: [
         ...entries.flatMap((entry) => (entry?.noteId === id ? entry.hash : [])),

@@ -53,7 +53,18 @@ export class Incoming {
 
   get hasDoubts(): boolean {
     const paths = [...this.scanner.doubts.keys(), ...this.#late.doubts.keys()]
-    return paths.some((path) => !this.#session.skipped.has(path) && !this.#moved.has(path))
+    return paths.some((path) => !this.#isStuck(path))
+  }
+
+  /** The notes whose file differs from its record, and is about to be taken in. */
+  changingNotes(): ReadonlySet<NoteId> {
+    const { contents } = this.#session.records
+    const paths = [...this.scanner.doubts.keys()].filter((path) => !this.#isStuck(path))
+    return new Set(paths.flatMap((path) => contents.get(path)?.noteId ?? []))
+  }
+
+  #isStuck(path: string): boolean {
+    return this.#session.skipped.has(path) || this.#moved.has(path)
   }
 
   /** Returns how long looking took, in ms. `isConfirmed`: no number of notes is too many. */

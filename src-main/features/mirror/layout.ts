@@ -1,6 +1,7 @@
 /** Which file belongs where in the mirror: the layout of an export, kept current without holding any text. */
 
 import { isDeepStrictEqual } from 'node:util'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isOfferedAsTemplate } from '../../../src-shared/daily/templates.ts'
@@ -9,7 +10,9 @@ import { noteScheme } from '../../../src-shared/ipc/note-link.ts'
 import { keysOf, linkKey } from '../../../src-shared/links/name-table.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
+import { portablePath } from '../../../src-shared/notes/file-names.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
+import { foldName } from '../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { type DataFile, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { type ExportedFile, exportFiles } from '../../core/note-files/export-files.ts'
@@ -61,6 +64,12 @@ export class Layout {
   #noteIds: ReadonlyMap<string, NoteId> = new Map()
   /** Notes whose file may be out of date. */
   readonly dirty = new Set<NoteId>()
+  /** Notes in Trash or purged that may have changed. Whoever has dealt with one removes it. */
+  readonly absent = new Set<NoteId>()
+  /** The notes that would have each path if no other had it, by `foldName`. */
+  #claims = new Map<string, ExportedNote[]>()
+  /** For each note, those that claim its path, if there are several. */
+  #namesakes: ReadonlyMap<NoteId, readonly ExportedNote[]> = new Map()
 
   constructor(notes: MirroredNotes, owners: Owners) {
     this.#owners = owners
@@ -106,11 +115,14 @@ export class Layout {
     return this.#noteIds.get(path)
   }
 
-  /** The path that the note would have if no other note had it. */
-  contestedPath(id: NoteId): string | undefined {
-    const outline = this.#outlines.get(id)
-    const preferred = outline && preferredPath(outline)
-    return preferred === this.notePaths.get(id) ? undefined : preferred
+  /** The outlines of the notes that would have this path if no other had it. */
+  claimantsOf(path: string): readonly ExportedNote[] {
+    return this.#claims.get(foldName(portablePath(path))) ?? []
+  }
+
+  /** The outlines of the note and of the others that claim its path; none if it is the only one. */
+  namesakesOf(id: NoteId): readonly ExportedNote[] {
+    return this.#namesakes.get(id) ?? []
   }
 
   /** Whether the note's first line names it, and gives this title. */
@@ -154,6 +166,7 @@ export class Layout {
     this.#targets.delete(id)
     this.#untitled.delete(id)
     if (note === null) {
+      this.absent.add(id)
       if (this.#outlines.delete(id)) this.#isPlanned = false
       return
     }
@@ -221,6 +234,7 @@ export class Layout {
     this.#noteIds = new Map(
       notes.flatMap(({ note: { id } }) => this.pathsOf(id).map((path) => [path, id])),
     )
+    this.#findNamesakes()
     const markdown = notes.filter(isMarkdown)
     const placed = this.#placeFiles(markdown, files)
     this.#links = new ExportLinks(markdown, placed)
@@ -235,6 +249,14 @@ export class Layout {
       const linksMayDiffer = this.#linking.has(id) || (!areFilesSame && fileLinks.length > 0)
       if (linksMayDiffer || pathsBefore.get(id) !== path) this.dirty.add(id)
     }
+  }
+
+  #findNamesakes(): void {
+    this.#claims = new Map()
+    for (const note of this.#outlines.values())
+      pushTo(this.#claims, foldName(preferredPath(note)), note)
+    const groups = [...this.#claims.values()].filter((notes) => notes.length > 1)
+    this.#namesakes = new Map(groups.flatMap((notes) => notes.map(({ id }) => [id, notes])))
   }
 
   /** [I18] How a link is written depends on all notes that have its name, in Quire or in the folder. */

@@ -240,6 +240,6 @@ export class MirrorApi {
       void this.#lock.run(() => (this.#running === running ? this.#choose(null) : undefined))
       throw new MirrorError(message('mirror.off', 'Mirroring is off.'))
     }
-    return mirroredNotes(parts, this.#ports.clock)
+    return mirroredNotes(parts, this.#ports.clock, this.#ports.install)
   }
 }

@@ -79,7 +79,6 @@ export class Mirror {
   /** Notes that may have been deleted for good, in whole or in part. */
   readonly #unchecked = new Set<NoteId>()
   #areFilesUnchecked = true
-  readonly #folded = new Set<NoteId>()
   #error: Text | null = null
   #warning: Text | null = null
   /** Replaced attachments that the group does not have yet. */
@@ -200,6 +199,7 @@ export class Mirror {
     const isFirst = this.#open === null
     const open = this.#open ?? (await this.#begin())
     const { session, incoming } = open
+    session.beginRound(this.#isAdopting)
     const pause = () => session.pause()
     await session.layout.update(pause)
     const hasForeign = await this.#dropForeign(open)
@@ -217,17 +217,19 @@ export class Mirror {
         clock.now() + (incoming.hasDoubts && incoming.held === null ? settleMs : idleMs)
       await session.records.expire()
       await session.layout.update(pause)
-      if (this.#isAdopting && !isFirst) await this.#ports.adopted()
-      this.#isAdopting &&= isFirst
+      // What the first scan finds is taken in by the second.
+      const hasMoreToAdopt = isFirst && incoming.hasDoubts
+      if (this.#isAdopting && !hasMoreToAdopt) await this.#ports.adopted()
+      this.#isAdopting &&= hasMoreToAdopt
     }
     // The files that are there may be these very notes, under other names.
     const isWaiting = incoming.held !== null || (isFirst && incoming.hasDoubts)
+    const changing = incoming.changingNotes()
     // No note may enter the layout between this check and the writing.
-    while (!isWaiting && (await foldTwins(session, this.#folded)))
-      await session.layout.update(pause)
+    while (!isWaiting && (await foldTwins(session, changing))) await session.layout.update(pause)
     const { scanner } = incoming
     const isInDoubt = (path: string) => scanner.doubts.has(path) || scanner.isUnreadable(path)
-    const hasMore = !isWaiting && (await writeChanges(session, isInDoubt))
+    const hasMore = !isWaiting && (await writeChanges(session, isInDoubt, changing))
     await this.#removeDeleted(session)
     const { layout, records, notes } = session
     const attachments = [...layout.files]

@@ -8,9 +8,14 @@ import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { originalPathOf } from '../../../src-shared/files/replacing.ts'
-import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
-import { notebookOfPath, portablePath } from '../../../src-shared/notes/file-names.ts'
+import {
+  notebookOfPath,
+  portablePath,
+  splitNoteEnding,
+} from '../../../src-shared/notes/file-names.ts'
+import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
@@ -51,11 +56,25 @@ import type { ApiError } from '../../core/requests/errors.ts'
 import { deriveId } from '../../logic/matching/derived-id.ts'
 import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 import { continues, writingOf } from '../../logic/matching/writing.ts'
+import { PeriodicNotes, periodicNoteId } from '../../logic/periodic/periodic-notes.ts'
+import { recordsIn } from '../../logic/periodic/setting-records.ts'
 import { usesDataNotes } from '../../logic/replicated/format.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
-import { MirrorError } from './errors.ts'
+import { type NoteHistory, textsBefore } from '../../storage/history-files/note-history.ts'
+import { MirrorError, unwrap } from './errors.ts'
+import { Folding } from './folding.ts'
 
 const saved = { ms: 0 }
+/** Of each of two notes that may be one file, this many of the newest versions are compared. */
+export const recentTextsMax = 200
+
+/** A file that becomes a note. */
+interface NewFile extends MarkdownText {
+  readonly path: string
+  readonly modifiedAt: string
+  /** [I10] Another device that takes it in has the same note, so its id is derived. */
+  readonly isShared: boolean
+}
 
 export interface Move {
   readonly id: NoteId
@@ -81,7 +100,9 @@ export interface MirrorParts {
   readonly machine: { readonly state: Pick<NotesState, 'members' | 'format'> }
   readonly view: Pick<NotesView, 'metadata'>
   readonly documents: Pick<Documents, 'isIdTaken'>
-  readonly historyView: NoteVersions
+  readonly historyView: NoteVersions & {
+    read(id: NoteId, option: { pending: true }): Promise<{ history: NoteHistory | null } | null>
+  }
   readonly links: {
     readonly renames: {
       change(requests: readonly NameRequest[]): Promise<Outcome<unknown, ApiError>>
@@ -96,16 +117,18 @@ export interface MirrorParts {
 /** A write resolves when it is durable, and otherwise rejects with `MirrorError`. */
 export type MirroredNotes = ReturnType<typeof mirroredNotes>
 
-export function mirroredNotes(member: MirrorParts, clock: Clock) {
+export function mirroredNotes(member: MirrorParts, clock: Clock, install: string) {
   const { attachments, view, documents, historyView } = member
   const { renames } = member.links
   const writes = member.writes()
+  const folding = new Folding(member.source, view, writes, install)
   const exists = (id: NoteId): boolean => view.metadata(id) !== null
   /** A note that is purged before it was ever sent leaves no trace. */
   const known = new Set(member.source.ids())
   const wasHere = (id: NoteId): boolean => known.has(id) || documents.isIdTaken(id)
   const restore = async (id: NoteId): Promise<void> => {
-    if (view.metadata(id)?.trashed)
+    if (folding.isFolded(id)) await folding.unfold(id)
+    else if (view.metadata(id)?.trashed)
       unwrap(await writes.editMetadata(id, { kind: 'restore' }, saved))
   }
   const texts: NoteTexts = {
@@ -126,17 +149,15 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     dataKindOfPath(path) !== null &&
     originalPathOf(path) === null &&
     usesDataNotes(member.machine.state)
-  /** Its id follows from its path alone, so another device may have made it from another text, or from another file of that name. */
+  /** A derived id follows from the path alone, so another device may have made it from another text, or from another file of that name. */
   const createData = async (
     kind: DataKind,
-    path: string,
-    text: string,
-    modifiedAt: string,
+    { path, text, modifiedAt, isShared }: NewFile,
     lacksFile: (id: NoteId) => boolean,
   ): Promise<NoteId> => {
     const address = { source: mirrorSource, path }
     const { given, next } = noteIdsOf(address, (id) => documents.isIdTaken(id))
-    const made = given.findLast(lacksFile)
+    const made = isShared ? given.findLast(lacksFile) : undefined
     const twin = made === undefined ? null : await capture(member.source, made)()
     if (twin !== null && preferredPath(twin) === portablePath(path)) {
       if (await hasVersion(twin, text)) return twin.id
@@ -145,12 +166,15 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
         return twin.id
       }
     }
+    const creation = creationOf(kind, address, text)
     const note = {
-      ...creationOf(kind, address, text),
+      ...creation,
+      fields: inOrder({ ...creation.fields, ...folding.finderFields }),
       ...datesOf(frontMatterMetadataOf(''), { modifiedAt }, clock.wall()),
     }
     // Two devices that are apart may each get a new `Untitled.canvas`.
-    const { id } = unwrap(await writes.create(note, saved, isDefaultData(kind, text) ? null : next))
+    const preferredId = isShared && !isDefaultData(kind, text) ? next : null
+    const { id } = unwrap(await writes.create(note, saved, preferredId))
     known.add(id)
     return id
   }
@@ -169,6 +193,27 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     historyFrom: (id: NoteId): number | undefined => member.source.note(id)?.historyStart?.rev,
     hadText,
     hasVersion,
+    /** With pending versions, newest first. */
+    async recentTexts(id: NoteId): Promise<readonly string[]> {
+      const history = (await historyView.read(id, { pending: true }))?.history
+      if (!history) return []
+      const recent = [history.note.body]
+      for (const text of textsBefore(history)) if (recent.push(text) === recentTextsMax) break
+      return recent
+    },
+    /** By the present settings, finds the id that Quire gives the note of the day or week which a path names. Null: it names none. */
+    periodicIds(): (path: string) => NoteId | null {
+      const records = recordsIn(member.source.ids().map((id) => view.metadata(id)?.fields ?? {}))
+      const periods = [new PeriodicNotes('day', records), new PeriodicNotes('week', records)]
+      return (path) => {
+        for (const periodic of dataKindOfPath(path) === null ? periods : []) {
+          const key = periodic.keyIn(splitNoteEnding(path).stem)
+          if (key !== null) return periodicNoteId(periodic.setting.period, key, 0)
+        }
+        return null
+      }
+    },
+    folding,
     mayBecomeDataNote,
     dataKindOf: (id: NoteId): DataKind | null => dataKindOf(member.source.note(id)?.fields),
     /** The file at the path that it had as an attachment; null if it was made as a note. */
@@ -193,9 +238,6 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     /** Whether the note is elsewhere than its original file only because its import went into a notebook. */
     isInDestination: (note: ExportedNote): boolean => typeof rootOf(note, null) === 'string',
     restore,
-    async trash(id: NoteId): Promise<void> {
-      unwrap(await writes.editMetadata(id, { kind: 'trash' }, saved))
-    },
     files: (): ExportedFiles => attachments.forExport,
     /** Throws if the bytes are not text. */
     decode(bytes: Uint8Array): MarkdownText {
@@ -206,17 +248,14 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       if (utf8.ok) return utf8.value
       throw new MirrorError(utf8.error)
     },
-    /** [I10] Another device may have made the note since the file was identified. If it has had no file here, it is the result. */
-    async create(
-      path: string,
-      { text, bom }: MarkdownText,
-      modifiedAt: string,
-      hadFile: (id: NoteId) => boolean,
-    ): Promise<NoteId> {
+    /** [I10] Another device may have made a shared note since the file was identified. If it has had no file here, it is the result. */
+    async create(file: NewFile, hadFile: (id: NoteId) => boolean): Promise<NoteId> {
+      const { path, text, bom, modifiedAt, isShared } = file
       const lacksFile = (id: NoteId) => view.metadata(id)?.trashed === false && !hadFile(id)
       const kind = dataKindOfPath(path)
-      if (kind !== null) return createData(kind, path, text, modifiedAt, lacksFile)
-      const preferredId = deriveId(path, text, (id) => documents.isIdTaken(id) && !lacksFile(id))
+      if (kind !== null) return createData(kind, file, lacksFile)
+      const isTaken = (id: NoteId) => documents.isIdTaken(id) && !lacksFile(id)
+      const preferredId = isShared ? deriveId(path, text, isTaken) : null
       if (preferredId !== null && exists(preferredId)) return preferredId
       const metadata = frontMatterMetadataOf(text)
       const { tags = [] } = validMetadata({ path, title: null, text, tags: metadata.tags })
@@ -224,7 +263,10 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
         title: null,
         body: text,
         tags,
-        fields: toStoredFields({ notebook: notebookOfPath(path) }),
+        fields: inOrder({
+          ...toStoredFields({ notebook: notebookOfPath(path) }),
+          ...folding.finderFields,
+        }),
         origin: { path, bom, imported: { source: mirrorSource, text: textHash(text), rev: 1 } },
         ...datesOf(metadata, { modifiedAt }, clock.wall()),
       }
@@ -241,11 +283,16 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       if (!exists(id)) return false
       if (base === body) return true
       await restore(id)
-      unwrap(await writes.mergeText(id, { base, body, listsRemoved, ...stale }, saved))
+      // [I10] Until the group has the note, any save may be the one that shows another mirror's note to be the same file.
+      const isOwnVersion = member.source.note(id) === undefined
+      unwrap(
+        await writes.mergeText(id, { base, body, listsRemoved, isOwnVersion, ...stale }, saved),
+      )
       return true
     },
     /** One change, so that links among the moved notes stay as they are. */
     async move(moves: readonly Move[]): Promise<void> {
+      for (const { id } of moves) if (folding.isFolded(id)) await folding.unfold(id)
       const requests = moves.flatMap(({ id, from, to, isConverted }) => {
         const notebook = notebookOfPath(to)
         const title = posix.parse(to).name
@@ -287,9 +334,4 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       return addressOf(unwrap(await attachments.putLinked({ source: mirrorSource, path }, bytes)))
     },
   }
-}
-
-function unwrap<T>(outcome: Outcome<T, ApiError>): T {
-  if (!outcome.ok) throw new MirrorError(causeOf(outcome.error))
-  return outcome.value
 }

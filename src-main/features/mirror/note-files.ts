@@ -163,10 +163,10 @@ export async function mergeSaved(
   const { text, links } = noteTextOf(session, path, saved.text, id, seen)
   const isMerged = id !== null && seen !== null && (await notes.merge(id, seen, text))
   const hadFile = (each: NoteId) => records.pathsOf(each).length > 0
+  const { hash, stamp, inode, bom, modifiedAt } = saved
   const noteId = isMerged
     ? id
-    : await notes.create(path, { bom: saved.bom, text }, saved.modifiedAt, hadFile)
-  const { hash, stamp, inode } = saved
+    : await notes.create({ path, text, bom, modifiedAt, isShared: session.isShared(path) }, hadFile)
   return {
     hash,
     stamp,

@@ -15,6 +15,7 @@ import {
   preferredPath,
   splitEnding,
 } from '../../core/note-files/export-paths.ts'
+import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 
 /** A path that a note has or recently had. */
 export interface OwnedPath {
@@ -53,7 +54,16 @@ export function mirrorPaths<N extends NamedNote>(
     if (path === null) others.push(note)
     else kept.push({ path, note })
   }
-  const taken = [...owned.map(({ path }) => path), ...kept.flatMap(({ path }) => foldersOf(path))]
+  // Another tool may be about to copy the file from the mirror that found it, so such a note needs the same path here.
+  const wanted = new Set(others.flatMap((note) => (byNote.has(note.id) ? [] : foundPathOf(note))))
+  for (const { path } of kept) wanted.delete(path)
+  const placed = new Set([...kept.map(({ note }) => note.id), ...others.map(({ id }) => id)])
+  const taken = [
+    ...owned.flatMap(({ path, noteId, isFormer }) =>
+      wanted.has(path) && (isFormer || placed.has(noteId)) ? [] : path,
+    ),
+    ...kept.flatMap(({ path }) => foldersOf(path)),
+  ]
   return [...kept, ...exportPaths(others, [...taken, ...ofAttachments])]
 }
 
@@ -70,6 +80,13 @@ export function copiesAmong(
   return copies
 }
 
+/** The path at which a mirror has found the note's file, if the note still has it. */
+function foundPathOf(note: NamedNote): readonly string[] {
+  const { origin } = note
+  const isThere = origin?.imported.source === mirrorSource && origin.path === preferredPath(note)
+  return isThere ? [origin.path] : []
+}
+
 function keptPath(
   note: NamedNote,
   owned: readonly OwnedPath[],
@@ -83,7 +100,12 @@ function keptPath(
       ((folderOf(path) === folderOf(preferred) || notebookOfPath(path) === note.notebook) &&
         ((isNamedByText && title === note.title) || hasNameOf(path, preferred))),
   )
-  if (fitting !== undefined) return fitting.path
+  if (fitting !== undefined) {
+    // [I10] A note that has taken over its twin's file gives up a numbered one.
+    const isNumbered = fitting.address === undefined && hasNameOf(fitting.path, preferred)
+    const hasPreferred = owned.some(({ path, isFormer }) => path === preferred && !isFormer)
+    return isNumbered && hasPreferred ? preferred : fitting.path
+  }
   // A rename that changes only upper and lower case.
   return owned.some(({ path }) => foldCase(path) === foldCase(preferred)) ? preferred : null
 }

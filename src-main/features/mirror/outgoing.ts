@@ -12,10 +12,14 @@ import type { Session } from './session.ts'
 /** Writes of one round. Between rounds, fresh edits and changes in the folder get their turn. */
 const roundWritesMax = 200
 
-/** `isInDoubt`: another program may have changed the file, and that is not imported yet. Returns whether more writes are due at once. */
+/**
+ * `isInDoubt`: another program may have changed the file, and that is not imported yet. `changing`: the notes that are about to get
+ * such a change. Returns whether more writes are due at once.
+ */
 export async function writeChanges(
   session: Session,
   isInDoubt: (path: string) => boolean,
+  changing: ReadonlySet<NoteId>,
 ): Promise<boolean> {
   const { layout, records, notes, skipped } = session
   const isStalled = skipped.watchFailures()
@@ -33,8 +37,13 @@ export async function writeChanges(
     if (writes < roundWritesMax && mayTouch(path) && (await session.attempt(path, null, work)))
       writes++
   }
+  // [I10] A change may show that two notes are one, so they are judged after it, and before the second gets a file.
+  const undecided = new Set(
+    [...changing].map((id) => layout.namesakesOf(id)).filter((notes) => notes.length > 0),
+  )
   // The latest edit first: it must not wait for a whole vault.
   for (const id of [...layout.dirty].reverse()) {
+    if (undecided.has(layout.namesakesOf(id))) continue
     const behind = new Set(layout.pathsOf(id))
     for (const path of behind) {
       await turn(path, async () => {

@@ -39,6 +39,8 @@ export class Session {
   readonly #clock: Clock
   readonly #signal: AbortSignal
   readonly #slice: Slice
+  #isAdopting = false
+  #periodicIds: ((path: string) => NoteId | null) | null = null
 
   constructor({ folder, records, notes, kept, found, clock, signal }: SessionPorts) {
     this.folder = folder
@@ -55,6 +57,25 @@ export class Session {
     this.#clock = clock
     this.#signal = signal
     this.#slice = timeSlices(clock, sliceMs, () => sleep(clock))
+  }
+
+  /** `isAdopting`: the files that the folder had when it was chosen are still being taken in. */
+  beginRound(isAdopting: boolean): void {
+    this.#isAdopting = isAdopting
+    this.#periodicIds = null
+  }
+
+  /** The id that Quire gives the note of the day or week which the path names; null if it names none. */
+  periodicIdAt(path: string): NoteId | null {
+    // Finding the settings takes a look at every note, and each format has a number.
+    if (!/\d/.test(path)) return null
+    this.#periodicIds ??= this.notes.periodicIds()
+    return this.#periodicIds(path)
+  }
+
+  /** [I10] Whether a new file is the same note as one with its path and first text on another device. */
+  isShared(path: string): boolean {
+    return this.#isAdopting || this.periodicIdAt(path) !== null
   }
 
   /** Gives other work a turn now and then. Throws when the mirror is stopped. */

@@ -3,7 +3,8 @@ import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 
 /**
  * The preferred id of a note that is made from a file. Two devices that import the same file choose the same id, so the two notes
- * become one when the devices meet. The formula must never change. Null for a blank file: `Untitled.md` says nothing.
+ * become one when the devices meet. The formula must never change. Null for a blank file: `Untitled.md` says nothing. Neither does a
+ * template, so this is not for a file that somebody has just made.
  *
  * @param isIdTaken Whether any note has or had the id.
  */

@@ -240,6 +240,82 @@ test('files that are saved one by one into two mirrors that another tool keeps i
   await soon(async () => (await live(devices[0])).length).toBeGreaterThanOrEqual(names.length)
   await agreed(...devices)
   for (const device of devices) await settled(device)
-  expect(await devices[0].notes.all()).toHaveLength(names.length)
-  expect(dirs.map(filesIn)).toEqual([names.toSorted(), names.toSorted()])
+  await soon(() => live(devices[0])).toHaveLength(names.length)
+  await soon(() => dirs.map(filesIn)).toEqual([names.toSorted(), names.toSorted()])
+})
+
+/** Two paired devices with a mirror each. `alone` runs one without the other, and `meet` starts both. */
+async function twoApart() {
+  const names = ['Laptop', 'Desktop']
+  const dataDirs = [await house.newDir(), await house.newDir()]
+  const start = (at: number) => house.start(names[at], dataDirs[at])
+  const meet = () => Promise.all([start(0), start(1)])
+  const devices = await meet()
+  await house.pair(devices[0], devices[1])
+  await house.settled(devices)
+  const dirs = await Promise.all(devices.map((device) => mirrored(device)))
+  for (const device of devices) await house.stop(device)
+  const alone = async (at: number, work: (device, dir: string) => Promise<unknown>) => {
+    const device = await start(at)
+    await work(device, dirs[at])
+    await settled(device)
+    await house.stop(device)
+  }
+  return { dirs, alone, meet }
+}
+
+const template = '# Meeting\n\nWrite down who came, and what was agreed on.\n\n'
+const shownText = async (device, id) => {
+  const { draft, body } = value(await device.notes.read(id, { linearizable: false }))
+  return draft ?? body
+}
+const liveTexts = async (device) =>
+  (await Promise.all((await live(device)).map((id) => shownText(device, id)))).sort()
+const textsIn = (dir) => Object.fromEntries(filesIn(dir).map((path) => [path, read(dir, path)]))
+const save = async (device, dir, path, text) => {
+  write(dir, path, text)
+  await soon(() => liveTexts(device)).toEqual([text])
+}
+
+test('[I10] files from one template, which are renamed and filled in on two devices apart, stay two notes', async () => {
+  const { dirs, alone, meet } = await twoApart()
+  const files = {
+    'Meetings/Holiday.md': `${template}Book the ferry.\n`,
+    'Meetings/Taxes.md': `${template}Find the receipts.\n`,
+  }
+  for (const [at, [path, text]] of Object.entries(files).entries()) {
+    await alone(at, async (device, dir) => {
+      await save(device, dir, 'Meetings/Untitled.md', template)
+      fs.renameSync(join(dir, 'Meetings/Untitled.md'), join(dir, path))
+      await save(device, dir, path, text)
+    })
+  }
+  for (const [at, device] of (await meet()).entries()) {
+    await soon(() => textsIn(dirs[at])).toEqual(files)
+    expect(await liveTexts(device)).toEqual(Object.values(files))
+    expect((await device.notes.all()).map(({ title }) => title).sort()).toEqual([
+      'Holiday',
+      'Taxes',
+    ])
+  }
+})
+
+test('[I10] a file that another tool has synced is one note, with what both devices wrote apart', async () => {
+  const { dirs, alone, meet } = await twoApart()
+  const path = 'Meetings/Untitled.md'
+  const synced = `${template}Ann and Bo came.\n\nWe agreed on June.\n`
+  const edits = [
+    (text: string) => text.replace('Ann and Bo', 'Ann, Bo and Cy'),
+    (text: string) => `${text}\nBook the ferry.\n`,
+  ]
+  for (const [at, edit] of edits.entries()) {
+    await alone(at, async (device, dir) => {
+      for (const text of [template, synced, edit(synced)]) await save(device, dir, path, text)
+    })
+  }
+  const both = edits[0](edits[1](synced))
+  for (const [at, device] of (await meet()).entries()) {
+    await soon(() => liveTexts(device)).toEqual([both])
+    await soon(() => textsIn(dirs[at])).toEqual({ [path]: both })
+  }
 })

@@ -12,7 +12,7 @@ import { pluginFile, shape } from '../../shared/drawings/scenes.ts'
 import { cases } from '../../support/volume.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 import { NamesModel, nameSteps } from './support/names-model.ts'
-import { base, blankNote, canvas, newFiles, type TextWith } from './support/new-files.ts'
+import { base, canvas, diary, newFiles, type TextWith } from './support/new-files.ts'
 
 let device: MirroredDesk
 const at = (path: string) => `${root}/${path}`
@@ -46,8 +46,6 @@ beforeEach(async () => {
 })
 
 const drawing: TextWith = (...words) => pluginFile(words.map((word) => shape(word)))
-const diary: TextWith = (...words) =>
-  `What went well today, and what would you do again?\n\n${blankNote(...words)}`
 
 describe.each([
   ...newFiles,

@@ -31,8 +31,9 @@ function arrive(body: string, id: string, createdAt = device.desk.clock.wall()) 
 test.each([
   ['as it was made', text],
   ['with an edit', `${text}- tea\n`],
-])('a note that arrives %s while its file is being read gets that file', async (_, latest) => {
+])('a note that arrives %s while a first scan reads its file gets that file', async (_, latest) => {
   const id = idOf(text)
+  device = await MirroredDesk.open()
   device.files.save(`${root}/${path}`, text)
   device.files.before = (call, at) => {
     if (call !== 'read' || !at.endsWith(path)) return
@@ -40,14 +41,26 @@ test.each([
     void arrive(text, id)
     void device.desk.writes.mergeText(id, { base: text, body: latest }, saved)
   }
+  await device.choose(root)
   await device.settle()
   expect([device.ids(), files()]).toEqual([[id], [[path, latest]]])
+})
+
+test('a note that arrives while a later scan reads its file is one with it', async () => {
+  device.files.save(`${root}/${path}`, text)
+  device.files.before = (call, at) => {
+    if (call !== 'read' || !at.endsWith(path)) return
+    device.files.before = () => undefined
+    void arrive(text, idOf(text))
+  }
+  await device.settle()
+  expect([live().length, files()]).toEqual([1, [[path, text]]])
 })
 
 test('a file with the first text of a note that has a file elsewhere is a new note', async () => {
   device.files.save(`${root}/${path}`, text)
   await device.settle()
-  await device.rename({ id: idOf(text), notebook: 'Old' })
+  await device.rename({ id: live()[0], notebook: 'Old' })
   await device.settle()
   await device.jump(8 * 24 * 60 * 60_000)
   await device.settle()
@@ -90,7 +103,7 @@ test.each([
 ])('a younger note of the same path stays if it %s', async (_, first, latest) => {
   device.files.save(`${root}/${path}`, first)
   await device.settle()
-  await device.put(idOf(first), latest)
+  await device.put(live()[0], latest)
   await arrive(text, otherId, '2001-01-01T00:00:00.000Z')
   await device.settle()
   expect(live().map((id) => device.note(id).text)).toEqual([latest, text])

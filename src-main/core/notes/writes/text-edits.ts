@@ -23,6 +23,8 @@ export interface TextMerge {
   readonly listsRemoved?: boolean
   /** The writer may have had this older revision, so a conflict shows the deleted words that return. Null: its number is unknown. */
   readonly staleRev?: number | null
+  /** The result stays a version, however soon before or after it the note is edited. */
+  readonly isOwnVersion?: boolean
   /** Fields to set in the same write. */
   readonly settings?: readonly FieldSetting[]
 }
@@ -30,7 +32,7 @@ export interface TextMerge {
 /** Plans a three-way merge of `body` into the current text. Where both changed one passage, both versions are kept. */
 export function planMerge(
   document: Document,
-  { base, body, listsRemoved, staleRev, settings = [] }: TextMerge,
+  { base, body, listsRemoved, staleRev, isOwnVersion, settings = [] }: TextMerge,
   baseRev: number | null,
 ) {
   const error = validateBody(body)
@@ -57,8 +59,9 @@ export function planMerge(
     )
   }
   const finish = (now: Document, merge: RebasedFile, at: string): Edited => {
-    const after = pushText(now, merge, at)
-    return after.ok ? withMetadataEdits(after.value, settings.map(settingEdit), at) : after
+    const close = (each: Document) => (isOwnVersion ? { ...each, openVersion: null } : each)
+    const after = pushText(close(now), merge, at)
+    return after.ok ? withMetadataEdits(close(after.value), settings.map(settingEdit), at) : after
   }
   return ok({ work: rebaseFile, args, length, finish })
 }

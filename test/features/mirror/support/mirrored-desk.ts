@@ -1,7 +1,9 @@
-/** A device with the real mirror, merge and outbox, on files in memory and in virtual time. Its group is itself; it has no attachments. */
+/** A device with the real mirror, merge and outbox, on files in memory and in virtual time. It has no attachments. */
 
+import { withPendingVersions } from '../../../../src-main/features/history/pending-versions.ts'
 import { remerge } from '../../../../src-main/features/history/remerge.ts'
 import { MirrorApi } from '../../../../src-main/features/mirror/mirror-api.ts'
+import { mirroredNotes } from '../../../../src-main/features/mirror/mirrored-notes.ts'
 import {
   isRemoval,
   removedPassages,
@@ -9,12 +11,12 @@ import {
 } from '../../../../src-main/logic/edits/removal.ts'
 import { withPendingCommands } from '../../../../src-main/logic/edits/shown-note.ts'
 import { dataNotesFormat } from '../../../../src-main/logic/replicated/format.ts'
+import { noOffload } from '../../../../src-main/logic/scheduling/offload.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
 import { Desk, FakeLog } from '../../../app/support/desk.ts'
 import { value } from '../../../app/support/devices.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
-import '../../../../src-main/features/mirror/mirrored-notes.ts'
 import { type DiskKind, MemoryFiles } from './memory-files.ts'
 
 export const root = '/vault'
@@ -24,7 +26,10 @@ const turn = () => new Promise((resume) => setImmediate(resume))
 
 export class MirroredDesk {
   readonly files: MemoryFiles
-  readonly #log = new FakeLog()
+  readonly #log: FakeLog
+  readonly #client: string
+  readonly #install: string
+  #isConnected = true
   /** Each note's text at each revision, from revision 0. */
   readonly histories = new Map<string, string[]>()
   /** The number of notes in each change by which the mirror moved notes. */
@@ -35,15 +40,31 @@ export class MirroredDesk {
   #crashed: LyingDisk | null = null
   #subscriber: { onChanged(ids: string[]): void } | null = null
 
-  private constructor(kind: DiskKind) {
+  private constructor(kind: DiskKind, log: FakeLog, client: string) {
+    this.#log = log
+    this.#client = client
+    this.#install = client === '1' ? 'one' : `install ${client}`
     this.files = new MemoryFiles(kind, () => Date.parse(this.desk.clock.wall()))
     this.files.makeFolder(root)
   }
 
-  static async open(kind: DiskKind = 'sensitive'): Promise<MirroredDesk> {
-    const device = new MirroredDesk(kind)
+  /** Devices with one `log` are a group. */
+  static async open(
+    kind: DiskKind = 'sensitive',
+    log = new FakeLog(),
+    client = '1',
+  ): Promise<MirroredDesk> {
+    const device = new MirroredDesk(kind, log, client)
     await device.#boot(new LyingDisk(), 0)
     return device
+  }
+
+  /** Without a connection, it neither sends to the log nor learns from it. */
+  setConnected(isConnected: boolean): void {
+    this.#isConnected = isConnected
+    this.desk.hasLeader = isConnected
+    this.desk.contact.setHasLeader(isConnected)
+    this.desk.proposer.setMayPropose(isConnected)
   }
 
   /** Takes effect at once, wherever the mirror is. The next `pass` starts the device again. */
@@ -83,6 +104,11 @@ export class MirroredDesk {
     })
     while (!isDone) await this.pass(1)
     value(await choosing)
+  }
+
+  /** The notes as the mirror reads them. */
+  mirroredNotes() {
+    return mirroredNotes(this.#parts(this.desk), this.desk.clock, this.#install)
   }
 
   ids(): string[] {
@@ -163,10 +189,11 @@ export class MirroredDesk {
       await turn()
       desk.clock.advance(0)
       await turn()
-      for (const entry of this.#crashed === null ? desk.sent.splice(0) : []) {
+      if (this.#crashed !== null || !this.#isConnected) continue
+      for (const entry of desk.sent.splice(0)) this.#log.add(entry)
+      for (const entry of this.#log.entries.slice(desk.machine.index)) {
         const before = new Map(desk.machine.state.notes)
-        this.#log.add(entry)
-        await desk.machine.apply(this.#log.entries.slice(desk.machine.index))
+        await desk.machine.apply([entry])
         const { notes } = desk.machine.state
         for (const [id, { rev, body }] of notes)
           this.histories.set(id, Object.assign(this.histories.get(id) ?? [''], { [rev]: body }))
@@ -178,9 +205,10 @@ export class MirroredDesk {
   }
 
   async #boot(disk: LyingDisk, now: number): Promise<void> {
-    const desk = await Desk.open('1', disk, this.#log)
+    const desk = await Desk.open(this.#client, disk, this.#log, this.desk?.machine.index)
     desk.clock.jump(Math.max(0, now - desk.clock.now()))
     this.desk = desk
+    if (!this.#isConnected) this.setConnected(false)
     this.#crashed = null
     this.#subscriber = null
     this.mirror = new MirrorApi({
@@ -188,7 +216,7 @@ export class MirroredDesk {
       disk,
       dataDir: '/data',
       otherCollections: () => [],
-      install: 'one',
+      install: this.#install,
       changed: () => undefined,
       files: this.files.port(() => this.desk !== desk || this.#crashed !== null),
       group: async () => ({ id: 'home', deviceName: 'Laptop', formerIds: [] }),
@@ -222,6 +250,16 @@ export class MirroredDesk {
       attachments: { forExport: { records: [] } },
       historyView: {
         revisionOf,
+        read: async (id: string) => {
+          const note = machine.state.notes.get(id)
+          const texts = new Map(this.histories.get(id)?.entries())
+          const committed = note ? { note, texts, known: new Map(), isComplete: true } : null
+          const document = documents.get(id)
+          const ports = { offload: noOffload, slice: () => null }
+          return {
+            history: document ? await withPendingVersions(committed, document, ports) : committed,
+          }
+        },
         version: async (id: string, rev: number) => {
           const text = this.histories.get(id)?.[rev]
           return text === undefined ? fail('unknown') : ok({ text })

@@ -5,7 +5,7 @@ import { dataKindField } from '../../../../src-shared/basics/data-kind.ts'
 import { MirroredDesk, root } from './mirrored-desk.ts'
 import type { TextWith } from './new-files.ts'
 
-const names = ['Untitled', 'Books', 'Plan']
+export const names = ['Untitled', 'Books', 'Plan']
 const inFolder = ['new', 'new', 'new', 'write', 'write', 'replace', 'clear', 'move', 'move', 'swap']
 const inQuire = ['create', 'type', 'rename', 'trash']
 
@@ -16,7 +16,10 @@ const step = fc.record({
   /** Otherwise the next step follows before the mirror has looked. */
   isSeen: fc.boolean(),
 })
+export const stepsApart = fc.array(step, { maxLength: 5, size: 'max' })
 export const nameSteps = fc.array(step, { minLength: 4, maxLength: 16, size: 'max' })
+
+export const wordsIn = (text: string): string[] => text.match(/w\d+z/g) ?? []
 
 interface Thing {
   words: string[]
@@ -28,6 +31,10 @@ interface Thing {
   id: string | null
   /** What has happened to its file since the mirror last looked. */
   readonly unseen: Set<'moved' | 'replaced'>
+  /** Its path when the mirror last looked. */
+  seenAt?: string | null
+  /** Somebody works on it at another device, so it is left alone here. */
+  isTheirs?: boolean
 }
 
 export class NamesModel {
@@ -36,9 +43,11 @@ export class NamesModel {
   readonly #textWith: TextWith
   readonly #things: Thing[] = []
   readonly #writtenByQuire = new Set<Thing>()
-  #words = 0
+  #words: number
 
-  constructor(device: MirroredDesk, ending: string, textWith: TextWith) {
+  /** `words`: the number after which new words are counted. */
+  constructor(device: MirroredDesk, ending: string, textWith: TextWith, words = 0) {
+    this.#words = words
     this.#device = device
     this.#ending = ending
     this.#textWith = textWith
@@ -47,12 +56,32 @@ export class NamesModel {
   static async run(ending: string, textWith: TextWith, steps): Promise<void> {
     const model = new NamesModel(await MirroredDesk.open(), ending, textWith)
     await model.#settle()
-    for (const each of steps) {
-      if (inQuire.includes(each.op)) await model.#inQuire(each)
-      else await model.#inFolder(each)
-      if (each.isSeen && model.#device.mirror.status !== null) await model.#settle()
-    }
+    await model.play(steps)
     await model.#settle()
+  }
+
+  async play(steps): Promise<void> {
+    for (const each of steps) {
+      if (inQuire.includes(each.op)) await this.#inQuire(each)
+      else await this.#inFolder(each)
+      if (each.isSeen && this.#device.mirror.status !== null) await this.#settle()
+    }
+  }
+
+  /** Goes on from the notes that the device has. */
+  inherit(isTheirs: (id: string) => boolean): void {
+    for (const id of this.#device.ids()) {
+      const { text, trashed } = this.#device.note(id)
+      const thing = this.#add(trashed ? null : this.#pathOf(id), id)
+      this.#fill(thing, wordsIn(this.#device.histories.get(id).join(' ')))
+      Object.assign(thing, { words: wordsIn(text), seenAt: thing.path, isTheirs: isTheirs(id) })
+      this.#writtenByQuire.add(thing)
+    }
+  }
+
+  /** What is worked on here, and not in Trash. */
+  get ours(): readonly Thing[] {
+    return this.#live().filter(({ isTheirs }) => !isTheirs)
   }
 
   async #inFolder({ op, name, pick }): Promise<void> {
@@ -62,6 +91,7 @@ export class NamesModel {
     const thing = this.#pick(pick)
     if (op === 'stop') await device.choose(null)
     else if (op === 'crash') device.crash()
+    else if (there?.isTheirs) return
     else if (op === 'new') {
       // People make room for a new file by renaming the one that has its name.
       if (there !== undefined && !(await this.#moveAway(there))) return
@@ -103,7 +133,10 @@ export class NamesModel {
     }
     await device.settle()
     // Quire chooses the names, around those that are taken or reserved.
-    for (const each of this.#live()) each.path = this.#pathOf(each.id)
+    for (const each of this.#live()) {
+      each.path = this.#pathOf(each.id)
+      each.seenAt = each.path
+    }
     this.#check()
   }
 
@@ -142,7 +175,7 @@ export class NamesModel {
     for (const word of words) thing.own.add(word)
   }
 
-  #add(path: string, id: string | null): Thing {
+  #add(path: string | null, id: string | null): Thing {
     const thing = { words: [], own: new Set<string>(), path, id, unseen: new Set<never>() }
     this.#things.push(thing)
     return thing
@@ -157,8 +190,7 @@ export class NamesModel {
   }
 
   #pick(n: number): Thing | undefined {
-    const live = this.#live()
-    return live[n % live.length]
+    return this.ours[n % this.ours.length]
   }
 
   /** The path whose stored record names the note. */
@@ -179,6 +211,7 @@ export class NamesModel {
     for (const thing of this.#things) {
       thing.id ??= this.#records().find(({ path }) => path === thing.path)?.now?.noteId
       thing.unseen.clear()
+      thing.seenAt = thing.path
     }
     this.#check()
   }
@@ -191,7 +224,7 @@ export class NamesModel {
     expect(device.files.paths(root), 'the files').toEqual(paths.sort())
     for (const { id, path, words, own } of this.#things) {
       const { text, trashed } = device.note(id)
-      const had = device.histories.get(id).join(' ').match(/w\d+z/g) ?? []
+      const had = wordsIn(device.histories.get(id)?.join(' ') ?? '')
       expect([...own], `the history of ${path}`).toEqual(expect.arrayContaining(had))
       expect([text, trashed], `the note of ${path}`).toEqual([this.#textWith(...words), !path])
       if (path === null) continue

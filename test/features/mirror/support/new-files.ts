@@ -21,6 +21,12 @@ export const blankNote: TextWith = (...words) => linesOf(words, (word) => `- ${w
 const formNote: TextWith = (...words) =>
   `---\ntags: [meeting]\n---\n# Meeting\n\nDate: 2027-01-04\n\n## What we agreed on\n\n${blankNote(...words)}`
 
+export const diary: TextWith = (...words) =>
+  `What went well today, and what would you do again?\n\n${blankNote(...words)}`
+
+/** A template with a card. */
+export const board: TextWith = (...words) => canvas('agenda', ...words)
+
 /** Each with its name and its ending. */
 export const newFiles = [
   ['base', 'base', base],
