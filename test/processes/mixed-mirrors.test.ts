@@ -15,7 +15,7 @@ const template = 'Write down who came, and what was agreed on.\n\n'
 async function textsOn(device: HeadlessDevice): Promise<string[]> {
   const { notes } = await get(device, '/v1/notes')
   const whole = await Promise.all(notes.map(({ id }) => get(device, `/v1/notes/${id}`)))
-  return whole.map(({ body }) => body).sort()
+  return whole.map(({ draft, body }) => draft ?? body).sort()
 }
 
 function filesOf(device: HeadlessDevice): string[] {
@@ -42,17 +42,18 @@ test.for(['Old', 'New'])(
     const editOf = ({ name }: HeadlessDevice) =>
       name === 'Old' ? synced.replace('June', 'July') : synced.replace('Ann', 'Bo')
     for (const device of first === 'Old' ? devices : devices.toReversed()) {
-      await device.start()
       for (const texts of [
         [template, 'Trip\n'],
         [ownOf(device), synced],
         [ownOf(device), editOf(device)],
       ]) {
+        // 0.7.0 makes one version of saves in quick succession, but not across a start.
+        await device.start()
         fs.writeFileSync(joinPath(folderOf(device), 'Untitled.md'), texts[0])
         fs.writeFileSync(joinPath(folderOf(device), 'Trip.md'), texts[1])
         await soon(() => textsOn(device)).toEqual(texts.toSorted())
+        await device.end('SIGTERM')
       }
-      await device.end('SIGTERM')
     }
     await Promise.all(devices.map((device) => device.start()))
     const all = [...devices.map(ownOf), 'Trip\n\nWe go in July.\n\nBo comes too.\n'].sort()

@@ -72,9 +72,14 @@ export class Folding {
     return [...chain].find((each) => this.#view.metadata(each)?.trashed === false) ?? null
   }
 
-  /** Whether a folded note has another text or title than the device that folded it saw. */
+  /** Whether the device that moved the note to Trash saw this text, and no title. */
+  wasTrashedWith(id: NoteId, text: string): boolean {
+    return this.#trashRecord(id) === trashRecordOf({ title: null, text }).value
+  }
+
+  /** Whether a note in Trash has another text or title than the device that moved it there saw. */
   async isEditedSince(id: NoteId): Promise<boolean> {
-    const seen = this.isFolded(id) ? this.#field(id, trashedAsField) : null
+    const seen = this.#trashRecord(id)
     const note = seen === null ? null : await capture(this.#source, id, chosenNote)()
     return note !== null && trashRecordOf({ title: note.title, text: note.body }).value !== seen
   }
@@ -115,6 +120,10 @@ export class Folding {
       settingEdit(noTrashRecord),
       settingEdit({ field: originalField, value: null }),
     ])
+  }
+
+  #trashRecord(id: NoteId): string | null {
+    return this.#view.metadata(id)?.trashed ? this.#field(id, trashedAsField) : null
   }
 
   async #edit(id: NoteId, edits: readonly MetadataEdit[]): Promise<void> {

@@ -186,6 +186,8 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
       return capture(member.source, id)()
     },
     exists,
+    /** Also of a note in Trash. */
+    originOf: (id: NoteId): Origin | null => view.metadata(id)?.origin ?? null,
     isPurged: (id: NoteId): boolean => !exists(id) && wasHere(id),
     /** It belongs to another group, or to a later state of this one. */
     isForeign: (id: NoteId): boolean => !exists(id) && !wasHere(id),

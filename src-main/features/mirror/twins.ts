@@ -27,16 +27,27 @@ export async function foldTwins(session: Session, changing: ReadonlySet<NoteId>)
 }
 
 /** A device that had not heard of the folding may have edited or renamed a twin. That is a note again, and is judged anew. */
-async function reviveEdited({ layout, notes }: Session): Promise<boolean> {
+async function reviveEdited(session: Session): Promise<boolean> {
+  const { layout, notes } = session
   let isChanged = false
   for (const id of layout.absent) {
     layout.absent.delete(id)
-    if (!(await notes.folding.isEditedSince(id))) continue
+    const isTwin = notes.folding.isFolded(id) || (await isTrashedAsFound(session, id))
+    if (!isTwin || !(await notes.folding.isEditedSince(id))) continue
     await notes.restore(id)
     layout.noteChanged(id)
     isChanged = true
   }
   return isChanged
+}
+
+/** An earlier release folds a twin that looks unedited, and leaves no mark. The edits may only have been on their way. */
+async function isTrashedAsFound({ layout, notes }: Session, id: NoteId): Promise<boolean> {
+  const origin = notes.originOf(id)
+  if (origin?.imported.source !== mirrorSource || layout.claimantsOf(origin.path).length === 0)
+    return false
+  const text = await notes.importedText(id, origin)
+  return text !== null && notes.folding.wasTrashedWith(id, text)
 }
 
 /** The file of a twin in Trash stays where it is, as the original's. */
@@ -138,7 +149,11 @@ async function baseOf(
     versions: await notes.recentTexts(note.id),
     saves: (await records.entriesOf(note.id)).flatMap(({ base }) => base?.text ?? []),
   })
-  const common = commonVersion(twin.dataKind ?? null, await sideOf(twin), await sideOf(original))
+  const one = await sideOf(twin)
+  const other = await sideOf(original)
+  // A version that has come meanwhile would look taken back. Its arrival has the two judged again.
+  if (one.versions[0] !== twin.body || other.versions[0] !== original.body) return null
+  const common = commonVersion(twin.dataKind ?? null, one, other)
   return common.isWritten || isOnePeriod(session, twin, original) ? common.text : null
 }
 

@@ -2,6 +2,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import { deriveId } from '../../../src-main/logic/matching/derived-id.ts'
 import { mirrorSource } from '../../../src-main/logic/matching/mirror-twins.ts'
+import { trashRecordOf } from '../../../src-shared/notes/edited-in-trash.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 
@@ -107,4 +108,38 @@ test.each([
   await arrive(text, otherId, '2001-01-01T00:00:00.000Z')
   await device.settle()
   expect(live().map((id) => device.note(id).text)).toEqual([latest, text])
+})
+
+const withTea = `${text}- tea\n`
+
+async function saveTwice(): Promise<string> {
+  for (const each of [text, withTea]) {
+    device.files.save(`${root}/${path}`, each)
+    await device.settle()
+  }
+  return live()[0]
+}
+
+test('a version that arrives while two notes are compared does not count as taken back', async () => {
+  const own = await saveTwice()
+  device.beforeHistory = () => {
+    device.beforeHistory = () => undefined
+    return device.desk.writes.mergeText(otherId, { base: text, body: withTea }, saved)
+  }
+  await arrive(text, otherId, '2099-01-01T00:00:00.000Z')
+  await device.settle()
+  expect([live(), device.histories.get(own)]).toEqual([[own], ['', text, withTea]])
+})
+
+test('a twin that an earlier release has moved to Trash before its edits came passes them on', async () => {
+  const own = await saveTwice()
+  await arrive(text, otherId, '2001-01-01T00:00:00.000Z')
+  await device.choose(null)
+  await device.put(otherId, withTea)
+  await device.put(own, `${withTea}- eggs\n`)
+  await device.edit(own, { kind: 'trash' })
+  await device.edit(own, { kind: 'set', ...trashRecordOf({ title: null, text }) })
+  await device.choose(root)
+  await device.settle()
+  expect([live(), files()]).toEqual([[otherId], [[path, `${withTea}- eggs\n`]]])
 })

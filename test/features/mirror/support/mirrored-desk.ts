@@ -34,6 +34,8 @@ export class MirroredDesk {
   readonly histories = new Map<string, string[]>()
   /** The number of notes in each change by which the mirror moved notes. */
   readonly moves: number[] = []
+  /** Called before the mirror reads a note's history. */
+  beforeHistory: () => unknown = () => undefined
   desk!: Desk
   mirror!: MirrorApi
   /** The data directory as it was at the crash. */
@@ -251,6 +253,7 @@ export class MirroredDesk {
       historyView: {
         revisionOf,
         read: async (id: string) => {
+          await this.beforeHistory()
           const note = machine.state.notes.get(id)
           const texts = new Map(this.histories.get(id)?.entries())
           const committed = note ? { note, texts, known: new Map(), isComplete: true } : null
