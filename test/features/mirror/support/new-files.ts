@@ -16,7 +16,7 @@ export const base: TextWith = (...words) =>
 export const canvas: TextWith = (...words) =>
   canvasText(words.map((word, at) => card(word, { text: 'Ask about the price', x: 300 * at })))
 
-export const blankNote: TextWith = (...words) => linesOf(words, (word) => `- ${word}\n`)
+const blankNote: TextWith = (...words) => linesOf(words, (word) => `- ${word}\n`)
 
 const formNote: TextWith = (...words) =>
   `---\ntags: [meeting]\n---\n# Meeting\n\nDate: 2027-01-04\n\n## What we agreed on\n\n${blankNote(...words)}`
