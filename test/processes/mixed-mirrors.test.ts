@@ -55,7 +55,13 @@ test.for(['Old', 'New'])(
         await device.end('SIGTERM')
       }
     }
-    await Promise.all(devices.map((device) => device.start()))
+    // While a note's versions arrive, the mirror of 0.7.0 may take it for unedited and move it to Trash.
+    const [old, current] = devices
+    await old.start()
+    await send(old, 'PUT', '/v1/mirror', { folder: null })
+    await current.start()
+    await settled(...devices)
+    await send(old, 'PUT', '/v1/mirror', { folder: folderOf(old) })
     const all = [...devices.map(ownOf), 'Trip\n\nWe go in July.\n\nBo comes too.\n'].sort()
     for (const device of devices) {
       await soon(() => textsOn(device)).toEqual(all)
