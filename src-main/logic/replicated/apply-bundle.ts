@@ -10,7 +10,7 @@ import { redirectCommand, unseenRenames } from '../../../src-shared/notes/replic
 import { type AppliedNote, resultOf } from './apply.ts'
 import type { BundledCommand } from './bundle-codec.ts'
 import type { LogPosition } from './chain.ts'
-import { type NotesState, putNote } from './state.ts'
+import { eraseSeriesOf, type NotesState, putNote } from './state.ts'
 
 /** One command of a bundle, with the note as it left it. */
 interface BundleStep extends AppliedNote {
@@ -46,6 +46,8 @@ export function applyBundle(
   const firstIndex = at.index - Math.max(1, tried.count) + 1
   const { note } = tried.count === commands.length ? tried : outcomeOf(stepsFrom(firstIndex))
   if (note !== null) putNote(state, note)
+  const forget = commands.slice(0, tried.count).find(({ kind }) => kind === 'note.forget')
+  if (forget !== undefined) eraseSeriesOf(state, forget.noteId)
   return { kind: 'bundle', steps: () => stepsFrom(firstIndex) }
 }
 

@@ -46,7 +46,7 @@ import {
 import { chainAfter, chainStart, type LogPosition } from './chain.ts'
 import { isTombstoned } from './members/table.ts'
 import { changedSinceSeen, isChangedByOthers, remainsOf } from './purging.ts'
-import { loadedNote, type NotesState, putNote, putPurged } from './state.ts'
+import { eraseSeriesOf, loadedNote, type NotesState, putNote, putPurged } from './state.ts'
 
 export interface AppliedNote {
   readonly result: Result
@@ -73,11 +73,14 @@ export function applyNote(
     }
     const remains = note !== null && state.format >= 4 ? remainsOf(note) : {}
     putPurged(state, { id, index: at.index, client, seq, ...remains })
+    eraseSeriesOf(state, id)
     const rev = note?.rev ?? 0
     return { result: { kind: 'applied', rev, index: at.index }, note: null, change: null }
   }
   const applied = resultOf(state, note, command, at)
-  if (applied.result.kind === 'applied') putNote(state, applied.note as Note)
+  if (applied.result.kind !== 'applied') return applied
+  putNote(state, applied.note as Note)
+  if (command.kind === 'note.forget') eraseSeriesOf(state, command.noteId)
   return applied
 }
 

@@ -1,4 +1,5 @@
 /** The state that every member derives from the log. Change it through the functions here, which keep its digest up to date. */
+
 import { assert } from '../../../src-shared/basics/assert.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
@@ -6,6 +7,7 @@ import type { MemberTable } from '../../../src-shared/members/member.ts'
 import { asLoaded, type HeldNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note, Purged, Series } from '../../../src-shared/notes/replicated/note.ts'
 import type { Rename } from '../../../src-shared/notes/replicated/renaming.ts'
+import { bundleFormat } from './command-codec.ts'
 import {
   addHash,
   addToDigest,
@@ -146,6 +148,17 @@ export function putSeries(state: NotesState, client: DeviceId, series: Series | 
   else {
     addToDigest(state.digest, seriesFingerprint(series))
     state.series.set(client, series)
+  }
+}
+
+/**
+ * Call after a purge or a deletion of older versions. An unfinished series holds text of the note, and its device may never return. If
+ * it does, it finds the series torn. Earlier formats keep it, as their releases do.
+ */
+export function eraseSeriesOf(state: NotesState, id: NoteId): void {
+  if (state.format < bundleFormat) return
+  for (const { client, noteId } of [...state.series.values()]) {
+    if (noteId === id) putSeries(state, client, null)
   }
 }
 

@@ -14,14 +14,16 @@ import {
 } from '../../../src-main/logic/replicated/snapshot-codec.ts'
 import { freeze, newState, putRenames } from '../../../src-main/logic/replicated/state.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import {
   bodyBytesMax,
   bundleBytesMax,
   bundlePartsMax,
+  entryBytesMax,
   tagsMax,
 } from '../../../src-shared/notes/replicated/limits.ts'
 import { encodeState } from '../../support/encode-state.ts'
-import { change, command, create, noteId, one, setting, two } from './commands.ts'
+import { change, command, create, noteId, one, setting, two, versions } from './commands.ts'
 
 /** A state with the note "hello", which applies entries and reports each command's result. */
 function group(state = newState(), index = 0) {
@@ -34,13 +36,6 @@ function group(state = newState(), index = 0) {
     })
   if (index === 0) feed(encodeCommand(create()).value)
   return { state, feed, note: () => state.notes.get(noteId), index: () => index }
-}
-
-/** The commands that take "hello" through these texts. */
-function versions(...texts: string[]) {
-  return texts.map((text, at) =>
-    change({ seq: at + 2, base: at + 1, changes: diff(texts[at - 1] ?? 'hello', text) }),
-  )
 }
 
 const slip = versions('x', 'hello', 'hello again')
@@ -118,6 +113,31 @@ test('a rejected command ends the bundle, and the one before it gets the last en
   const commands = [slip[0], command('note.tags', { seq: 3, add, remove: [] }), slip[1]]
   expect(feed(entriesOf(commands))).toEqual(['applied', 'invalid'])
   expect(note()).toMatchObject({ rev: 2, index: index() })
+})
+
+const purge = command('note.purge', { client: two, seq: 1 })
+const forget = command('note.forget', { client: two, seq: 1, before: 1, text: textHash('hello') })
+
+test.each([
+  ['a permanent deletion', encodeCommand(purge).value],
+  ['a deletion of older versions', encodeCommand(forget).value],
+  ['such a deletion in a bundle', encodeBundle([forget], two).entries],
+])('%s erases the parts of an unfinished bundle of that note only', (_, entries) => {
+  const { feed, state } = group()
+  const ofAnotherNote = slip.map((each) => ({ ...each, noteId: 'b'.repeat(32) }))
+  feed(encodeBundle(ofAnotherNote, '1003').entries.slice(0, -1))
+  feed(entriesOf(slip).slice(0, -1))
+  expect(feed(entries)).toEqual(['applied'])
+  expect([...state.series.keys()]).toEqual(['1003'])
+  expect(feed(entriesOf(slip).slice(-1))).toEqual(['torn'])
+})
+
+test('before format 6, a permanent deletion leaves the parts of a long command', () => {
+  const { feed, state } = group()
+  const long = change({ changes: [5, [0, 'x'.repeat(entryBytesMax)]] })
+  feed(encodeCommand(long).value.slice(0, -1))
+  expect(feed(encodeCommand(purge).value)).toEqual(['applied'])
+  expect([...state.series.keys()]).toEqual([one])
 })
 
 test('[A8] each command follows the renames that its author had not seen', () => {

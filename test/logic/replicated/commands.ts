@@ -1,5 +1,6 @@
 import { applyNote } from '../../../src-main/logic/replicated/apply.ts'
 import { loadedNote, type NotesState, newState } from '../../../src-main/logic/replicated/state.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import type {
   ChangeNote,
   CreateNote,
@@ -70,4 +71,11 @@ export class Log {
     if (note === undefined) throw new Error('no note')
     return note
   }
+}
+
+/** The commands that take the note of `create` through these texts. */
+export function versions(...texts: string[]): ChangeNote[] {
+  return texts.map((text, at) =>
+    change({ seq: at + 2, base: at + 1, changes: diff(texts[at - 1] ?? 'hello', text) }),
+  )
 }
