@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest'
+import { decodeParcels } from '../../../src-main/core/notes/carrying/parcel-codec.ts'
 import { sideOf } from '../../../src-main/core/notes/diverged/note-side.ts'
 import { lackingEdits } from '../../../src-main/core/notes/overwritten/lacking-edits.ts'
+import { editsIn } from '../../../src-main/core/notes/overwritten/tail-edits.ts'
 import { templateMark } from '../../../src-main/logic/edits/template-creation.ts'
 import { applyNote } from '../../../src-main/logic/replicated/apply.ts'
-import { newState } from '../../../src-main/logic/replicated/state.ts'
+import { encodeBundle } from '../../../src-main/logic/replicated/bundle-codec.ts'
+import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
+import { copyState, newState } from '../../../src-main/logic/replicated/state.ts'
 import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { Entries } from '../../logic/replicated/entries.ts'
 
 const noteId = 'a'.repeat(32)
 const timeOf = (second: number) => new Date(second * 1_000).toISOString()
@@ -73,3 +78,36 @@ test('[E38] a second creation is dropped unless it has words of its own', () => 
   expect(lacking([create('2', 'Today', 5, templateMark('Today'))], []).slots).toEqual([])
   expect(lacking([create('2', 'Soup', 5)], [])).toMatchObject({ slots: [1], isRecognizable: false })
 })
+
+/** More versions than the note itself remembers. The logs share `sharedCount` of the bundle's entries. */
+async function overwriteBundle(sharedCount: number) {
+  const commands = Array.from({ length: 2 * recentChangesMax }, (_, at) =>
+    change('1', at + 2, at + 10, at + 1),
+  )
+  const { entries } = encodeBundle(commands, '1')
+  const group = new Entries()
+  group.apply([...encodeCommand(first).value, ...entries.slice(0, sharedCount)])
+  const tail = group.following(entries.slice(sharedCount))
+  const [item] = await editsIn({
+    state: copyState(group.state),
+    entries: tail,
+    first: tail[0].index,
+  })
+  const lackingNow = () => {
+    const side = sideOf(group.state.notes.get(noteId), group.frames)
+    const { list } = lackingEdits(decodeParcels(item, item.start), side, item.index)
+    return list.parcels.map(({ command }) => command)
+  }
+  return { commands, rest: entries.slice(sharedCount), group, lackingNow }
+}
+
+test.each([0, 10])(
+  '[E38] a bundle that is overwritten after %i entries is kept whole, until the group has it',
+  async (sharedCount) => {
+    const { commands, rest, group, lackingNow } = await overwriteBundle(sharedCount)
+    expect(lackingNow()).toEqual(commands)
+    const ofNewLeader = new Uint8Array(0)
+    group.apply([ofNewLeader, ...rest])
+    expect(lackingNow()).toEqual([])
+  },
+)

@@ -16,7 +16,7 @@ export interface LackingEdits {
   readonly isRecognizable: boolean
 }
 
-/** `group`: the note in the group's log; null if that has none. `since`: the last index that the two logs share. */
+/** `group`: the note in the group's log; null if that has none. `since`: the note's last index that both logs have. */
 export function lackingEdits(
   list: ParcelList,
   group: NoteSide | null,

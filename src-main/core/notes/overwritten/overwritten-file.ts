@@ -6,7 +6,7 @@ import { readJsonFile, removeJsonFile, writeJsonFile } from '../../../storage/di
 import { shipmentSchema } from '../carrying/parcel-codec.ts'
 import { listFile, namesDir } from '../stored-list.ts'
 
-/** `index`: the last log index before the replaced entries. `start`: the note's text there. */
+/** `index`: that of the note's last command before the replaced entries. `start`: the note's text there. */
 const itemSchema = shipmentSchema.extend({ start: z.string() })
 
 /** What the replaced entries did to one note, as parcels. */

@@ -12,7 +12,7 @@ import { conflictWithoutSides } from '../../../logic/edits/queue.ts'
 import type { AppliedNote } from '../../../logic/replicated/apply.ts'
 import { type Applied, applyEntry } from '../../../logic/replicated/apply-entry.ts'
 import { exchangeNote, type NotesState } from '../../../logic/replicated/state.ts'
-import { encodeParcels } from '../carrying/parcel-codec.ts'
+import { appliedIndexOf, encodeParcels } from '../carrying/parcel-codec.ts'
 import type { OverwrittenNote } from './overwritten-file.ts'
 
 export interface Tail {
@@ -35,9 +35,11 @@ interface Start {
 export async function editsIn(tail: Tail): Promise<OverwrittenNote[]> {
   const index = tail.first - 1
   const notes = new Map<NoteId, Start & { readonly parcels: Parcel[] }>()
-  for (const entry of tail.entries.filter(({ type }) => type === 'EntryNormal')) {
+  const entries = tail.entries.filter(({ type }) => type === 'EntryNormal')
+  for (const entry of entries) if (entry.index <= index) await applyLoaded(tail, entry)
+  const shared = new Map(tail.state.notes)
+  for (const entry of entries.filter((each) => each.index > index)) {
     const applied = await applyLoaded(tail, entry)
-    if (entry.index <= index) continue
     for (const step of applied.kind === 'bundle' ? applied.steps() : [applied]) {
       if (step.kind !== 'note' || step.result.kind !== 'applied') continue
       const { command, note, change } = step
@@ -50,7 +52,9 @@ export async function editsIn(tail: Tail): Promise<OverwrittenNote[]> {
     }
   }
   return Array.from(notes, ([id, list]) => {
-    return { id, index, start: list.start, parcels: encodeParcels(list) }
+    // If the group completes a bundle that began in the shared entries, its first commands get indices among those.
+    const noteIndex = appliedIndexOf(shared.get(id) ?? null)
+    return { id, index: noteIndex, start: list.start, parcels: encodeParcels(list) }
   })
 }
 
