@@ -12,6 +12,7 @@ import {
   seriesFingerprint,
   subtractFromDigest,
 } from '../../logic/replicated/digest.ts'
+import { touchedAt } from '../../logic/replicated/purging.ts'
 import { encodeFiles, encodeHead, encodeNote } from '../../logic/replicated/snapshot-codec.ts'
 import type { FrozenNotesState } from '../../logic/replicated/state.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
@@ -142,10 +143,12 @@ async function* recordsOf(source: BackupSource, tally: Tally): AsyncGenerator<La
   }
   for (const file of source.pendingFiles) yield [{ kind: 'pending-file', file }]
   yield* stateRecordsOf(source, tally)
-  for (const { id } of source.state.notes) {
+  for (const note of source.state.notes) {
+    const { id } = note
     const all = tally.unreadable.has(id) ? [] : await source.history(id)
-    // The note may have been edited since the backup began.
-    const later = all.findIndex((frame) => frame.kind !== 'text' && frame.index > source.index)
+    // The note may have been edited since the backup began, also by a bundle whose first indices lie before the backup's.
+    const lastIndex = touchedAt(note)
+    const later = all.findIndex((frame) => frame.kind !== 'text' && frame.index > lastIndex)
     const frames = later < 0 ? all : all.slice(0, later)
     if (frames.length === 0) continue
     const bytes = encodeFile(frames)

@@ -406,6 +406,24 @@ test('a mark that is corrupt or ahead of the files does no harm', async () => {
   }
 })
 
+test('a start writes all versions of a bundle, also those whose index lies before the mark', async () => {
+  const disk = new LyingDisk()
+  const first = openHistory(disk).history
+  const author = new Author().begin('one', first)
+  const before = author.note
+  // Another note's entry lies between the bundle's.
+  createAll(first, ['two'], 3)
+  await first.close(syncMs)
+  const { history } = openHistory(disk, [before])
+  const entryIndex = 4
+  const ofBundle = { onApplied: (step, at) => history.onApplied(step, at, entryIndex) }
+  for (const letter of 'abc') author.edit(0, 0, letter, ofBundle)
+  await history.flush()
+  expect((await history.frames(noteId)).map(({ kind, index }) => [kind, index])).toEqual(
+    [1, 2, 3, entryIndex].map((index) => ['step', index]),
+  )
+})
+
 test('history of a note edited while this device was offline is caught up from a peer', async () => {
   const holder = openHistory(new LyingDisk())
   const disk = new LyingDisk()

@@ -16,6 +16,7 @@ import { openDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { applyEntry } from '../../../logic/replicated/apply-entry.ts'
 import type { LogPosition } from '../../../logic/replicated/chain.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
 import {
   copyState,
   loadedNote,
@@ -81,6 +82,7 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
   const state = copyState(machine.state)
   const { index: committedIndex } = machine
   const { logEnd } = replica
+  const lastIndexes = new Map(Array.from(state.notes, ([id, note]) => [id, touchedAt(note)]))
   const tail = new LogTail(state.notes.values())
   const isWhole =
     !machine.isWaiting && (!isToLogEnd || applyRest(state, tail, replica.logAfter(committedIndex)))
@@ -100,9 +102,10 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
     isWhole,
     tail,
     frames: async (id) => {
-      // The membership may have applied more since.
+      // The membership may have applied more since, also a bundle whose first indices lie before `committedIndex`.
+      const lastIndex = lastIndexes.get(id) ?? 0
       const applied = (await history.frames(id)).filter(
-        (frame) => frame.kind === 'text' || frame.index <= committedIndex,
+        (frame) => frame.kind === 'text' || frame.index <= lastIndex,
       )
       return [...applied, ...tail.steps(id)]
     },
