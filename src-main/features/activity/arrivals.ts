@@ -48,8 +48,9 @@ export class Arrivals {
     return this.#batches.size === 0
   }
 
-  /** Call before the pending edits are merged with the entry. */
-  onApplied(applied: Applied, index: number): void {
+  /** Call before the pending edits are merged with the entry. A bundle's command has an earlier index than the entry that applies it. */
+  onApplied(applied: Applied, commandIndex: number): void {
+    const { index } = this.#parts.machine
     this.#index = index
     const { selfId } = this.#parts
     if (applied.kind === 'files' && applied.result.kind === 'applied') {
@@ -64,7 +65,7 @@ export class Arrivals {
     const { command, note } = applied
     const { noteId } = command
     const client = this.#authorOf(command)
-    if (note !== null && note.index !== index) return // it changed nothing
+    if (note !== null && note.index !== commandIndex) return // it changed nothing
     if (isTrashRecord(command)) return
     // A converted canvas or view spec was reported when it arrived as a file.
     if (command.kind === 'note.create' && hasMarks(note?.fields ?? {})) return
@@ -77,7 +78,7 @@ export class Arrivals {
       )
         this.#add('merged', client, noteId, index)
     }
-    if (note?.conflicts.at(-1)?.index === index) this.#add('conflict', null, noteId, index)
+    if (note?.conflicts.at(-1)?.index === commandIndex) this.#add('conflict', null, noteId, index)
   }
 
   /** A snapshot has replaced the state. Its notes still tell who changed them since. Call before the pending edits are merged. */

@@ -39,6 +39,7 @@ function start(disk: LyingDisk, index = 0, members: readonly object[] = []) {
   const edit = (id: string, at: number, client = '7') => {
     const command = { kind: 'note.change', noteId: id, client }
     const note = { id, index: at, conflicts: [], seqs: {} }
+    machine.index = at
     activity.onApplied({ kind: 'note', command, note, result: { kind: 'applied' } }, at)
   }
   /** Lets time pass, and waits for what that has started. */
