@@ -33,6 +33,16 @@ export function sideOf(note: Note, frames: readonly HistoryFrame[]): NoteSide {
   }
 }
 
+/**
+ * How far `side` has the note's commands, if it has another log's entries up to `index`. That is less than `index` if those entries end
+ * within a bundle, whose first commands have indices among them in the log that completed it.
+ */
+export function lastIndexUpTo({ note, steps, hasStepsAfter }: NoteSide, index: number): number {
+  if (note.index <= index) return note.index
+  const last = steps.findLast((step) => step.index <= index)
+  return last !== undefined && hasStepsAfter(last.index) ? last.index : index
+}
+
 /** The commands of `side` after a log index that `other` has not had. */
 export function newCommands(
   side: NoteSide | null,

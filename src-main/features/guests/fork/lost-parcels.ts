@@ -10,12 +10,18 @@ import {
   repeatedChanges,
   untracedChanges,
 } from '../../../core/notes/diverged/merge-metadata.ts'
-import { type NoteSide, newCommands, Stamps } from '../../../core/notes/diverged/note-side.ts'
+import {
+  lastIndexUpTo,
+  type NoteSide,
+  newCommands,
+  Stamps,
+} from '../../../core/notes/diverged/note-side.ts'
 import { metadataCommands } from '../../../core/notes/diverged/repeated-commands.ts'
 import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import { sealQueue } from '../../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../../logic/edits/parcels/parcel.ts'
 import { appendParcels, filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
+import { runEnd } from '../../../logic/edits/parcels/runs.ts'
 import { conflictWithoutSides } from '../../../logic/edits/queue.ts'
 import { lostClock, lostText, type Sides } from './lost-text.ts'
 
@@ -29,14 +35,22 @@ export function lostParcels(
 ): { readonly list: ParcelList; readonly hasLost: boolean } {
   const { client } = document
   const stamps = new Stamps(sides.theirs)
-  const committed = sides.mine === null ? none : findLostCommits(sides.mine, sides, stamps, client)
-  const all = appendParcels(committed, lackingPending(document, sides, stamps))
+  const committed =
+    sides.mine === null ? none : findLostCommits(sides.mine, forNote(sides), stamps, client)
+  const all = followedBy(committed, lackingPending(document, sides, stamps))
   const { start, parcels } = appendParcels(all, relinking(document, all, relink))
   const fitted = parcels.map((parcel) => ({
     ...parcel,
     command: { ...withoutPositions(parcel.command), client },
   }))
   return { list: { start, parcels: fitted }, hasLost: committed.parcels.length > 0 }
+}
+
+function forNote(sides: Sides): Sides {
+  const { theirs, shared, isSameGroup } = sides
+  return theirs !== null && isSameGroup
+    ? { ...sides, shared: lastIndexUpTo(theirs, shared) }
+    : sides
 }
 
 function findLostCommits(
@@ -95,6 +109,16 @@ function lackingPending({ pending }: Document, sides: Sides, stamps: Stamps): Pa
     ),
   )
   return filterParcels(carried, (parcel) => lacking.has(parcel))
+}
+
+/** The first pending run continues the lost versions, whatever its clock was: it may take one of them back [D13]. */
+function followedBy(committed: ParcelList, pending: ParcelList): ParcelList {
+  if (committed.parcels.length === 0) return pending
+  const end = runEnd(pending.parcels, 0)
+  const parcels = pending.parcels.map((parcel, at) =>
+    at < end ? { ...parcel, clock: lostClock } : parcel,
+  )
+  return appendParcels(committed, { start: pending.start, parcels })
 }
 
 /** Follows the attachments that have got another name. */

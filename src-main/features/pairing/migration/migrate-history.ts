@@ -9,7 +9,12 @@ import {
   repeatedChanges,
   untracedChanges,
 } from '../../../core/notes/diverged/merge-metadata.ts'
-import { type NoteSide, newCommands, sideOf } from '../../../core/notes/diverged/note-side.ts'
+import {
+  lastIndexUpTo,
+  type NoteSide,
+  newCommands,
+  sideOf,
+} from '../../../core/notes/diverged/note-side.ts'
 import {
   deduplicationKey,
   metadataCommands,
@@ -102,7 +107,10 @@ export async function migrateDiverged(
   const note = loadedNote(to.machine.state, id)
   if (theirs === null || note === undefined) return false
   const history = historyWith(theirs.history, note)
-  const shared = split.isRelated && mine ? Math.max(split.index, lastCommonIndex(mine, theirs)) : 0
+  const shared =
+    split.isRelated && mine
+      ? Math.max(lastIndexUpTo(theirs, split.index), lastCommonIndex(mine, theirs))
+      : 0
   const sharedRev = split.isRelated && mine ? lastSharedRev(mine.history, history, shared) : 0
   const descended =
     commonVersion(local.versions, history) ?? versionAtRev(local.versions, sharedRev)
