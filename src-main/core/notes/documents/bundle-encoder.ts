@@ -67,6 +67,11 @@ export function nextEntries(
   return end < 0 ? rest : rest.slice(0, end)
 }
 
+/** Whether one proposal cannot hold all entries. */
+export function takesTurns(encoded: EncodedBundle): boolean {
+  return nextEntries(encoded, 0).length < encoded.entries.length
+}
+
 /** All that the entries depend on. Commands, parcels and notes are immutable, so they are compared by identity. */
 function inputsOf(bundle: Bundle): readonly unknown[] {
   if (bundle.kind === 'commands') return bundle.commands

@@ -82,6 +82,11 @@ export class ProposalGate {
     return stored?.series === series ? stored.parts.length : 0
   }
 
+  /** The note of the series that this device has begun in the log, if any. */
+  unfinishedNoteOf(proposer: DeviceId): NoteId | undefined {
+    return this.#ports.state().series.get(proposer)?.noteId
+  }
+
   /** The log index that the command's author had seen, for an entry of format 2 or 4. Null: the command travels in format 1. */
   seenOf({ kind, seen = 0 }: NoteCommand): number | null {
     const state = this.#ports.state()

@@ -22,7 +22,7 @@ import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { TransientFailure } from '../../../storage/disk/disk.ts'
 import { isTransient } from '../../../storage/disk/durable.ts'
 import type { Outbox } from '../../../storage/outbox/outbox.ts'
-import { BundleEncoder, nextEntries } from './bundle-encoder.ts'
+import { BundleEncoder, nextEntries, takesTurns } from './bundle-encoder.ts'
 import { CommandEncoder } from './command-encoder.ts'
 import { DiskRetry, Stopped } from './disk-retry.ts'
 import { InFlight } from './in-flight.ts'
@@ -36,7 +36,10 @@ export interface ProposerPorts {
   readonly offload: Offload
   /** Hands an entry to the leader. Fails when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
-  readonly gate: Pick<ProposalGate, 'admits' | 'inFormat' | 'usesBundles' | 'storedPartsOf'>
+  readonly gate: Pick<
+    ProposalGate,
+    'admits' | 'inFormat' | 'usesBundles' | 'storedPartsOf' | 'unfinishedNoteOf'
+  >
   isRemoved(id: DeviceId): boolean
   /** How long this device waits for other holders to propose these parcels, before it does so itself. */
   parcelDelayMs(carried: Carried): number
@@ -327,6 +330,7 @@ export class Proposer {
     if (encoded === 'waiting') return null
     // The group will reject one of the first parcels. That is handled for a single one.
     if (encoded === null) return this.#prepareSingly(document, durable, ready)
+    if (this.#isAnothersTurn(document) && takesTurns(encoded)) return null
     const { bundle } = taken
     const commands =
       bundle.kind === 'commands'
@@ -334,6 +338,12 @@ export class Proposer {
         : bundle.list.parcels.map(({ command }) => command)
     const entries = () => nextEntries(encoded, gate.storedPartsOf(document.client, encoded.series))
     return { document: taken.document, commands, entries }
+  }
+
+  /** The log keeps one series of each device. Two long bundles that took turns would replace each other's parts forever. */
+  #isAnothersTurn({ client, noteId }: Document): boolean {
+    const unfinished = this.#ports.gate.unfinishedNoteOf(client)
+    return unfinished !== undefined && unfinished !== noteId && this.#inFlight.has(unfinished)
   }
 
   #prepareSingly(before: Document, durable: PendingNote, ready: () => void): Prepared | null {

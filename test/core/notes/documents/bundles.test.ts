@@ -181,6 +181,30 @@ test('a bundle that is longer than a command goes in turns, and takes effect wit
   expect(committed()).toMatchObject({ body: atBeach, rev: 5 })
 })
 
+test('two notes whose bundles each take three turns do not replace each other’s parts', async () => {
+  const { laptop, id, setHasLeader, commit, pass } = await pair()
+  const note = { title: null, body: base, tags: [], fields: {}, origin: null }
+  const other = value(await laptop.writes.create(note, { ms: 0 })).id
+  await turns()
+  await commit(laptop.sent.splice(0))
+  await setHasLeader(false)
+  const pasted = 'y'.repeat(0.7 * commandBytesMax)
+  for (const body of [pasted, '', pasted, '', pasted, atBeach]) {
+    await pass(versionPauseMs)
+    for (const each of [id, other])
+      value(await laptop.writes.putText(each, { body, baseRev: null }, { ms: 0 }))
+  }
+  await setHasLeader(true)
+  for (let round = 0; round < 8; round++) {
+    await commit(laptop.sent.splice(0))
+    await pass(resendMsMax)
+    laptop.proposer.tick()
+    await turns()
+  }
+  const { notes } = laptop.machine.state
+  expect([notes.get(id).body, notes.get(other).body]).toEqual([atBeach, atBeach])
+}, 120_000)
+
 test.each([
   ['beside an earlier release', [bundleFormat, bundleFormat - 1]],
   ['on a device that is alone', [bundleFormat]],
