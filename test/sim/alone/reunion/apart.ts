@@ -42,7 +42,11 @@ export async function writeApart(
   await world.desk.waitFor('the same texts at home', () => showTheSame(world, home, ids))
   if (world.dice.chance(50)) await world.sleep(pauseMs)
   return texts.map(({ kind, base }, note) => {
-    const sideOf = (side: number) => ({ author: authors[side], versions: written[note][side] })
+    const sideOf = (side: number) => ({
+      author: authors[side],
+      versions: written[note][side],
+      wasCommitted: home.includes(authors[side]),
+    })
     return { id: ids[note], kind, base, sides: [sideOf(0), sideOf(1)] }
   })
 }

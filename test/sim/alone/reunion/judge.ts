@@ -16,6 +16,8 @@ export interface Written {
 export interface Side {
   readonly author: Role
   readonly versions: readonly Written[]
+  /** Its author had a majority, so each version was the group's text for a while. */
+  readonly wasCommitted?: boolean
 }
 
 export interface SharedNote {
@@ -58,11 +60,16 @@ export class Judge {
     return [`base ${quote(this.note.base)}`, ...lasts].join('\n    ')
   }
 
-  /** A device has each last text whole or not at all, and an author has its own. */
+  /** A device has each last text whole or not at all, and an author has its own. Another may lag behind its group, as after a power cut. */
   mayShow(role: Role, text: string): boolean {
     const { base, sides } = this.note
     const own = sides.find(({ author }) => author === role)
-    const unmerged = own ? [this.#lastOf(own)] : [base, ...sides.map((side) => this.#lastOf(side))]
+    const committed = sides.flatMap((side) =>
+      side.wasCommitted ? side.versions.map((each) => each.text) : [],
+    )
+    const unmerged = own
+      ? [this.#lastOf(own)]
+      : [base, ...committed, ...sides.map((side) => this.#lastOf(side))]
     return unmerged.includes(text) || this.#merges.some((each) => each.text === text)
   }
 
