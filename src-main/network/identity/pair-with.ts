@@ -15,6 +15,7 @@ import {
   type PairingError,
   type PairingErrorKind,
   provenMs,
+  silentHostMs,
   stepMs,
 } from './pairing.ts'
 import type { PairingMessage } from './pairing-message.ts'
@@ -68,7 +69,7 @@ async function prove(
   session.send({ kind: 'proof', proof })
   const welcome = await expectReply(session, ['welcome'], stepMs)
   if (!welcome.ok) return welcome
-  const { joiner, proof: theirs } = welcome.value
+  const { joiner, proof: theirs, keepAlive } = welcome.value
   // The peer must prove the code too: an impostor could simply accept any code.
   if (!typed.accepts(theirs)) return reject('malformed', notQuire)
   if (joiner.pin !== link.pin) return reject('malformed', notQuire)
@@ -102,9 +103,10 @@ async function prove(
       session.close()
       return reply.ok ? ok(null) : reply
     },
-    requestJoin: async (request) => {
-      session.send({ kind: 'join-request', ...request })
-      const reply = await expectReply(session, ['invitation', 'linked'], joinRequestTimeoutMs)
+    requestJoin: async (asked) => {
+      session.send({ kind: 'join-request', ...asked, keepAlive })
+      const silenceMs = keepAlive ? silentHostMs : joinRequestTimeoutMs
+      const reply = await expectDecision(session, request.clock, silenceMs)
       if (reply.ok) return reply
       session.close()
       return fail({ ...reply.error, triesLeft: null })
@@ -136,6 +138,22 @@ export async function sendInvitation(
 }
 
 type Reply<K extends PairingMessage['kind']> = Extract<PairingMessage, { kind: K }>
+
+/** The host's reply to a join request. Each `keep-alive` before it extends the wait, up to `joinRequestTimeoutMs`. */
+async function expectDecision(
+  session: PairingSession,
+  clock: Clock,
+  silenceMs: number,
+): Promise<Outcome<Reply<'invitation' | 'linked'>, PairingError>> {
+  const deadline = clock.now() + joinRequestTimeoutMs
+  for (let leftMs = joinRequestTimeoutMs; leftMs > 0; leftMs = deadline - clock.now()) {
+    const kinds = ['invitation', 'linked', 'keep-alive'] as const
+    const reply = await expectReply(session, kinds, Math.min(silenceMs, leftMs))
+    if (!reply.ok) return reply
+    if (reply.value.kind !== 'keep-alive') return ok(reply.value)
+  }
+  return reject(...silenceErrors['timed-out'])
+}
 
 async function expectReply<K extends PairingMessage['kind']>(
   session: PairingSession,

@@ -31,23 +31,27 @@ const queueStateSchema = z.object({
 })
 export type QueueState = Readonly<z.infer<typeof queueStateSchema>>
 
+/** The sender knows the message `keep-alive`, which releases up to 0.7.0 reject. */
+const keepAlive = lenient(z.literal(true))
+
 // On the wire, `joiner` is spelled `newcomer`, and `join-request` is spelled `ask-in`.
 const messageSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('try'), share: bytesSchema }),
   z.object({ kind: z.literal('share'), share: bytesSchema }),
   z.object({ kind: z.literal('proof'), proof: bytesSchema }),
   z
-    .object({ kind: z.literal('welcome'), proof: bytesSchema, newcomer: joinerSchema })
-    .transform(({ kind, proof, newcomer }) => ({ kind, proof, joiner: newcomer })),
+    .object({ kind: z.literal('welcome'), proof: bytesSchema, newcomer: joinerSchema, keepAlive })
+    .transform(({ newcomer, ...rest }) => ({ ...rest, joiner: newcomer })),
   z.object({ kind: z.literal('confirm'), host: hostSchema }),
   z.object({ kind: z.literal('linked'), host: hostSchema, from: lenient(relinkerSchema) }),
   z
-    .object({ kind: z.literal('ask-in'), newcomer: joinerSchema, bring: z.boolean() })
-    .transform(({ newcomer, bring }) => ({
+    .object({ kind: z.literal('ask-in'), newcomer: joinerSchema, bring: z.boolean(), keepAlive })
+    .transform(({ newcomer, ...rest }) => ({
+      ...rest,
       kind: 'join-request' as const,
       joiner: newcomer,
-      bring,
     })),
+  z.object({ kind: z.literal('keep-alive') }),
   z.object({ kind: z.literal('invitation'), invitation: invitationSchema }),
   z.object({ kind: z.literal('confirmed') }),
   z.object({ kind: z.literal('queue-check'), token: queueTokenSchema, ...queueStateSchema.shape }),
@@ -72,10 +76,14 @@ export function encodePairing(message: PairingMessage): Uint8Array {
       return writeJson({ kind: message.kind, share: base64(message.share) })
     case 'proof':
       return writeJson({ kind: message.kind, proof: base64(message.proof) })
-    case 'welcome':
-      return writeJson({ kind: 'welcome', proof: base64(message.proof), newcomer: message.joiner })
-    case 'join-request':
-      return writeJson({ kind: 'ask-in', newcomer: message.joiner, bring: message.bring })
+    case 'welcome': {
+      const { proof, joiner, keepAlive } = message
+      return writeJson({ kind: 'welcome', proof: base64(proof), newcomer: joiner, keepAlive })
+    }
+    case 'join-request': {
+      const { joiner, bring, keepAlive } = message
+      return writeJson({ kind: 'ask-in', newcomer: joiner, bring, keepAlive })
+    }
     case 'invitation': {
       const members = message.invitation.members.map(serializeMember)
       return writeJson({ ...message, invitation: { ...message.invitation, members } })

@@ -1,6 +1,6 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import type { PairingLink } from './pairing.ts'
+import { keepAliveMs, type PairingLink } from './pairing.ts'
 import { decodePairing, encodePairing, type PairingMessage } from './pairing-message.ts'
 
 /** Limit on buffered messages. More is a protocol violation. */
@@ -16,6 +16,7 @@ export class PairingSession {
   #waiting: ((received: Outcome<PairingMessage, Silence>) => void) | null = null
   #over: Silence | null = null
   #closed: () => void = () => undefined
+  #stopKeepAlive: () => void = () => undefined
   /** Resolves when the link has closed. */
   readonly closed: Promise<void>
 
@@ -40,7 +41,16 @@ export class PairingSession {
   }
 
   send(message: PairingMessage): void {
+    this.#stopKeepAlive()
     this.link.send(encodePairing(message))
+  }
+
+  /** Shows the other side that this one is still there, until it sends its next message or the conversation ends. */
+  keepAlive(): void {
+    if (this.isOver) return
+    this.#stopKeepAlive = this.#clock.every(keepAliveMs, () =>
+      this.link.send(encodePairing({ kind: 'keep-alive' })),
+    )
   }
 
   /** The next message, buffered or arriving within `ms`. An error ends the conversation. */
@@ -58,6 +68,7 @@ export class PairingSession {
   }
 
   close(): void {
+    this.#stopKeepAlive()
     this.link.close()
   }
 
@@ -70,6 +81,7 @@ export class PairingSession {
   }
 
   #end(reason: Silence): void {
+    this.#stopKeepAlive()
     this.#over ??= reason
     this.#deliver(fail(this.#over))
     if (reason !== 'closed') this.link.close()

@@ -154,7 +154,7 @@ export class PairingWindow {
     this.#notify()
     if (this.#rejectIfBlocked(session)) return
     const joiner = this.#options.describe()
-    session.send({ kind: 'welcome', proof, joiner })
+    session.send({ kind: 'welcome', proof, joiner, keepAlive: true })
     await this.#awaitConfirmation(session, joiner)
   }
 
@@ -174,6 +174,7 @@ export class PairingWindow {
     }
     const { admit } = this.#options
     if (response.value.kind === 'join-request' && admit !== undefined) {
+      if (response.value.keepAlive) session.keepAlive()
       return this.#onJoinRequest(session, response.value, admit)
     }
     if (admit !== undefined) return

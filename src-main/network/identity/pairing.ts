@@ -28,6 +28,7 @@
  *
  *   joiner                            member
  *   ask-in {joiner}      ->                       the code is spent; a person is asked
+ *                          <-  keep-alive         repeated meanwhile, if both `welcome` and `ask-in` had `keepAlive`
  *                          <-  invitation {cluster…}, or linked, or refused
  *   joined                 ->
  */
@@ -67,6 +68,10 @@ export const stepMs = 5_000
 export const provenMs = 20_000
 /** Timeout from a join request to the invitation: a user must agree, and the leader must commit. */
 export const joinRequestTimeoutMs = windowMs + 60_000
+/** Meanwhile the host shows this often that it is still there. One that loses power closes no connection. */
+export const keepAliveMs = 5_000
+/** The joiner gives up on such a host after this silence. */
+export const silentHostMs = 30_000
 /** Timeout from the confirmation to the invitation, while the leader commits; then the idle timeout of the join. */
 export const joiningMs = 60_000
 export const messageBytesMax = 64 * 1024

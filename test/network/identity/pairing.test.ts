@@ -6,15 +6,19 @@ import {
   type Invitation,
   type JoinerInfo,
   joiningMs,
+  joinRequestTimeoutMs,
+  keepAliveMs,
   longTryMs,
   type PairedJoiner,
   type PairingWindowState,
+  type PendingJoin,
   provenMs,
+  silentHostMs,
   stepMs,
   triesMax,
   windowMs,
 } from '../../../src-main/network/identity/pairing.ts'
-import { encodePairing } from '../../../src-main/network/identity/pairing-message.ts'
+import { decodePairing, encodePairing } from '../../../src-main/network/identity/pairing-message.ts'
 import { PairingWindow } from '../../../src-main/network/identity/pairing-window.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
@@ -468,4 +472,91 @@ test('a long code allows one attempt per `longTryMs`', async () => {
     expect(responseCount).toBe(expected)
     clock.advance(longTryMs)
   }
+})
+
+/** A joiner asks a member, whose user takes a while. `unaware`: that side drops `keepAlive`, as releases up to 0.7.0 do. */
+async function askingToJoin(unaware?: 'host' | 'joiner') {
+  const clock = new ManualClock()
+  const requests: PendingJoin[] = []
+  const window = new PairingWindow({
+    random: seededRandom(1),
+    clock,
+    check: codeCheck(seededRandom(2)),
+    pin: shownPin,
+    isLong: false,
+    pairingBlocker: () => null,
+    describe: () => ({ ...joiner, isHost: true }),
+    join: async () => fail('a host joins nobody'),
+    admit: (request) => new Promise(() => requests.push(request)),
+    changed: () => undefined,
+  })
+  const wire = { isCut: false, kinds: [] as string[] }
+  const [near, far] = linkPair()
+  const from = (side: typeof unaware, link: typeof near) => ({
+    ...link,
+    send: (bytes: Uint8Array) => {
+      const message = decodePairing(bytes)
+      wire.kinds.push(message.kind)
+      if (wire.isCut) return
+      link.send(side === unaware ? encodePairing({ ...message, keepAlive: undefined }) : bytes)
+    },
+  })
+  window.accept(from('host', far))
+  const code = window.state.kind === 'waiting' ? window.state.code : ''
+  const dial = async () => ok(from('joiner', near))
+  const member = await paired(pairWith({ address: '', code, pin: typedPin, dial, check, clock }))
+  const answers: unknown[] = []
+  void member
+    .requestJoin({ joiner: { ...joiner, pin: typedPin }, bring: true })
+    .then((answer) => answers.push(answer))
+  await settle()
+  const wait = async (ms: number) => {
+    for (let left = ms; left > 0; left -= keepAliveMs) {
+      clock.advance(Math.min(left, keepAliveMs))
+      await settle()
+    }
+  }
+  return { request: requests[0], answers, wire, wait }
+}
+
+const timedOut = { ok: false, error: { kind: 'timed-out' } }
+
+test.each([0, 2 * keepAliveMs])(
+  'a joiner stops waiting for a host that goes silent %d ms after its request',
+  async (ms) => {
+    const { answers, wire, wait } = await askingToJoin()
+    await wait(ms)
+    wire.isCut = true
+    await wait(silentHostMs - 1)
+    expect(answers).toEqual([])
+    await wait(1)
+    expect(answers).toMatchObject([timedOut])
+  },
+)
+
+test.each([undefined, 'host'] as const)(
+  'a joiner waits while the host’s user decides (of an earlier release: %s)',
+  async (unaware) => {
+    const { request, answers, wire, wait } = await askingToJoin(unaware)
+    await wait(windowMs)
+    expect(wire.kinds.includes('keep-alive')).toBe(unaware === undefined)
+    void request.complete(invitation)
+    await wait(2 * keepAliveMs)
+    expect(answers).toEqual([ok({ kind: 'invitation', invitation })])
+    expect(wire.kinds.at(-1)).toBe('invitation')
+  },
+)
+
+test('a joiner of an earlier release gets no keep-alive', async () => {
+  const { wire, wait } = await askingToJoin('joiner')
+  await wait(2 * keepAliveMs)
+  expect(wire.kinds.at(-1)).toBe('join-request')
+})
+
+test('a host cannot keep a joiner waiting without end', async () => {
+  const { answers, wait } = await askingToJoin()
+  await wait(joinRequestTimeoutMs - 1)
+  expect(answers).toEqual([])
+  await wait(1)
+  expect(answers).toMatchObject([timedOut])
 })
