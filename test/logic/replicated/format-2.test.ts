@@ -178,3 +178,14 @@ test('format 2 is used only among several members that all read it', () => {
   expect(uses({ reads: 2 }, { reads: 2 }, {})).toBe(false)
   expect(uses({ reads: 2 }, { reads: 2 }, { reads: 1, removedAt: 5 })).toBe(true)
 })
+
+test('a sole member uses format 2 only if it and its former members read it', () => {
+  const uses = (own: number, former: number) => {
+    const members = new Map([
+      ['1', { id: '1', reads: own, removedAt: null }],
+      ['2', { id: '2', reads: former, removedAt: 5 }],
+    ])
+    return usesFormat2({ format: 1, members })
+  }
+  expect([uses(2, 2), uses(2, 1), uses(1, 2)]).toEqual([true, false, false])
+})

@@ -111,3 +111,18 @@ test('a group uses format 4 once it has two members and all of them read it', ()
   expect(uses({ reads: 4 }, { reads: 4 }, {})).toBe(false)
   expect(uses({ reads: 4 }, { reads: 4 }, { reads: 3, removedAt: 5 })).toBe(true)
 })
+
+test.each([
+  ['never had another', [], 1, false],
+  ['had only a joiner that never came', [{}], 1, false],
+  ['had one that reads it', [{ reads: 4 }], 1, true],
+  ['had one that could not return afterward', [{ reads: 4 }, { reads: 3 }], 1, false],
+  ['had one that cannot return as it is', [{ reads: 4 }, { reads: 2 }], 3, true],
+])('whether a sole member uses format 4 if its group %s', (_, former, format, isUsed) => {
+  const records = [
+    { reads: 6, removedAt: null },
+    ...former.map((each) => ({ ...each, removedAt: 5 })),
+  ]
+  const members = new Map(records.map((each, id) => [`${id}`, each]))
+  expect(usesFormat4({ format, members })).toBe(isUsed)
+})

@@ -5,6 +5,7 @@ import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
 import { inFormat2, inFormat4 } from '../../../logic/replicated/command-codec.ts'
 import {
+  isFormatUndecided,
   isSoleMember,
   readsBundles,
   usesFormat2,
@@ -53,6 +54,7 @@ export class ProposalGate {
     if (this.#ports.isRenaming() && commands.some(usesNames)) return false
     const state = this.#ports.state()
     const hasPurge = commands.some(({ kind }) => kind === 'note.purge')
+    if (hasPurge && isFormatUndecided(state)) return false
     if (commands.some(isMove) || (hasPurge && state.format < 2)) {
       // During a long merge the document lags behind the state.
       if (note?.chain !== state.notes.get(noteId)?.chain) return false
