@@ -13,24 +13,35 @@ const latest = '2026-11-22T10:00:00.000Z'
 const three = '3'
 
 /** Our commands follow the split. The group has deleted a note that this device created under its former id. */
-function verdictOn(commands: NoteCommand[], lastAt = at) {
+function verdictOn(
+  commands: NoteCommand[],
+  lastAt = at,
+  { isRelated = true, parentIndex = 0 } = {},
+) {
   const log = new Log()
   for (const command of commands) log.apply(command)
   const steps = commands.map((command, before) => {
     return { kind: 'step', index: before + 1, term: 1, command, removed: '' }
   })
   const from = { state: log.state, frames: async () => steps }
-  const split = { isRelated: true, index: 0, indexMax: 0, isKnown: true, mayBeCopy: false }
+  const split = { isRelated, index: 0, indexMax: 0, isKnown: true, mayBeCopy: false }
   const seqs = { [two]: { seq: 1, at: lastAt, rev: 1, index: 1 } }
   const tombstone = { id: noteId, index: 2, client: two, seq: 2, seqs }
-  return judgeDeleted({ from, split } as unknown as Migration, tombstone)
+  return judgeDeleted({ from, split, parentIndex } as unknown as Migration, tombstone)
 }
 
-test('[E25] a creation that was sent again under a new id does not bring a deleted note back', async () => {
-  expect(await verdictOn([create({ client: one })])).toBe('unchanged')
+test('[E25] a creation that was sent again under a new id is in doubt, because it may have other words by then', async () => {
+  expect(await verdictOn([create({ client: one })])).toBe('in-doubt')
+  expect(await verdictOn([create({ client: one })], at, { isRelated: false })).toBe('in-doubt')
 })
 
-test('[E25] another creation, or an edit after the same one, does', async () => {
+test('[E25] a creation that the tombstone names, or that was committed before a first join, is not', async () => {
+  expect(await verdictOn([create({ client: two })])).toBe('unchanged')
+  const neverRecovered = { isRelated: false, parentIndex: Number.POSITIVE_INFINITY }
+  expect(await verdictOn([create({ client: one })], at, neverRecovered)).toBe('unchanged')
+})
+
+test('[E25] another creation, or an edit after the same one, brings a deleted note back', async () => {
   expect(await verdictOn([create({ at: later })])).toBe('edited')
   expect(await verdictOn([create(), change({ at: later })])).toBe('edited')
 })

@@ -33,10 +33,29 @@ export function findTombstone(
 }
 
 /** Of our committed note, which the group has deleted permanently. */
-export async function judgeDeleted({ from, split }: Migration, purged: Purged): Promise<Verdict> {
+export async function judgeDeleted(migration: Migration, purged: Purged): Promise<Verdict> {
+  const { from, split } = migration
   const mine = loadedNote(from.state, purged.id)
   if (mine === undefined || mine.index <= split.index) return 'unchanged'
-  return judge(sideOf(mine, await from.frames(mine.id)), purged, split, laterTimes(from, purged))
+  const side = sideOf(mine, await from.frames(mine.id))
+  const verdict = judge(side, purged, split, laterTimes(from, purged))
+  return verdict === 'unchanged' && mayHaveOtherWords(migration, side, purged)
+    ? 'in-doubt'
+    : verdict
+}
+
+/**
+ * Whether our last write is a creation that the tombstone shows only by its time. If a backup held it unsent, typing may have changed
+ * its text on either side. One that was committed before a first join has reached the group as it is.
+ */
+function mayHaveOtherWords(
+  { split, parentIndex }: Migration,
+  side: NoteSide,
+  { seqs }: Purged,
+): boolean {
+  const last = writesAfter(side, split.index).at(-1)
+  if (seqs === undefined || !last?.isCreation || hasSeq({ seqs }, last)) return false
+  return split.isRelated || last.index > parentIndex
 }
 
 /**
