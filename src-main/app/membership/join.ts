@@ -310,6 +310,7 @@ async function migrateInto(
   const { events } = memberships.ports
   const parent = await readParent(room.disk)
   const ancestors = { from: ancestorsOf(memberships.parent), to: ancestorsOf(parent) }
+  joining.unmet.recordFormerId(before.selfId)
   await before.overwritten.bringAll()
   // A migration would wait for room without end.
   const report = await Promise.race([migrateNotes(before, joining, ancestors), room.exhausted])

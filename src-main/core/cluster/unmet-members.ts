@@ -20,7 +20,7 @@ const heldRequest = 'group/held'
 const heldMs = 5_000
 const heldSchema = z.array(z.tuple([deviceIdSchema, countSchema])).max(membersMax)
 
-/** The members that hold this device's addition, as a peer has said. Stored with the identity, so that it ends with the membership. */
+/** The members that hold this device's addition, as a peer has said, and its own former id. Stored with the identity, so that it ends with the membership. */
 export const informedFile: JsonFile<{ readonly informed: readonly DeviceId[] }> = {
   path: 'identity/informed.json',
   version: 1,
@@ -104,6 +104,13 @@ export class UnmetMembers {
     for (const [id] of informed) this.#informed.add(id)
     this.#file.scheduleWrite()
     changed()
+  }
+
+  /** The group lists the id that this device had before it was added again, until that is removed. No code can connect the two. */
+  recordFormerId(id: DeviceId): void {
+    if (!this.#ports.table().has(id)) return
+    this.#informed.add(id)
+    this.#file.scheduleWrite()
   }
 
   /** A device has asked for a link with a key that is not in the address book. It need not be of this group. */

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import {
   hangUpsMin,
+  readInformed,
   refusedKeyMs,
   UnmetMembers,
 } from '../../../src-main/core/cluster/unmet-members.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
 
 const record = (id: string, addedAt: number, more = {}) => [
   id,
@@ -82,4 +84,14 @@ test('[E35] a member that was met counts as unmet while it keeps hanging up befo
   }
   expect(tickAt(refusedKeyMs - 1)).toEqual([true, 1])
   expect(tickAt(refusedKeyMs)).toEqual([false, 2])
+})
+
+test('[E35] a device’s own former id does not count as unmet, also after a restart', async () => {
+  const disk = new LyingDisk()
+  await disk.makeDir('identity')
+  const members = unmet(household, { disk, log: console })
+  members.recordFormerId('3')
+  await members.close()
+  const restarted = unmet(household, { stored: await readInformed(disk) })
+  expect([members.has('3'), restarted.has('3'), restarted.has('2')]).toEqual([false, false, true])
 })
