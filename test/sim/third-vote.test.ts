@@ -368,3 +368,126 @@ test('a rename that a device brings along when it is added again is listed until
   expect(await noteOn(laptop, 'Rome')).toMatchObject({ notebook: 'Tours' })
   expect(world.violations).toEqual([])
 })
+
+/** Home renames a notebook alone, and is then removed and added again, without a majority at first. */
+async function addedAgainAfterRename() {
+  const story = await household()
+  const { laptop, home, work, ask, meet } = story
+  await meet(laptop, work)
+  await ask(laptop.device.notes.create({ body: 'Rome', notebook: 'Trips' }, committed))
+  await meet(laptop, home)
+  await meet(home)
+  const rename = (from: string, to: string) =>
+    ask(notesOn(home.device).renameAll({ what: 'notebook', from, to }, atOnce))
+  await rename('Trips', 'Tours')
+  const formerId = home.device.id
+  await meet(laptop, work)
+  await ask(membersOn(laptop.device).remove(formerId))
+  await ask(laptop.device.notes.create({ body: 'Oslo', notebook: 'Trips' }, committed))
+  await meet(laptop, home)
+  const { code, address } = await ask(home.device.pairing.open())
+  await ask(laptop.device.pairing.add({ ref: null, address, code, bring: true, queue: true }))
+  await meet(laptop, work)
+  await meet(laptop, home)
+  expect(home.device.id).not.toBe(formerId)
+  return { ...story, rename }
+}
+
+test('[E10] a rename that is brought along moves the notes that the group has gained, and precedes a second one', async () => {
+  const { world, laptop, home, work, meet, noteOn, rename } = await addedAgainAfterRename()
+  await rename('Tours', 'Travels')
+  for (const desktop of [work, home]) await meet(laptop, desktop)
+  for (const title of ['Rome', 'Oslo'])
+    expect(await noteOn(laptop, title)).toMatchObject({ notebook: 'Travels' })
+  expect(world.violations).toEqual([])
+})
+
+test('[E10] a join into an unrelated group renames none of its notes', async () => {
+  const { world, laptop, home, work, ask, meet, noteOn } = await household()
+  await meet(laptop, work)
+  await ask(laptop.device.notes.create({ body: 'Rome', notebook: 'Trips' }, committed))
+  await meet(laptop, home)
+  await meet(home)
+  const change = { what: 'notebook', from: 'Trips', to: 'Tours' }
+  await ask(notesOn(home.device).renameAll(change, atOnce))
+  const other = world.add()
+  await world.run(stayMs)
+  await ask(other.device.notes.create({ body: 'Oslo', notebook: 'Trips' }, committed))
+  expect(await world.ask(world.pair(other, home), 60_000)).toBe(true)
+  await world.run(stayMs)
+  expect(await noteOn(other, 'Rome')).toMatchObject({ notebook: 'Tours' })
+  expect(await noteOn(other, 'Oslo')).toMatchObject({ notebook: 'Trips' })
+})
+
+test('[E10] an unsent rename outlasts a recovery, and enters the new group’s log', async () => {
+  const { laptop, home, work, ask, meet, noteOn } = await household()
+  await meet(laptop, work)
+  await ask(laptop.device.notes.create({ body: 'Rome', notebook: 'Trips' }, committed))
+  await meet(laptop, home)
+  await meet(home)
+  const change = { what: 'notebook', from: 'Trips', to: 'Tours' }
+  await ask(notesOn(home.device).renameAll(change, atOnce))
+  await ask(home.device.group.recover('Home'))
+  await meet(home)
+  expect((await home.device.member()).machine.state.renames).toMatchObject([change])
+  expect(await noteOn(home, 'Rome')).toMatchObject({ notebook: 'Tours' })
+})
+
+test.each(['before', 'after'])(
+  '[E25] a note that is deleted %s a recovery stays deleted, though a former member holds its edit as a parcel',
+  async (when) => {
+    const { world, laptop, home, work, ask, meet, noteOn } = await household()
+    await meet(laptop, home)
+    await ask(laptop.device.notes.create({ body: 'Secret' }, atOnce))
+    await world.run(2_000)
+    await meet(laptop, work)
+    const { id } = await noteOn(work, 'Secret')
+    await meet(work)
+    const purge = () => ask(notesOn(work.device).purge(id, atOnce))
+    if (when === 'before') await purge()
+    await ask(work.device.group.recover('Work'))
+    if (when === 'after') await purge()
+    await meet(work, home)
+    expect(await world.ask(world.pair(work, home), 60_000)).toBe(true)
+    await world.run(stayMs)
+    expect(await noteOn(home, 'Secret')).toBeUndefined()
+    expect(world.violations).toEqual([])
+  },
+)
+
+test('[E25] a deleted note whose creation a backup has committed in a recovery goes to Trash', async () => {
+  const { world, laptop, home, work, ask, meet, noteOn } = await household()
+  await meet(laptop, work)
+  await meet(work)
+  const { id } = await ask(work.device.notes.create({ body: 'Secret, and more' }, atOnce))
+  const backup = work.disk.copy()
+  await meet(laptop, work)
+  await meet(laptop, home)
+  await ask(notesOn(laptop.device).purge(id, committed))
+  await meet()
+  work.disk = backup
+  await meet(work)
+  await ask(work.device.group.recover('Work'))
+  await meet(laptop, home, work)
+  expect(await world.ask(world.pair(laptop, work), 60_000)).toBe(true)
+  await world.run(stayMs)
+  expect(await noteOn(laptop, 'Secret, and more')).toMatchObject({ trashed: true })
+})
+
+test('[E10] a note that was filed after a fork follows the unsent rename of its notebook', async () => {
+  const { world, laptop, home, work, ask, meet, noteOn } = await household()
+  await meet(laptop, work)
+  const { id } = await ask(laptop.device.notes.create({ body: 'Rome' }, committed))
+  await meet(laptop, home)
+  await meet(work)
+  await ask(work.device.group.recover('Work'))
+  await meet(laptop, home)
+  await ask(home.device.notes.edit(id, { notebook: 'Trips' }, committed))
+  await meet(home)
+  const change = { what: 'notebook', from: 'Trips', to: 'Tours' }
+  await ask(notesOn(home.device).renameAll(change, atOnce))
+  await meet(home, work)
+  expect(await world.ask(world.pair(work, home), 60_000)).toBe(true)
+  await world.run(stayMs)
+  expect(await noteOn(work, 'Rome')).toMatchObject({ notebook: 'Tours' })
+})

@@ -63,11 +63,3 @@ function withMove(
   const { pending } = document
   return { ...document, pending: withCommands(pending, [...pending.commands, move]) }
 }
-
-/** What a move does to its note. Null: the command is no move. */
-export function changeOfMove(command: NoteCommand): NameChange | null {
-  const { replaces: from } = command
-  if (from === undefined) return null
-  if (command.kind === 'note.tags') return { what: 'tag', from, to: command.add[0] ?? '' }
-  return command.kind === 'note.set' ? { what: 'notebook', from, to: String(command.value) } : null
-}

@@ -3,15 +3,12 @@ import { addressOf } from '../../../../src-shared/files/file.ts'
 import { textField } from '../../../../src-shared/i18n/fields.ts'
 import type { WaitingChanges } from '../../../../src-shared/ipc/status.ts'
 import { headOfHeld } from '../../../../src-shared/notes/evicted-text.ts'
-import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { majority } from '../../../core/cluster/status-sentence.ts'
 import {
   describeChange,
   type WaitingChange,
   waitingSentence,
 } from '../../../core/cluster/waiting-changes.ts'
-import { changeOfMove } from '../../../logic/edits/moves.ts'
-import { isMove } from '../../../logic/edits/preconditions.ts'
 import type { StatusParts } from './status-parts.ts'
 
 /** Emptying Trash makes one change for each note. */
@@ -53,21 +50,11 @@ export function listWaitingHere(member: OwnParts): readonly WaitingChange[] {
   return [...listRenames(member), ...listDeletions(member), ...listFileChanges(member)]
 }
 
-function listRenames(member: OwnParts): WaitingChange[] {
-  return [...member.renames.unsent, ...listBroughtRenames(member)].map(({ what, from, to }) => {
+function listRenames({ renames }: OwnParts): WaitingChange[] {
+  return renames.unsent.map(({ what, from, to }) => {
     const prefix = what === 'tag' ? '#' : ''
     return { kind: 'rename', name: prefix + from, to: prefix + to }
   })
-}
-
-/** A join takes a rename's moves along, but not its record. */
-function listBroughtRenames({ renames, proposer }: OwnParts): NameChange[] {
-  const recorded = new Set(renames.unsent.map(({ at }) => at))
-  const changes = [...proposer.pending]
-    .flatMap(({ document }) => document.pending.commands.filter(isMove))
-    .filter(({ at }) => !recorded.has(at))
-    .flatMap((move) => changeOfMove(move) ?? [])
-  return [...new Map(changes.map((change) => [JSON.stringify(change), change])).values()]
 }
 
 function listDeletions({ proposer }: OwnParts): WaitingChange[] {

@@ -1,6 +1,7 @@
 import { type NoteId, newEpoch } from '../../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
+import { causeOf, TextError } from '../../../../src-shared/i18n/fields.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { validateTag } from '../../../../src-shared/notes/replicated/command-check.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
@@ -9,7 +10,7 @@ import { changesIn, withMoves } from '../../../logic/edits/moves.ts'
 import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
 import { unsealedOf } from '../../../logic/edits/queue.ts'
 import { encodeRename } from '../../../logic/replicated/command-codec.ts'
-import { isSoleMember, usesFormat2 } from '../../../logic/replicated/format.ts'
+import { isFormatUndecided, isSoleMember, usesFormat2 } from '../../../logic/replicated/format.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
 import type { ApiError, Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
@@ -48,6 +49,7 @@ export class BulkRenames {
   /** Renames are queued one at a time, because each works on the result of the one before. */
   readonly #lock = new Lock()
   #isSending = false
+  #hasAdopted = false
   #retryAt = 0
 
   constructor(ports: RenamesPorts) {
@@ -65,6 +67,24 @@ export class BulkRenames {
       for (const job of this.unsent) if (job.stage === 'moving') await this.#move(job)
       if (!this.isRenaming) this.#ports.released()
     })
+  }
+
+  /**
+   * Takes over the unsent renames of the device's former membership, whose log is this one's up to `sharedIndex`. They are sent once
+   * this membership has taken over and is opened again, so that they change no note while it is migrated.
+   */
+  async adopt(entries: readonly RenameEntry[], sharedIndex: number): Promise<void> {
+    for (const each of entries) {
+      if (this.#ports.state().renames.some(({ id }) => id === each.id)) continue
+      this.#hasAdopted = true
+      const seen = Math.min(each.seen, sharedIndex)
+      const entry = { ...each, seen, checked: Math.min(each.checked, sharedIndex) }
+      const isStored = await this.log.update(
+        entry.id,
+        (job) => job ?? { ...jobOf(entry, 'done'), entry },
+      )
+      if (!isStored) throw new TextError(causeOf(notStored))
+    }
   }
 
   /** Resolves when the moves of the stored entries are queued. */
@@ -220,7 +240,8 @@ export class BulkRenames {
   async #send(): Promise<void> {
     const { clock, mayPropose, conditions, released } = this.#ports
     const [job] = this.unsent
-    if (job === undefined || this.#isSending || !mayPropose() || clock.now() < this.#retryAt) return
+    if (job === undefined || this.#isSending || this.#hasAdopted) return
+    if (!mayPropose() || clock.now() < this.#retryAt) return
     this.#isSending = true
     await this.#lock.settled() // its moves are queued then
     const isSent = await this.#trySending(job)
@@ -235,7 +256,7 @@ export class BulkRenames {
     const { state, catchUp, propose, conditions, selfId } = this.#ports
     const isInLog = () => state().renames.some(({ id }) => id === job.id)
     // The members, and the formats that they read, may have changed while this device was offline.
-    if (!(await catchUp())) return false
+    if (!(await catchUp()) || isFormatUndecided(state())) return false
     if (!isInLog() && usesFormat2(state())) {
       propose(encodeRename({ ...job, kind: 'names.rename', client: selfId }, job.seen))
       if (!(await conditions.until(isInLog, resendMs))) return false

@@ -10,6 +10,8 @@ import type { FileChange } from '../../../core/attachments/changes/change.ts'
 import type { LogSamples } from '../../../core/cluster/forks/log-samples.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
+import type { BulkRenames } from '../../../core/notes/renaming/bulk-renames.ts'
+import type { RenameEntry } from '../../../core/notes/renaming/rename-job.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
@@ -36,6 +38,7 @@ export interface OldGroup {
   readonly machine: Pick<StateMachine, 'state' | 'index' | 'isWaiting'>
   readonly replica: Pick<Replica, 'logEnd' | 'logAfter'>
   readonly documents: Pick<Documents, 'withPending'>
+  readonly renames: Pick<BulkRenames, 'unsent'>
   readonly texts: Pick<TextEviction, 'loadAll'>
   readonly attachments: Pick<Attachments, 'naming'>
   readonly history: Pick<History, 'frames'>
@@ -51,6 +54,8 @@ export interface LastState {
   readonly state: NotesState
   /** Pending edits on top of `state`; only notes that have some. */
   readonly pending: ReadonlyMap<NoteId, PendingNote>
+  /** The renames of notebooks and tags that have not reached the group. Their moves are in `pending`. */
+  readonly renames: readonly RenameEntry[]
   /** Attachments whose names the group had not committed, and that no other device knew of. */
   readonly pendingFiles: readonly NamedFile[]
   /** Uncommitted attachments that other devices may hold too. */
@@ -93,6 +98,7 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
     selfId,
     state,
     pending: rebasePending(state, member),
+    renames: member.renames.unsent,
     pendingFiles: attachments.naming.unshared,
     carriedFiles: attachments.naming.carried.additions,
     replacements: attachments.naming.replacements.pending,

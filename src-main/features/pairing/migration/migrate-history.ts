@@ -183,7 +183,10 @@ function mergedMetadata(
   )
   const isOpenThere = (conflictIndex: number): boolean =>
     conflictIndex <= theirSince && conflicts.some(({ index }) => index === conflictIndex)
-  const commands = [...applied, ...unsent].flatMap((each) => metadataCommands(each, isOpenThere))
+  // A rename's entry does not move a note that these commands have yet to give the old name, so it must not withdraw their moves.
+  const commands = [...applied, ...unsent.map(withoutRenameId)].flatMap((each) =>
+    metadataCommands(each, isOpenThere),
+  )
   const ours = { note: migrated, commands }
   const group = {
     note: theirs.note,
@@ -194,6 +197,10 @@ function mergedMetadata(
   if (mine === null || mine.knowsAllAfter(since) || !isTraced || !split.isRelated) return repeated
   const header = { noteId: migrated.id, client: to.selfId, seq: 0, at: migrated.updatedAt }
   return [...untracedChanges(ours, group, header), ...repeated]
+}
+
+function withoutRenameId({ renameId: _covering, ...command }: NoteCommand): NoteCommand {
+  return command
 }
 
 async function readLocal(

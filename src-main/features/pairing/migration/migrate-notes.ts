@@ -82,6 +82,8 @@ export async function migrateNotes(
   const split = findSplit({ ...ours, isForked }, { ...theirs, state: to.machine.state })
   const parentIndex = ancestors.from[0]?.index ?? Number.POSITIVE_INFINITY
   const migration = { from, to, split, parentIndex, known }
+  // In an unrelated group, a notebook of the same name is another one.
+  if (split.isRelated) await to.renames.adopt(from.renames, split.index)
   const all = [...shownNotesOf(from)]
   const migratedNotes = all.filter(({ purged }) => !purged)
   const notes = migratedNotes
@@ -207,11 +209,12 @@ async function historyFor(
 }
 
 /**
- * Migrates only the uncommitted edits and attachments. That is enough after a recovery, where the new group starts with the old state.
+ * Migrates only the uncommitted edits, renames and attachments. That is enough after a recovery, where the new group starts with the old state.
  * Resolves when all is durable in the new membership's outbox.
  */
 export async function migratePending(from: LastState, to: NewGroup): Promise<void> {
   await to.texts.loadAll()
+  await to.renames.adopt(from.renames, Number.POSITIVE_INFINITY)
   await to.attachments.naming.carried.adopt(from.carriedFiles)
   await to.attachments.naming.assignAll(from.pendingFiles)
   await to.attachments.naming.pendingTrash.add(from.pendingFiles.filter(isFormerData))

@@ -3,6 +3,7 @@ import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { IntakeGroup } from '../../../core/attachments/data-notes/data-intake.ts'
 import type { LogSamples } from '../../../core/cluster/forks/log-samples.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
+import type { BulkRenames } from '../../../core/notes/renaming/bulk-renames.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import type { Identity } from '../../../network/identity/identity.ts'
@@ -15,6 +16,7 @@ export interface NewGroup {
   readonly clock: Clock
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Documents
+  readonly renames: Pick<BulkRenames, 'adopt'>
   readonly texts: Pick<TextEviction, 'note' | 'load' | 'loadAll'>
   readonly attachments: IntakeGroup['attachments']
   readonly history: Pick<History, 'frames'>
