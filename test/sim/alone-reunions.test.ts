@@ -18,6 +18,14 @@ test('a reunion gives one merge of the last texts, and keeps every version', asy
   expectKinds([...Object.keys(casts), ...faults, 'many', 'conflicts'], runs)
 })
 
+test.each([
+  [270104141, 'a host that is alone commits a phone’s versions together'],
+  [270104162, 'versions that pile up while no majority answers go together'],
+  [270104428, 'a device that recovers commits the parcels of a lost one together'],
+])('seed %i: %s', async (seed) => {
+  await play(seed)
+})
+
 test.each(newSeeds(50))('new seed %i: a reunion gives one merge', async (seed) => {
   await play(seed)
 })

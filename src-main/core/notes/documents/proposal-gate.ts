@@ -3,10 +3,11 @@ import type { NoteCommand } from '../../../../src-shared/notes/replicated/comman
 import type { Document } from '../../../logic/edits/document.ts'
 import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
-import { inFormat2, inFormat4 } from '../../../logic/replicated/command-codec.ts'
+import { bundleFormat, inFormat2, inFormat4 } from '../../../logic/replicated/command-codec.ts'
 import {
   isFormatUndecided,
   isSoleMember,
+  maySwitch,
   readsBundles,
   usesFormat2,
   usesFormat4,
@@ -50,11 +51,15 @@ export class ProposalGate {
   }
 
   /** Whether the commands may be proposed now. If not, `retry` may be called, and the caller tries again at its next tick. */
-  admits({ noteId, note }: Document, commands: readonly NoteCommand[], retry: () => void): boolean {
+  admits(
+    { noteId, note, pending }: Document,
+    commands: readonly NoteCommand[],
+    retry: () => void,
+  ): boolean {
     if (this.#ports.isRenaming() && commands.some(usesNames)) return false
     const state = this.#ports.state()
     const hasPurge = commands.some(({ kind }) => kind === 'note.purge')
-    if (hasPurge && isFormatUndecided(state)) return false
+    if ((hasPurge || pending.carried) && isFormatUndecided(state)) return false
     if (commands.some(isMove) || (hasPurge && state.format < 2)) {
       // During a long merge the document lags behind the state.
       if (note?.chain !== state.notes.get(noteId)?.chain) return false
@@ -66,16 +71,16 @@ export class ProposalGate {
   }
 
   /**
-   * Whether the note's waiting versions are proposed as a bundle. A device that is alone needs one only for a guest's, and otherwise
-   * stays in a format that an earlier release can join.
+   * Whether the note's waiting versions are proposed as a bundle. A device that is alone needs one only for parcels: a guest's, or those
+   * that it has kept through a recovery. Otherwise it stays in a format that an earlier release can join.
    */
-  usesBundles({ pending }: Document): boolean {
+  usesBundles({ pending: { carried } }: Document): boolean {
     const state = this.#ports.state()
     if (!readsBundles(state)) return false
     if (!isSoleMember(state)) return true
-    return (
-      pending.carried?.parcels.some(({ command }) => !state.members.has(command.client)) ?? false
-    )
+    if (carried === undefined) return false
+    const isFromGuest = carried.parcels.some(({ command }) => !state.members.has(command.client))
+    return isFromGuest || state.format >= bundleFormat || maySwitch(state, bundleFormat)
   }
 
   /** How many parts of this device's series the log has already. */

@@ -60,8 +60,11 @@ export class Judge {
     return [`base ${quote(this.note.base)}`, ...lasts].join('\n    ')
   }
 
-  /** A device has each last text whole or not at all, and an author has its own. Another may lag behind its group, as after a power cut. */
-  mayShow(role: Role, text: string): boolean {
+  /**
+   * A device has each last text whole or not at all, and an author has its own. Another may lag behind its group. `hasRestarted`: some
+   * device has, and may have forgotten how far the log is committed. An author that learns from it then lags too.
+   */
+  mayShow(role: Role, text: string, hasRestarted = false): boolean {
     const { base, sides } = this.note
     const own = sides.find(({ author }) => author === role)
     const committed = sides.flatMap((side) =>
@@ -70,7 +73,9 @@ export class Judge {
     const unmerged = own
       ? [this.#lastOf(own)]
       : [base, ...committed, ...sides.map((side) => this.#lastOf(side))]
-    return unmerged.includes(text) || this.#merges.some((each) => each.text === text)
+    if (unmerged.includes(text) || this.#merges.some((each) => each.text === text)) return true
+    if (own === undefined || own.wasCommitted || !hasRestarted) return false
+    return committed.some((each) => this.#merge(each, this.#lastOf(own)).text === text)
   }
 
   /** Null: the note has ended as it must. */

@@ -28,11 +28,13 @@ export async function checkScreens(
   judges: readonly Judge[],
   faults: Map<Judge, string>,
 ): Promise<void> {
+  const hasRestarted = Boolean(world.counts.kill || world.counts['power-cut'])
   for (const role of world.survivors) {
     const member = await world.memberAs(role)
     for (const judge of judges) {
       const text = textOn(member, judge.note.id)
-      if (text === undefined || faults.has(judge) || judge.mayShow(role, text)) continue
+      if (text === undefined || faults.has(judge) || judge.mayShow(role, text, hasRestarted))
+        continue
       const fault = `replaced version shown: on the ${role}, ${quote(text)}`
       world.log(fault)
       faults.set(judge, fault)
