@@ -16,6 +16,7 @@ const years: readonly (readonly [story: string, seed: number, happened: readonly
   ['a later id has sent a deleted note that a backup holds', 522870182, ['restores', 'forks']],
   ['a desktop never learns of a commit that the carrier forgets', 18, ['last moments', 'forks']],
   ['the same desktop then loses its vote, and meets no majority', 12, ['last moments', 'forks']],
+  ['a desktop with offline edits catches up to a change of members', 942751610, ['meetings']],
 ]
 
 async function play(seed: number) {

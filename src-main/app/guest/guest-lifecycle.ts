@@ -58,6 +58,7 @@ export class GuestLifecycle {
     // The host takes a note's edits only from a guest that has applied as much of it, so these must not depend on its news.
     if (isResting && proposer.sizes.commands > 0) this.#poll()
     replica.tick()
+    this.#parts.documents.log.mergeAwaited()
     proposer.tick()
     this.#followSnapshot()
     this.#parts.conditions.check()

@@ -41,6 +41,7 @@ export function createTicks(member: Parts): Ticks {
     member.logFetcher.tick()
     replica.setElectionTick(electionTick(member, pace))
     replica.tick()
+    member.documents.log.mergeAwaited()
     member.proposer.tick()
     member.carrier.tick()
     member.overwritten.tick()
@@ -92,6 +93,7 @@ function tickIsolated(member: Parts, pace: ElectionPace): void {
   // Otherwise the campaigns of these days would count as lost elections, and slow the next one.
   member.replica.setElectionTick(electionTick(member, pace))
   member.replica.tick()
+  member.documents.log.mergeAwaited()
   member.proposer.tick()
   member.attachments.tickUpkeep()
   member.roomReports.tick(() => member.attachments.measureShortage())

@@ -288,6 +288,11 @@ export class Replica {
     return Math.max(this.#announcedCommit, this.#node.basicStatus()?.hardState.commit ?? 0)
   }
 
+  /** The member in reach has nothing more, whatever another has announced. */
+  forgetAnnouncedCommit(): void {
+    this.#announcedCommit = 0
+  }
+
   get applied(): number {
     return this.#applier.applied
   }

@@ -27,7 +27,7 @@ export interface LogFetcherPorts {
   readonly selfId: DeviceId
   readonly replica: Pick<
     Replica,
-    'applied' | 'term' | 'basicStatus' | 'takeEntries' | 'takeSnapshot'
+    'applied' | 'term' | 'basicStatus' | 'takeEntries' | 'takeSnapshot' | 'forgetAnnouncedCommit'
   >
   readonly journal: Pick<Journal, 'receiveSnapshot'>
   /** `online`: the connected devices that this one may take from. */
@@ -151,6 +151,7 @@ export class LogFetcher {
     this.#isLevel = response.value === null
     if (response.value === null) {
       this.#slow.delete(from)
+      replica.forgetAnnouncedCommit()
       this.#ports.caughtUp?.()
       return false
     }

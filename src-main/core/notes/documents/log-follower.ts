@@ -92,7 +92,7 @@ export class LogFollower {
       if (!this.#meetsOfflineText(open, changes)) this.#catchUp(open, changes)
       else if (!this.#awaitLog(open, changes)) this.#mergeOffline(open, changes)
     }
-    this.#endAwaitedLogs()
+    this.mergeAwaited()
   }
 
   /** Call when a snapshot has replaced the whole state. `isSuspect`: the previous state may have been damaged. */
@@ -104,7 +104,7 @@ export class LogFollower {
       if (isSuspect) open.document = { ...document, pending: { ...document.pending, base: -1 } }
       this.#catchUp(open, [])
     }
-    this.#endAwaitedLogs()
+    this.mergeAwaited()
   }
 
   /** Reopens a note with parcels from the outbox. Catching up may need its history. */
@@ -285,7 +285,8 @@ export class LogFollower {
     return true
   }
 
-  #endAwaitedLogs(): void {
+  /** Merges the notes whose wait for the log is over. Call it at each tick too: a change of members is no batch, and a sender may leave. */
+  mergeAwaited(): void {
     if (this.#awaitedIndices.size === 0) return
     const { applied = 0, committed = 0 } = this.#ports.logProgress?.() ?? {}
     for (const [open, index] of [...this.#awaitedIndices]) {

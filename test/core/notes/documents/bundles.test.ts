@@ -125,6 +125,21 @@ test('offline edits are merged only when the device has caught up with what the 
   expect(textOf(desktop)).toBe(`Trip\n\n${atBeach}`)
 })
 
+test('they are merged as they are if the rest of the log is no longer in sight', async () => {
+  const { laptop, desktop, log, write, textOf } = await pair()
+  desktop.contact.setHasLeader(false)
+  desktop.proposer.setMayPropose(false)
+  await write(desktop, atBeach)
+  await write(laptop, `Trip\n\n${base}`)
+  await laptop.commit(log)
+  desktop.commitInSight = log.entries.length + 1
+  await desktop.learn(log)
+  expect(textOf(desktop)).toBe(atBeach)
+  desktop.commitInSight = log.entries.length
+  desktop.documents.log.mergeAwaited()
+  expect(textOf(desktop)).toBe(`Trip\n\n${atBeach}`)
+})
+
 test('a device that is cut off and has not noticed proposes no version, and later all together', async () => {
   const { laptop, write, commit, committed } = await pair()
   laptop.isInReach = false
