@@ -32,7 +32,7 @@ export function describeJoiner(
 ): JoinerInfo {
   const { side, listener, hasNotes } = ports
   const member = ports.member()
-  const guests = member.outdatedGuests()
+  const guests = member.outdatedGuests().toSorted((one, other) => one.reads - other.reads)
   const notes = {
     hasNotes: hasNotes(),
     reads: announcedFormat(guests),

@@ -11,6 +11,7 @@ import { guestsMax } from '../../../src-main/features/guests/guest-host.ts'
 import { RequestChannel } from '../../../src-main/features/guests/request-channel.ts'
 import { seal } from '../../../src-main/logic/edits/parcels/carrying.ts'
 import { keyOf } from '../../../src-main/logic/edits/parcels/parcel.ts'
+import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
 import { decodeFrame, encodeFrame } from '../../../src-main/network/transport/frame.ts'
 import { frameBytesMax, requestsInFlightMax } from '../../../src-main/network/transport/limits.ts'
 import { membersOn } from '../../app/support/operations.ts'
@@ -201,6 +202,8 @@ test('a guest whose greeting names no format holds back format 5, until it is up
   await greet()
   expect(home.guests.listOutdated()).toMatchObject([{ reads: 4 }])
   await ask('guest/hello', { follows: home.host.device.id, reads: 5 })
+  expect(home.guests.listOutdated()).toMatchObject([{ reads: 5 }])
+  await ask('guest/hello', { follows: home.host.device.id, reads: commandVersion })
   expect(home.guests.listOutdated()).toEqual([])
   await greet()
   await home.guests.revoke(home.guests.online()[0])

@@ -23,7 +23,8 @@ export function awaitedUpdate({
   )
   // Only its host knows a phone's name.
   const hosts = behind.filter(({ id }) => roster.versionOf(id) === appVersion)
-  const outdated = [...behind.filter((member) => !hosts.includes(member)), ...outdatedGuests()]
+  const guests = outdatedGuests().filter(({ reads }) => reads < dataNotesFormat)
+  const outdated = [...behind.filter((member) => !hosts.includes(member)), ...guests]
   if (outdated.length + hosts.length === 0) return null
   const isWaiting = [...state.files.values()].some(
     (file) => file.state === 'active' && dataKindOfPath(file.path) !== null,

@@ -207,7 +207,7 @@ test('a canvas that is made offline keeps its name', async () => {
   const [laptop, desktop] = await household.group('Laptop', 'Desktop')
   const member = await laptop.member()
   await until('both have announced their format', () =>
-    [...member.machine.state.members.values()].every(({ reads }) => reads === 5),
+    [...member.machine.state.members.values()].every(({ reads }) => reads === commandVersion),
   )
   await household.stop(desktop)
   await until('nobody leads', () => member.self.leaderId === null)
