@@ -1,4 +1,5 @@
 /** Which files become notes, what arrives for them later, and what scripts see. */
+
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../../src-main/app/device/open-device.ts'
 import { recentTextsLengthMax } from '../../../../src-main/core/attachments/data-notes/data-files.ts'
@@ -12,7 +13,10 @@ import {
   mergeMarksMax,
 } from '../../../../src-main/core/attachments/data-notes/merge-marks.ts'
 import { addText, replaceText } from '../../../../src-main/core/attachments/text-files.ts'
-import { encodeReplace } from '../../../../src-main/logic/replicated/command-codec.ts'
+import {
+  commandVersion,
+  encodeReplace,
+} from '../../../../src-main/logic/replicated/command-codec.ts'
 import { replaceCommand } from '../../../../src-shared/files/replacing.ts'
 import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
