@@ -20,6 +20,8 @@ const kinds = [
   'line',
   // An item, or text that is indented like one.
   'item',
+  // The first item of a list, or one after a blank line.
+  'list',
   // A paragraph directly under a heading, list or table.
   'adjoining-paragraph',
   // A paragraph after a blank line, or the start of a table, a code block or front matter.
@@ -48,7 +50,7 @@ export function openingAt(version: TextVersion, at: number): Opening {
       return { kind: segment.head >= 0 ? 'line' : 'paragraph' }
     case 'item':
     case 'task':
-      return item
+      return isBreakBefore(version, at) ? { ...item, kind: 'list' } : item
     case 'heading':
       return { kind: 'section', depth: levelOf(segment) }
     case 'sentence':

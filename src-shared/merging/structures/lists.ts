@@ -103,7 +103,9 @@ function mergeVersions(versions: Versions): MergedLines | null {
     if (isConflict) disputed.push({ sides, items: made })
     const ids = mapThree(each, (item) => item?.itemIds ?? [])
     isAmbiguous ||= mayBeRewritten(versions, ids, kept)
-    const order = orderOf(ids).filter((one) => kept.has(one) && parentOf(versions, one) === id)
+    const order = continuationsFirst(versions, orderOf(ids)).filter(
+      (one) => kept.has(one) && parentOf(versions, one) === id,
+    )
     const newBox = boxForNew(each)
     for (const [at, one] of order.entries()) {
       const isNew = !versions[0].has(one)
@@ -117,6 +119,27 @@ function mergeVersions(versions: Versions): MergedLines | null {
     return { sides, merged: [first?.[0] ?? 0, last?.[1] ?? 0] }
   })
   return { lines, conflicts, isAmbiguous }
+}
+
+/**
+ * Moves our new items that continue an entry above the entries that the committed side began at that place. Below them they would
+ * become part of another entry, and a later merge would not know them again.
+ */
+function continuationsFirst(versions: Versions, order: readonly Id[]): readonly Id[] {
+  const runs: (readonly Id[])[] = []
+  let newEntries: Id[] = []
+  for (const id of order) {
+    const [base, committed, ours] = itemsOf(versions, id)
+    const isOnlyCommitted = base === undefined && ours === undefined
+    const isOnlyOurs = base === undefined && committed === undefined
+    if (isOnlyCommitted && (newEntries.length > 0 || committed?.gap !== 0)) newEntries.push(id)
+    else if (isOnlyOurs && ours?.gap === 0) runs.push([id])
+    else {
+      runs.push(newEntries, [id])
+      newEntries = []
+    }
+  }
+  return [...runs, newEntries].flat()
 }
 
 /** Whether a side may have rewritten one of these siblings, rather than deleted it, and the other side changed, moved or rewrote it. */

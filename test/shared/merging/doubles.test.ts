@@ -100,6 +100,36 @@ test('both sides add words at one place of a line, among other new lines', () =>
   expect(quotedConflicts(note(''), one, note('w33x and '))).toHaveLength(1)
 })
 
+const shopping = '- milk\n- tea\n'
+
+test.each([
+  ['a flat list', '\n- soap\n- rice\n', '- figs\n', '- figs\n\n- soap\n- rice\n'],
+  ['a loose list', '\n- soap\n', '- figs\n', '- figs\n\n- soap\n'],
+  ['a list with equal items', '\n- milk\n- rice\n', '- figs\n', '- figs\n\n- milk\n- rice\n'],
+  ['a nested list', '\n- soap\n  - mild\n', '- figs\n', '- figs\n\n- soap\n  - mild\n'],
+  [
+    'a list that both continued',
+    '- oil\n\n- milk\n- rice\n',
+    '- figs\n- jam\n',
+    '- oil\n- figs\n- jam\n\n- milk\n- rice\n',
+  ],
+  [
+    'an entry that both began',
+    '\n- milk\n- oil\n\n- milk\n- rice\n',
+    '\n- milk\n- figs\n',
+    '\n- milk\n- oil\n- figs\n\n- milk\n- rice\n',
+  ],
+])(
+  'an item stays above the other side’s new entry, and stands once if two devices bring it: %s',
+  (_, entry, items, both) => {
+    const once = shopping + both
+    const brought = shopping + items
+    expect(merge(shopping, shopping + entry, brought)).toEqual({ text: once, conflicts: [] })
+    expect(merge(shopping, once, brought)).toEqual({ text: once, conflicts: [] })
+    expect(merge(shopping, brought, once).text.match(/figs/g)).toHaveLength(1)
+  },
+)
+
 test('a limited number of doubled lines is listed', () => {
   const listedOf = (length: number) => {
     const lines = (dose: number) =>
