@@ -5,7 +5,7 @@ import { assertNoFaults, expectKinds, withCommand } from './seeds.ts'
 import { hasPausesInLongRun } from './wall-clock.ts'
 
 /** They catch the mutants that name this file, and have every kind of fault. */
-const seeds = [1, 2, 3, 4, 5, 8, 14, 16, 18]
+const seeds = [1, 2, 4, 3, 5, 8, 12, 14, 16, 18, 20, 24]
 
 function play(seed: number, hasPauses = false): Promise<Record<string, number>> {
   return withCommand(`carrying --seed ${seed} --runs 1 --pauses ${hasPauses}`, async () => {

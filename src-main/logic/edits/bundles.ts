@@ -15,10 +15,10 @@ import type { PendingNote } from './pending.ts'
 import { raisesRev, unsealedOf } from './queue.ts'
 import { takeProposals, upToReviewChoice } from './sending.ts'
 
-/** How many of the commands form a bundle: those up to the last version. 0 if there are not several versions. */
+/** How many of the commands form a bundle: those up to the last version. 0 if nothing comes before that. */
 function bundleLengthOf(commands: readonly NoteCommand[]): number {
   const last = commands.findLastIndex(raisesRev)
-  return last > commands.findIndex(raisesRev) ? last + 1 : 0
+  return last > 0 ? last + 1 : 0
 }
 
 /**
@@ -35,9 +35,11 @@ export function markBundle(document: Document): Document {
   return { ...document, pending: marked, isSeqConfirmed: false }
 }
 
-/** Whether nothing is sent, and the queue begins with commands that waited: in the outbox, behind parcels, or offline. */
+/** Whether nothing is sent, and the queue has several versions that waited: in the outbox, behind parcels, or offline. */
 export function beginsBacklog({ pending, isSeqConfirmed, offlineUpTo }: Document): boolean {
-  return pending.sentCount === 0 && (!isSeqConfirmed || offlineUpTo !== noneOffline)
+  const { sentCount, commands } = pending
+  if (sentCount > 0 || (isSeqConfirmed && offlineUpTo === noneOffline)) return false
+  return commands.findLastIndex(raisesRev) > commands.findIndex(raisesRev)
 }
 
 /** The contents of a bundle. */
@@ -77,7 +79,7 @@ export function takeBundle(
   }
 }
 
-/** Merges and encodes, so it may be slow. Null: the group would reject a parcel before the second version. */
+/** Merges and encodes, so it may be slow. Null: the group would reject one of the first parcels. */
 export function encodeContents(bundle: Bundle, proposer: DeviceId): EncodedBundle | null {
   const commands = bundle.kind === 'commands' ? bundle.commands : commandsOfParcels(bundle)
   return bundleLengthOf(commands) === 0 ? null : encodeBundle(commands, proposer)

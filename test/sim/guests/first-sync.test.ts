@@ -5,6 +5,9 @@ import { limits } from './phone.ts'
 
 test('a first sync passes through the versions that a join has replayed, and ends only with the last', async () => {
   const home = await Home.withNote('Take 0 mg\n')
+  // Beside a phone of 0.7.0 the versions are committed one by one.
+  await home.done(home.guests.admit('4004', 'Old phone'))
+  await home.done(home.guests.recordFormat('4004', 5))
   // The versions that are sent together end in a snapshot, and the rest follow it in the log.
   const last = Math.max(limits.snapshots.entries, longQueueInFlightMax) + 5
   for (let dose = 0; dose < last; dose++) {

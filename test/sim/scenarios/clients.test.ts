@@ -94,11 +94,14 @@ test('42 (fluree#1716): a device that was restored from a snapshot knows which o
     // A word that is written into an older text waits until its writer hears of the newer one.
     const isThere = (): boolean => writer.process?.machine.index === leader.believed.last
     expect(await world.until(isThere, 10_000)).toBe(true)
-    world.network.cut(leader.id, writer.id)
+    // It gets no entry, and no commit index beyond what it has.
+    world.network.censor = (message) =>
+      message.to === BigInt(writer.id) && message.type === 'MsgApp' ? null : message
     const word = writeAt(world, writer, 20_000)
     const isCommitted = (): boolean => textsOf(world, leader).includes(word?.character ?? '?')
     expect(await world.until(isCommitted, 1_000)).toBe(true)
     isolate(world, writer)
+    world.network.censor = (message) => message
     expect(world.process(writer.id).proposer.sizes.commands, 'it has not heard').toBe(1)
     for (let n = 0; n < 8; n++) await writeThrough(world, leader)
     world.network.healAll()

@@ -10,7 +10,7 @@ import { templateMark } from '../../../../src-main/logic/edits/template-creation
 import { encodeCommand } from '../../../../src-main/logic/replicated/command-codec.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
-import { blank, id, now, parcelsOf, Stage } from './stage.ts'
+import { blank, id, now, parcelsOf, Stage, withoutBundles } from './stage.ts'
 
 const list = '# Trip\n\n- tent\n\nWe leave on Monday.\n'
 const add = (line: string) => (text: string) => `${text}${line}\n`
@@ -78,7 +78,7 @@ test('parcels are accepted only by a device that has the same committed note [G5
 })
 
 test('typing on top of parcels waits for them, and survives changes below it [G6]', async () => {
-  const { stage, a, b, home } = await Stage.withNote(list)
+  const { stage, a, b, home } = await Stage.withNote(list, withoutBundles)
   await stage.write(b, add('One.'))
   await stage.meet(a, b)
   await stage.write(a, swap('One.', 'One. Two.'))
@@ -171,24 +171,30 @@ test('commands in an offline leader’s log keep their seqs, and are never appli
   expect([sentBy(stage).slice(3), stage.note.rev]).toEqual([['1/2', '1/3'], 5])
 })
 
-test('a run that conflicts is reported at once, and ends with one review of all of it', async () => {
-  const { stage, a, b, home } = await Stage.withNote(list)
-  await stage.write(home, swap('Monday', 'Friday'))
-  for (const day of ['Sun', 'Sunday', 'Sunday morning']) {
-    await stage.write(a, (text) => text.replace(/on .*\./, `on ${day}.`))
-    await stage.meet(a, b)
-  }
-  await stage.lead(b)
-  const [, , first] = stage.log.historyOf(id, Number.POSITIVE_INFINITY)
-  expect(first).toHaveProperty('receipt')
-  const { body, conflicts } = stage.note
-  expect(body).toBe('# Trip\n\n- tent\n\nWe leave on Friday.\nWe leave on Sunday morning.\n')
-  expect(conflicts).toMatchObject([{ client: '1', base: 1, over: [2, 2], rev: 5 }])
-  const theirs = list.replace('Monday', 'Friday')
-  expect(remerge(list, theirs, conflicts[0].changes, body, []).conflicts).toMatchObject([
-    { mine: 'We leave on Sunday morning.', theirs: 'We leave on Friday.' },
-  ])
-})
+test.each([
+  ['at once', withoutBundles],
+  ['by its last command in a bundle', undefined],
+])(
+  'a run that conflicts is reported %s, and ends with one review of all of it',
+  async (_, reads) => {
+    const { stage, a, b, home } = await Stage.withNote(list, reads)
+    await stage.write(home, swap('Monday', 'Friday'))
+    for (const day of ['Sun', 'Sunday', 'Sunday morning']) {
+      await stage.write(a, (text) => text.replace(/on .*\./, `on ${day}.`))
+      await stage.meet(a, b)
+    }
+    await stage.lead(b)
+    const [, , first] = stage.log.historyOf(id, Number.POSITIVE_INFINITY)
+    expect('receipt' in first).toBe(reads === withoutBundles)
+    const { body, conflicts } = stage.note
+    expect(body).toBe('# Trip\n\n- tent\n\nWe leave on Friday.\nWe leave on Sunday morning.\n')
+    expect(conflicts).toMatchObject([{ client: '1', base: 1, over: [2, 2], rev: 5 }])
+    const theirs = list.replace('Monday', 'Friday')
+    expect(remerge(list, theirs, conflicts[0].changes, body, []).conflicts).toMatchObject([
+      { mine: 'We leave on Sunday morning.', theirs: 'We leave on Friday.' },
+    ])
+  },
+)
 
 test('of two review choices the first wins, and text typed after the second is kept', async () => {
   const { stage, a, b, home } = await Stage.withNote(list)
