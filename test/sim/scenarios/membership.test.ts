@@ -105,6 +105,9 @@ test('17 (etcd db54973, hashicorp/raft#483): an isolated learner requests no vot
   const learner = world.member(4)
   world.start(learner)
   await confBecomes(world, [leader, learner], '1 2 3 + 4')
+  // For a joiner that has yet to write its first entry, another voter would ask to lead [N16].
+  const hasSpoken = () => world.process(leader.id).machine.state.members.get('4').reads > 0
+  expect(await world.until(hasSpoken, 10_000)).toBe(true)
   const { term } = leader
   let requested = 0
   world.network.censor = (message) => {
