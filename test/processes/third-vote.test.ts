@@ -26,6 +26,13 @@ function hasVoters(device: HeadlessDevice, names: string): Promise<void> {
   })
 }
 
+function hasLeader(...devices: HeadlessDevice[]): Promise<void> {
+  return until('a leader', async () => {
+    const statuses = await Promise.all(devices.map(statusOf))
+    return statuses.every(({ cluster }) => cluster.leaderId !== null)
+  })
+}
+
 function says(device: HeadlessDevice, words: string): Promise<void> {
   return until(`${device.name} to say “${words}”`, async () => {
     const { sentence, voting } = await statusOf(device)
@@ -146,6 +153,7 @@ test('a fourth device lists its waiting changes, and the laptop tells of them at
   const { work, laptop, home, next, plan, meet } = story
   await promoteHome(story)
   await meet(laptop, work, next)
+  await hasLeader(laptop, work)
   await join(work, next)
   await shows(next, plan, 'Plan')
   await meet(laptop, next)
@@ -173,6 +181,7 @@ test.for(['before', 'after'])(
       rmSync(joinPath(laptop.dataDir, 'identity/reports.json'), { force: true })
     }
     await meet(laptop, work, next)
+    await hasLeader(laptop, work)
     await join(work, next)
     await hasVoters(work, order === 'after' ? 'Home,Laptop,Work' : 'Laptop,New,Work')
     await until('the removal', async () => {
@@ -185,7 +194,8 @@ test.for(['before', 'after'])(
     await meet(home, work)
     await shows(home, plan, 'From the new laptop')
     await send(home, 'DELETE', `/v1/notes/${plan}?purge=true&wait=0`)
-    await says(work, 'on Home wait')
+    // Work may still have Home's earlier report, of one change.
+    await says(work, order === 'after' ? '2 changes on Home wait' : 'on Home wait')
     await meet(next, work)
     await hasVoters(next, 'Home,New,Work')
     await meet(next, home)
@@ -198,6 +208,7 @@ test('a leader on 0.7.0 lets the laptop lead, so that its removal can move Home�
   await meet(laptop, home, work)
   await settled(laptop, home, work)
   await meet(laptop, work, next)
+  await hasLeader(laptop, work)
   await join(laptop, next)
   await until('Work to lead', async () => {
     return (await laptop.call('POST', '/v1/leader', { deviceId: work.deviceId })).status < 300
