@@ -6,7 +6,7 @@ import { runYear } from './household/run.ts'
 const years: readonly (readonly [story: string, seed: number, happened: readonly string[]])[] = [
   ['a server is replaced, and put back', 3, ['codes through the port', 'restores']],
   ['a laptop is replaced twice', 20, ['waiting additions', 'replacements', 'relinks']],
-  ['a desktop loses power on one side of a fork', 1085, ['restores', 'forks']],
+  ['a desktop loses power on one side of a fork', 24, ['restores', 'forks']],
   ['a laptop is put back between two majorities', 9, ['restores', 'fourth devices']],
   ['computers are put back and die, behind a name', 4, ['codes through the port', 'deaths']],
   ['a server names its public address', 17, ['fourth devices', 'changes of address']],

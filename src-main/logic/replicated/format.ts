@@ -21,17 +21,21 @@ function possibleReturners({ members, format }: Group) {
 }
 
 /**
- * Whether a purge, a rename or a bundle may switch the group to this format. A sole member needs that only for former members, which may return
+ * Whether a purge or a rename may switch the group to this format. A sole member needs that only for former members, which may return
  * with edits, and so does not switch if that would keep one of them out.
  */
-export function maySwitch(state: Group, format: number): boolean {
+function maySwitch(state: Group, format: number): boolean {
   if (membersBehind(state, format).length > 0) return false
-  if (!isSoleMember(state)) return true
+  return !isSoleMember(state) || formerMembersRead(state, format)
+}
+
+/** Whether there are former members that could return, and all of them read this format. After a recovery, they include this device's former id. */
+export function formerMembersRead(state: Group, format: number): boolean {
   const returners = possibleReturners(state)
   return returners.length > 0 && returners.every(({ reads = 1 }) => reads >= format)
 }
 
-/** A device that has just recovered has yet to announce its format, on which that of a purge, a rename or parcels depends. */
+/** A device that has just recovered has yet to announce its format, on which that of a purge or a rename depends. */
 export function isFormatUndecided(state: Group): boolean {
   if (!isSoleMember(state) || possibleReturners(state).length === 0) return false
   return !currentMembers(state.members).every(hasSpoken)

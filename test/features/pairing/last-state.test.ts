@@ -17,6 +17,7 @@ function midway(stored: readonly Uint8Array[]) {
     selfId: one,
     replica: { logAfter: () => machine.following(stored) },
     documents: { withPending: () => [] },
+    renames: { unsent: [] },
     texts: { loadAll: async () => undefined },
     attachments: { naming: { carried: {}, replacements: {}, changes: {} } },
     history: { frames: async () => machine.frames },

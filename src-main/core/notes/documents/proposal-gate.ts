@@ -5,9 +5,9 @@ import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
 import { bundleFormat, inFormat2, inFormat4 } from '../../../logic/replicated/command-codec.ts'
 import {
+  formerMembersRead,
   isFormatUndecided,
   isSoleMember,
-  maySwitch,
   readsBundles,
   usesFormat2,
   usesFormat4,
@@ -51,15 +51,11 @@ export class ProposalGate {
   }
 
   /** Whether the commands may be proposed now. If not, `retry` may be called, and the caller tries again at its next tick. */
-  admits(
-    { noteId, note, pending }: Document,
-    commands: readonly NoteCommand[],
-    retry: () => void,
-  ): boolean {
+  admits({ noteId, note }: Document, commands: readonly NoteCommand[], retry: () => void): boolean {
     if (this.#ports.isRenaming() && commands.some(usesNames)) return false
     const state = this.#ports.state()
     const hasPurge = commands.some(({ kind }) => kind === 'note.purge')
-    if ((hasPurge || pending.carried) && isFormatUndecided(state)) return false
+    if (hasPurge && isFormatUndecided(state)) return false
     if (commands.some(isMove) || (hasPurge && state.format < 2)) {
       // During a long merge the document lags behind the state.
       if (note?.chain !== state.notes.get(noteId)?.chain) return false
@@ -76,11 +72,13 @@ export class ProposalGate {
    */
   usesBundles({ pending: { carried } }: Document): boolean {
     const state = this.#ports.state()
-    if (!readsBundles(state)) return false
-    if (!isSoleMember(state)) return true
+    if (!isSoleMember(state)) return readsBundles(state)
     if (carried === undefined) return false
+    // A recovery commits its parcels before the new id has announced its format. The former id has done so.
+    if (isFormatUndecided(state)) return formerMembersRead(state, bundleFormat)
+    if (!readsBundles(state)) return false
     const isFromGuest = carried.parcels.some(({ command }) => !state.members.has(command.client))
-    return isFromGuest || state.format >= bundleFormat || maySwitch(state, bundleFormat)
+    return isFromGuest || state.format >= bundleFormat || formerMembersRead(state, bundleFormat)
   }
 
   /** How many parts of this device's series the log has already. */
