@@ -2,6 +2,7 @@
 import type { ChangeSpec } from '@codemirror/state'
 import { decodePercents } from '../../src-shared/markdown/destination.ts'
 import { decodeEntities } from '../../src-shared/markdown/entities.ts'
+import { escapeForQuote } from '../../src-shared/markdown/front-matter-links.ts'
 import { htmlLinksIn, htmlTagsIn } from '../../src-shared/markdown/html.ts'
 import { linksOf, type MarkdownLink } from '../../src-shared/markdown/links.ts'
 import { splitLabelSize } from '../../src-shared/markdown/picture-size.ts'
@@ -54,7 +55,8 @@ export function relinking(
   for (const link of linksOf(text)) {
     const target = change(foundLink(link).link)
     if (target === null) continue
-    const insert = link.kind === 'wiki' ? decodePercents(target) : target
+    const source = link.kind === 'wiki' ? decodePercents(target) : target
+    const insert = escapeForQuote(source, link.quote)
     changes.set(link.destinationSpan.from, { ...link.destinationSpan, insert })
   }
   return [...changes.values()]

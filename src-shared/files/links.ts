@@ -204,7 +204,7 @@ export class FileNames {
     return this.#index.findByName(name).some(({ item }) => item.hash !== hash)
   }
 
-  /** The files that a text links to. */
+  /** The files that a text uses: by its links, and by the values of its properties. */
   filesUsedBy(text: string, home: LinkHome): ReadonlySet<FileRecord> {
     const links = this.mayBeLinkedFrom(text) ? linksIn(text) : []
     return new Set(links.flatMap((link) => this.find(link, home) ?? []))

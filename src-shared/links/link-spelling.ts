@@ -2,6 +2,7 @@
 import { linkTo } from '../files/links.ts'
 import { noteLink } from '../ipc/note-link.ts'
 import { encodeDestination } from '../markdown/destination.ts'
+import { holdsLiterally } from '../markdown/file-values.ts'
 import type { MarkdownLink } from '../markdown/links.ts'
 import { exactPath, isDotted, pathFrom } from '../markdown/paths.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
@@ -78,8 +79,9 @@ export function attributeSource(path: string): string {
   return destinationSource(path, false).replace(/["'&<>=`]/g, percentEncode)
 }
 
-/** A file's path as source text for this link. */
-export function fileLinkSource({ kind, isAngled }: MarkdownLink, path: string): string {
+/** A file's path as source text for this link, before `escapeForQuote`. */
+export function fileLinkSource({ kind, isAngled, quote }: MarkdownLink, path: string): string {
+  if (typeof quote === 'object' && quote !== null && holdsLiterally(quote, path)) return path
   if (kind === 'wiki') return /[[\]|#`]|%%/.test(path) ? linkTo(path) : path
   return kind === 'html' ? attributeSource(path) : destinationSource(path, isAngled)
 }

@@ -1,5 +1,6 @@
-/** Links in front matter: quoted values and list items that are wholly one link. Invalid YAML on one line hides no other. */
-import { frontMatterOf } from './front-matter.ts'
+/** Links in front matter: quoted values and list items that are wholly one link, and file values. Invalid YAML on one line hides no other. */
+import { fileValueSource, fileValuesIn } from './file-values.ts'
+import { type FrontMatter, frontMatterOf } from './front-matter.ts'
 import type { MarkdownLink } from './link.ts'
 import { linkAt } from './link-nodes.ts'
 import { parseMarkdown } from './parse.ts'
@@ -16,7 +17,15 @@ export function linkInValue(value: string): MarkdownLink | null {
 
 export function frontMatterLinksOf(text: string): MarkdownLink[] {
   const matter = frontMatterOf(text)
-  if (matter === null || !/["'] *!?\[/.test(matter.source)) return []
+  if (matter === null) return []
+  const links = quotedLinksIn(matter)
+  const holdsLink = ({ from, to }: Span) => links.some((link) => from < link.from && link.to < to)
+  const values = fileValuesIn(matter).filter((value) => !holdsLink(value))
+  return [...links, ...values].sort((a, b) => a.from - b.from)
+}
+
+function quotedLinksIn(matter: FrontMatter): MarkdownLink[] {
+  if (!/["'] *!?\[/.test(matter.source)) return []
   return matter.fields
     .flatMap(({ value }) => scalarsIn(value))
     .filter(({ style }) => style === 'single' || style === 'double')
@@ -53,8 +62,9 @@ function linkInQuotes(yaml: string, span: Span): MarkdownLink | null {
   }
 }
 
-/** Escapes text that is written into a link for the link's `quote`. */
+/** Escapes text that is written into a link for the link's `quote`. For a file value, the text is its new path. */
 export function escapeForQuote(text: string, quote: MarkdownLink['quote']): string {
   if (quote === null) return text
+  if (typeof quote === 'object') return fileValueSource(quote, text)
   return quote === '"' ? text.replace(/["\\]/g, '\\$&') : text.replaceAll("'", "''")
 }

@@ -7,19 +7,33 @@ import {
 } from './destination.ts'
 import { decodeEntities } from './entities.ts'
 import type { Span } from './span.ts'
+import type { YamlScalar } from './yaml/values.ts'
 
 type LinkKind = 'wiki' | 'markdown' | 'reference' | 'html'
+
+/** How a property's value is written that names a file without being a quoted link. */
+export interface ValueForm {
+  /** `brackets`: `[[name.png]]` without quotes. `embed`: the same after a `!`. */
+  readonly style: YamlScalar['style'] | 'brackets' | 'embed'
+  /** In a list between brackets, or a map between braces. */
+  readonly isInFlow: boolean
+  /** What follows the path, such as `#page=2`. */
+  readonly rest: string
+}
 
 /** `from` and `to` enclose the whole source, with the `!`. */
 export interface MarkdownLink extends Span {
   readonly kind: LinkKind
   readonly isEmbed: boolean
   readonly isInFrontMatter: boolean
-  /** The YAML quote around a link in front matter. Whatever is written into the link must be escaped for it. */
-  readonly quote: '"' | "'" | null
+  /**
+   * The YAML quote around a link in front matter, or the form of a file value. Whatever is written into the link must be escaped for it,
+   * by `escapeForQuote`.
+   */
+  readonly quote: '"' | "'" | ValueForm | null
   /** An address with a scheme. `path` is then the whole address. */
   readonly isExternal: boolean
-  /** Counts for attachments only: an HTML attribute, a destination with bare spaces, or a definition that no link uses. */
+  /** Counts for attachments only: an HTML attribute, a destination with bare spaces, a definition that no link uses, or a file value. */
   readonly isLoose: boolean
   /** The destination stands between `<` and `>`. */
   readonly isAngled: boolean
@@ -94,8 +108,18 @@ export function createLink(source: LinkSource): MarkdownLink {
   }
 }
 
+/**
+ * A file value is a property's value that may be a file's path or name. It counts as a loose wiki link, because a view finds its file
+ * that way. All its spans are the whole value with its quotes, so it can only be replaced whole.
+ */
+export function isFileValue({ quote }: MarkdownLink): boolean {
+  return typeof quote === 'object' && quote !== null
+}
+
 /** The source of a link's heading or block, behind the `#`. Null: it names none. */
-export function anchorSpanOf(text: string, { kind, destinationSpan }: MarkdownLink): Span | null {
+export function anchorSpanOf(text: string, link: MarkdownLink): Span | null {
+  if (isFileValue(link)) return null
+  const { kind, destinationSpan } = link
   const { from, to } = destinationSpan
   const destination = text.slice(from, to)
   const mark = kind === 'wiki' ? destination.indexOf('#') : fragmentStart(destination)

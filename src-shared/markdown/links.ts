@@ -12,7 +12,7 @@ export { type Definitions, linkAt } from './link-nodes.ts'
 const linkSign = /\[\[|\][(:]|(?:src|href|poster|data)\s{0,80}=/gi
 const linkNodes = new Set(['WikiLink', 'WikiEmbed', 'Link', 'Image', 'LinkReference'])
 
-/** Every link in the order of the text, external ones too. Bare addresses are not listed. */
+/** Every link in the order of the text, external ones and file values too. Bare addresses are not listed. */
 export function linksOf(text: string, parse: Parse = parseMarkdown): MarkdownLink[] {
   const links = frontMatterLinksOf(text)
   linkSign.lastIndex = frontMatterOf(text)?.end ?? 0

@@ -2,6 +2,7 @@
 
 import { applyEdits, type Edit } from '../markdown/edits.ts'
 import type { Span } from '../markdown/span.ts'
+import { hasSyntax, isNumeral, type Style, scalarSource } from '../markdown/yaml/scalar-source.ts'
 import { isReadAsValue, typedKindOf } from '../markdown/yaml/typed-forms.ts'
 import { lineEnd, lineStart } from '../markdown/yaml/values.ts'
 import { tagsPropertiesOf } from '../notes/tags-property.ts'
@@ -13,36 +14,11 @@ import {
   type Scalar,
 } from './property-model.ts'
 
-/** How a text is written. `loose` is plain, and lets YAML read it as a number or a boolean. */
-export type Style = Scalar['style'] | 'loose'
-
-const number = /^[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?$/i
-const otherLiteral = /^(?:true|false|null|~|0x[\da-f]+|0o[0-7]+|[-+]?\.(?:inf|nan))$/i
-const special = /^[\s,[\]{}#&*!|>'"%@`]|^[-?:](?:\s|$)|:(?:\s|$)|\s#|\s$/
-const unprintable = /[\p{Cc}\u2028\u2029\ufeff]/u
-
-export function isNumeral(text: string): boolean {
-  return number.test(text)
-}
-
 /** The style that an edit of this value keeps. */
 export function styleOf({ value }: Property): Style {
   if (value.kind !== 'scalar') return 'loose'
   const { style } = value.scalar
   return style === 'plain' && value.type !== 'text' ? 'loose' : style
-}
-
-function encode(text: string, style: Style, isInFlow = false): string {
-  if (style === 'single' && !unprintable.test(text)) return `'${text.replaceAll("'", "''")}'`
-  const isLiteral = number.test(text) || otherLiteral.test(text)
-  const isMeant = style === 'loose' && (number.test(text) || /^(?:true|false)$/.test(text))
-  const needsQuotes =
-    text === '' ||
-    special.test(text) ||
-    unprintable.test(text) ||
-    (isInFlow && /[,[\]{}]/.test(text)) ||
-    (isLiteral && !isMeant)
-  return needsQuotes || style === 'double' ? JSON.stringify(text) : text
 }
 
 /** Replaces only the part that differs. */
@@ -112,14 +88,14 @@ function staysUnquoted(property: Property, text: string): boolean {
   const areWords = text
     .split(' ')
     .every((word) => /^#?[\p{L}\p{N}_][\p{L}\p{M}\p{N}_/-]*$/u.test(word))
-  return isTyped && areWords && / [^#]/.test(text) && special.test(textsOf(property).join())
+  return isTyped && areWords && / [^#]/.test(text) && hasSyntax(textsOf(property).join())
 }
 
 export function setText(all: Properties, property: Property, text: string, style: Style): Edit {
   const { value, valueSpan } = property
   if (text === '' || staysUnquoted(property, text)) return writeValue(all, property, text)
   if (value.kind !== 'scalar' || value.scalar.style !== 'block' || style === 'double') {
-    return writeValue(all, property, encode(text, style))
+    return writeValue(all, property, scalarSource(text, style))
   }
   const [header = '', ...old] = all.source.slice(valueSpan.from, valueSpan.to).split(/\r\n?|\n/)
   const indent = /^ +/.exec(old.find((line) => line.trim() !== '') ?? '')?.[0]
@@ -132,13 +108,13 @@ export function setText(all: Properties, property: Property, text: string, style
 
 function blockItems(all: Properties, { nameSpan }: Property, texts: readonly string[]): string {
   const lead = `${all.lineEnd}${indentOf(all, nameSpan.from)}  - `
-  return texts.map((text) => lead + encode(text, 'plain')).join('')
+  return texts.map((text) => lead + scalarSource(text, 'plain')).join('')
 }
 
 /** Replaces a single value. */
 function writeList(all: Properties, property: Property, texts: readonly string[]): Edit {
   const { name, colon, valueSpan } = property
-  const last = encode(texts.at(-1) ?? '', 'plain')
+  const last = scalarSource(texts.at(-1) ?? '', 'plain')
   const gap = breakBefore(all, name, last, restOfLine(all, valueSpan.to))
   const insert = commentsIn(all, property) + blockItems(all, property, texts) + gap
   return { from: colon, to: valueSpan.to, insert }
@@ -156,7 +132,7 @@ export function addItem(
     return at(lineEnd(all.source, colon), blockItems(all, property, [text]))
   if (value.kind !== 'list') return writeList(all, property, [...itemsOf(all, property), text])
   const last = value.items.at(-1)
-  const written = encode(text, style, value.isFlow)
+  const written = scalarSource(text, style, value.isFlow)
   if (last === undefined) return at(valueSpan.from + 1, written)
   if (value.isFlow) return at(last.to, `, ${written}`)
   return at(
@@ -167,9 +143,9 @@ export function addItem(
 
 export function setItem(all: Properties, { value }: Property, item: Scalar, text: string): Edit {
   const isFlow = value.kind === 'list' && value.isFlow
-  const style = item.style === 'plain' && number.test(item.text) ? 'loose' : item.style
+  const style = item.style === 'plain' && isNumeral(item.text) ? 'loose' : item.style
   const gap = all.source[item.from - 1] === '-' ? ' ' : ''
-  return replace(all, item, gap + encode(text, style, isFlow))
+  return replace(all, item, gap + scalarSource(text, style, isFlow))
 }
 
 /** The comments around the item stay. */
@@ -231,9 +207,9 @@ export function convert(all: Properties, property: Property, type: PropertyType)
     case 'list':
       return writeList(all, property, itemsOf(all, property))
     case 'text':
-      return write(encode(text, 'plain'))
+      return write(scalarSource(text, 'plain'))
     case 'number':
-      return number.test(text) ? write(text) : null
+      return isNumeral(text) ? write(text) : null
     case 'date':
       return dateTypeOf(text) === null ? null : write(text.slice(0, 10))
     case 'datetime':
@@ -244,13 +220,12 @@ export function convert(all: Properties, property: Property, type: PropertyType)
 /** Quotes the values that would be read differently under the new name. */
 export function renameProperty(all: Properties, property: Property, name: string): Edit {
   const { nameSpan, valueSpan, value } = property
-  const edits: Edit[] = [{ ...nameSpan, insert: encode(name, 'plain') }]
+  const edits: Edit[] = [{ ...nameSpan, insert: scalarSource(name, 'plain') }]
   const wasTyped = typedKindOf(property.name) !== null
   for (const { from, to, text, style } of scalarsOf(property)) {
-    const changes =
-      (wasTyped && special.test(text)) || isReadAsValue(name, restOfLine(all, to), false)
+    const changes = (wasTyped && hasSyntax(text)) || isReadAsValue(name, restOfLine(all, to), false)
     if (style === 'plain' && text !== '' && changes)
-      edits.push({ from, to, insert: encode(text, 'double') })
+      edits.push({ from, to, insert: scalarSource(text, 'double') })
   }
   if (value.kind === 'empty')
     edits.push({ ...valueSpan, insert: breakBefore(all, name, '', restOfLine(all, valueSpan.to)) })
@@ -260,7 +235,7 @@ export function renameProperty(all: Properties, property: Property, name: string
 
 export function addProperty(all: Properties, name: string): Edit {
   const indent = indentOf(all, all.list[0]?.nameSpan.from ?? 0)
-  const insert = `${indent}${encode(name, 'plain')}:${all.lineEnd}`
+  const insert = `${indent}${scalarSource(name, 'plain')}:${all.lineEnd}`
   return { from: all.closing, to: all.closing, insert }
 }
 

@@ -14,6 +14,7 @@ import {
   frontMatterLengthMax,
   frontMatterOf,
 } from '../markdown/front-matter.ts'
+import { isNumeral, type Style } from '../markdown/yaml/scalar-source.ts'
 import { propertyTagsOf, tagsPropertiesOf } from '../notes/tags-property.ts'
 import { tagsPropertyEdits } from '../notes/tags-property-edits.ts'
 import { cellSpelling, timeLike } from './cell-spelling.ts'
@@ -21,10 +22,8 @@ import type { PropertyChange, PropertyValue } from './property-change.ts'
 import {
   addItem,
   addProperty,
-  isNumeral,
   removeItem,
   removeProperty,
-  type Style,
   setItem,
   setText,
   styleOf,

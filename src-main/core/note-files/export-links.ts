@@ -12,9 +12,10 @@ import {
   targetOf,
 } from '../../../src-shared/files/links.ts'
 import { noteInLink, noteScheme } from '../../../src-shared/ipc/note-link.ts'
-import { destinationSource } from '../../../src-shared/links/link-spelling.ts'
+import { destinationSource, fileLinkSource } from '../../../src-shared/links/link-spelling.ts'
 import { encodeDestination, fragmentStart } from '../../../src-shared/markdown/destination.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
+import { isFileValue } from '../../../src-shared/markdown/link.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import {
@@ -94,7 +95,11 @@ export class ExportLinks {
         : (this.#toFile(link, exported) ?? this.#toName(link, exported))
       const edit = written === null ? [] : [targetEdit(link, written)]
       edits.push(...edit)
-      all.push({ from, pair: [written ?? text, text] })
+      const source = body.slice(link.from, link.to)
+      const insert = edit[0]?.insert ?? source
+      // A value that gets quotes for the export must lose them again.
+      const isRequoted = isFileValue(link) && isQuoted(insert) && !isQuoted(source)
+      all.push({ from, pair: isRequoted ? [insert, source] : [written ?? text, text] })
       // An autolink may come out the same as this whole link.
       if (!hasAddress || link.kind !== 'markdown') continue
       const moved = edit.map((each) => ({
@@ -209,10 +214,15 @@ export class ExportLinks {
     }
     const target = relativePath(path, this.#filePaths.get(file) ?? '')
     if (link.kind !== 'wiki') return quotable(target) + match.rest
-    const name = /[[\]|#]/.test(target) ? quotable(target) : target
+    const wikiName = /[[\]|#]/.test(target) ? quotable(target) : target
+    const name = isFileValue(link) ? fileLinkSource(link, target) : wikiName
     // A wiki link tries the root first, where another file may have that path.
     return this.#inExport.find(`[[${name}]]`, home)?.hash === file.hash ? name : `./${name}`
   }
+}
+
+function isQuoted(yaml: string): boolean {
+  return /^["']/.test(yaml)
 }
 
 function fragmentOf({ destination }: MarkdownLink): string {
@@ -239,9 +249,10 @@ export function withOriginalLinks(text: string, links: readonly ChangedLink[]): 
   }
   const edits = linksByTarget(text).flatMap((link) => {
     const { from, to } = link
-    const whole = originalOf(text.slice(from, to))
-    if (whole !== text.slice(from, to)) return { from, to, insert: whole }
+    const source = text.slice(from, to)
     const target = targetOf(link).text
+    const whole = source === target ? source : originalOf(source)
+    if (whole !== source) return { from, to, insert: whole }
     const original = originalOf(target)
     return original === target ? [] : targetEdit(link, original)
   })

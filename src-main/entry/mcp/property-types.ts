@@ -1,7 +1,8 @@
 /** Models and their apps often send a number or a list as a string. It is read as the type that the property has. */
 import type { ValueType } from '../../../src-shared/ipc/views.ts'
+import { isNumeral } from '../../../src-shared/markdown/yaml/scalar-source.ts'
 import type { PropertyValue } from '../../../src-shared/properties/property-change.ts'
-import { isNumeral, textsOf } from '../../../src-shared/properties/property-edits.ts'
+import { textsOf } from '../../../src-shared/properties/property-edits.ts'
 import { readProperties, typeOf } from '../../../src-shared/properties/property-model.ts'
 import { propertyNamed } from '../../../src-shared/properties/set-property.ts'
 import { commonType } from '../../logic/evaluator/properties.ts'

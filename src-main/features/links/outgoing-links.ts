@@ -12,6 +12,7 @@ import {
   stringOrNull,
 } from '../../../src-shared/ipc/public-schema.ts'
 import { anchorOf, deepCopy, linkNameOf } from '../../../src-shared/links/note-links.ts'
+import { isFileValue } from '../../../src-shared/markdown/link.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { linkedNote, linkLocationOf } from '../../core/link-index/link-queries.ts'
@@ -73,6 +74,7 @@ export async function listLinks(
   const path = locations.note(id)
   if (path === null) return null
   const links = found.flatMap((link): ListedLink | [] => {
+    if (isFileValue(link)) return []
     const name = linkNameOf(link)
     const noteId = (name && index.names.resolve(linkLocationOf(index, id), name)?.note.id) ?? null
     const isNote = noteId !== null && (link.path === '' || splitNoteEnding(link.path).ending !== '')

@@ -4,12 +4,8 @@ import type { EditorView } from '@codemirror/view'
 import { Pencil } from 'lucide-react'
 import { useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import {
-  isNumeral,
-  type Style,
-  setText,
-  styleOf,
-} from '../../../src-shared/properties/property-edits.ts'
+import { isNumeral, type Style } from '../../../src-shared/markdown/yaml/scalar-source.ts'
+import { setText, styleOf } from '../../../src-shared/properties/property-edits.ts'
 import {
   type Property,
   type PropertyType,

@@ -1,10 +1,12 @@
 /** [I21] [I48] The paths of an export that are others in Quire, and the rewriting of its links to them. */
-import { folderOf } from '../../../../src-shared/basics/paths.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type Item, readCanvas, textOf, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { kindOf } from '../../../../src-shared/canvas/cards.ts'
-import { type FileNames, homeOf } from '../../../../src-shared/files/links.ts'
+import { type FileNames, homeOf, targetEdit } from '../../../../src-shared/files/links.ts'
+import { fileLinkSource } from '../../../../src-shared/links/link-spelling.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
+import { isFileValue } from '../../../../src-shared/markdown/link.ts'
 import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import {
   nameKey,
@@ -12,6 +14,7 @@ import {
   resolveInFolder,
   type VaultPath,
 } from '../../../../src-shared/markdown/paths.ts'
+import { isNoteFile } from '../../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
 import { relativeLink } from '../text/note-paths.ts'
@@ -96,6 +99,10 @@ export class ChangedPaths {
       if (this.#attachments === undefined || folder !== folderOf(path))
         return { from, to, insert: formatLinkPath(link, note.path, path) }
       // Only the name changes, so that a renumbered link reads as it did at the last import.
+      if (isFileValue(link)) {
+        const renamed = link.path.slice(0, link.path.lastIndexOf('/') + 1) + fileNameOf(path)
+        return targetEdit(link, fileLinkSource(link, renamed))
+      }
       const nameAt = from + text.slice(from, to).lastIndexOf('/') + 1
       return { from: nameAt, to, insert: formatLinkPath(link, path, path) }
     })
@@ -107,7 +114,8 @@ export class ChangedPaths {
 function fileBeside(note: Linking, link: MarkdownLink): VaultPath | null {
   const written = resolveInFolder(folderOf(note.path), link.path)
   // Another app's wiki link names a title, which has no counter.
-  const isByTitle = link.kind === 'wiki' && note.converted !== undefined
+  const isByTitle = link.kind === 'wiki' && note.converted !== undefined && !isFileValue(link)
+  if (isFileValue(link) && isNoteFile(link.path)) return null
   if (link.isExternal || link.path === '' || written === null || isByTitle) return null
   return { source: note.source, path: hasEnding(written) ? written : `${written}.md` }
 }
