@@ -1,6 +1,7 @@
 /** `npm run sim -- [NAME] [OPERAND …] [--option value …]`: the simulations by name; without one, whole groups. */
 import { alone } from './alone.ts'
 import { carrying } from './carrying.ts'
+import { clashes } from './clashes.ts'
 import { editing } from './editing.ts'
 import { fullDisks } from './full-disks.ts'
 import { group } from './group.ts'
@@ -15,6 +16,7 @@ const simulations: Readonly<
 > = {
   alone,
   carrying,
+  clashes,
   copied: (options) => group(options, 'copied'),
   editing,
   'full-disks': fullDisks,
