@@ -32,7 +32,7 @@ export interface ShownNote {
   readonly links: readonly ShownLink[]
 }
 
-export interface ShownPicture {
+interface ShownPicture {
   readonly path: string
   readonly hash: string
   readonly isTrashed: boolean
