@@ -13,6 +13,7 @@ import {
 import type { Edit } from '../markdown/edits.ts'
 import { decodeEntities } from '../markdown/entities.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
+import { isFileValue } from '../markdown/link.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
 import { type LinkHome, PathIndex, type VaultPath } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
@@ -28,8 +29,12 @@ export function homeOf(source: string, path: string): LinkHome {
 /** In UTF-16 units. A longer link finds no file. */
 export const linkLengthMax = 2048
 
-/** A link as one string for `FileNames.find`: its destination, or the name of a wiki link in its brackets. */
+/**
+ * A link as one string for `FileNames.find`: its destination, or the name of a wiki link in its brackets. A file value has a space before
+ * its name, because `[[Node.js]]` may mean a note where `stack: Node.js` means nothing.
+ */
 export function fileLinkOf(link: MarkdownLink): string {
+  if (isFileValue(link)) return `[[ ${link.path}]]`
   return link.kind === 'wiki' ? `[[${link.path}]]` : link.destination
 }
 

@@ -4,7 +4,8 @@ import type { DataNotesOption } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fromUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { canvasLengthMax, readCanvas } from '../../../src-shared/canvas/canvas.ts'
-import { markdownOf, wordsOf } from '../../../src-shared/canvas/cards.ts'
+import { wordsOf } from '../../../src-shared/canvas/cards.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { type FileNames, homeOf, linksIn } from '../../../src-shared/files/links.ts'
 import { isCanvas } from '../../../src-shared/files/media.ts'
@@ -98,7 +99,7 @@ function parseContent(text: string | null): CanvasContent | null {
   return {
     texts: [...nodes, ...edges].map(wordsOf),
     links: () => {
-      links ??= nodes.flatMap((node) => linksIn(markdownOf(node)))
+      links ??= linksIn(asMarkdown('canvas', text))
       return links
     },
   }

@@ -1,8 +1,7 @@
 import { foldCase } from '../../../src-shared/basics/fold.ts'
 import { folderOf } from '../../../src-shared/basics/paths.ts'
 import { runSteps, type Steps } from '../../../src-shared/basics/time-slices.ts'
-import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
-import { markdownOf } from '../../../src-shared/canvas/cards.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { addressOf, type FileRecord, sourceOf } from '../../../src-shared/files/file.ts'
 import { type FileMatch, FileNames, linksIn } from '../../../src-shared/files/links.ts'
 import { resolveInFolder } from '../../../src-shared/markdown/paths.ts'
@@ -129,7 +128,7 @@ export function hasOriginalPaths(path: string, note: ExportedNote, file: FileRec
 
 /** Whether the link is a wiki link with this whole path. Such a link works from every folder. */
 export function isWikiPathTo(path: string, link: string): boolean {
-  return link.normalize() === `[[${path.normalize()}]]`
+  return link.normalize().replace('[[ ', '[[') === `[[${path.normalize()}]]`
 }
 
 type Linking = Pick<ExportedNote, 'body' | 'origin' | 'fileLinks' | 'dataKind'>
@@ -144,9 +143,8 @@ function filesIn(note: Linking, names: FileNames): readonly (FileMatch & { link:
 }
 
 function linksOfText({ body, dataKind }: Linking, names: FileNames): readonly string[] {
-  if (dataKind === undefined) return names.mayBeLinkedFrom(body) ? linksIn(body) : []
-  const cards = dataKind === 'canvas' ? (readCanvas(body)?.nodes ?? []) : []
-  return cards.flatMap((card) => linksIn(markdownOf(card)))
+  const markdown = asMarkdown(dataKind ?? null, body)
+  return names.mayBeLinkedFrom(markdown) ? linksIn(markdown) : []
 }
 
 /** The paths assigned so far in the export. */

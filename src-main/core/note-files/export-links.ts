@@ -24,6 +24,7 @@ import {
   pathFrom,
   resolveInFolder,
 } from '../../../src-shared/markdown/paths.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type ExportedFile, hasOriginalPaths, isWikiPathTo } from './export-files.ts'
@@ -95,13 +96,9 @@ export class ExportLinks {
         : (this.#toFile(link, exported) ?? this.#toName(link, exported))
       const edit = written === null ? [] : [targetEdit(link, written)]
       edits.push(...edit)
-      const source = body.slice(link.from, link.to)
-      const insert = edit[0]?.insert ?? source
-      // A value that gets quotes for the export must lose them again.
-      const isRequoted = isFileValue(link) && isQuoted(insert) && !isQuoted(source)
-      all.push({ from, pair: isRequoted ? [insert, source] : [written ?? text, text] })
+      all.push({ from, pair: changeOf(body, link, written ?? text) })
       // An autolink may come out the same as this whole link.
-      if (!hasAddress || link.kind !== 'markdown') continue
+      if (!hasAddress || link.kind !== 'markdown' || link.isInFrontMatter) continue
       const moved = edit.map((each) => ({
         ...each,
         from: each.from - link.from,
@@ -133,7 +130,7 @@ export class ExportLinks {
   ): { text: string; links: ChangedLink[] } {
     const links = [...seen.links]
     if (text.includes('[') && this.#names.isAnyDiffering) {
-      const known = new Set(linksByTarget(seen.text).map((link) => targetOf(link).text))
+      const known = new Set(linksByTarget(seen.text).map(recordedTarget))
       for (const [, original] of links) known.delete(original)
       for (const [written] of links) known.add(written)
       for (const link of linksByTarget(text)) {
@@ -221,8 +218,25 @@ export class ExportLinks {
   }
 }
 
-function isQuoted(yaml: string): boolean {
-  return /^["']/.test(yaml)
+/** Sets file values apart from links with the same words, which may mean a note. */
+const valueMark = ': '
+
+function recordedTarget(link: MarkdownLink): string {
+  return (isFileValue(link) ? valueMark : '') + targetOf(link).text
+}
+
+/** A file value that gets quotes for the export is recorded whole, so that it loses them again. */
+function changeOf(body: string, link: MarkdownLink, written: string): ChangedLink {
+  if (!isFileValue(link)) return [written, recordedTarget(link)]
+  const source = body.slice(link.from, link.to)
+  const { insert } = targetEdit(link, written)
+  const isRequoted = written !== link.path && insert.startsWith('"') && !/^["']/.test(source)
+  return isRequoted ? [insert, source] : [valueMark + written, recordedTarget(link)]
+}
+
+/** With the quotes, in front matter. */
+function wholeSpanOf({ from, to, quote }: MarkdownLink): Span {
+  return typeof quote === 'string' ? { from: from - 1, to: to + 1 } : { from, to }
 }
 
 function fragmentOf({ destination }: MarkdownLink): string {
@@ -248,13 +262,15 @@ export function withOriginalLinks(text: string, links: readonly ChangedLink[]): 
     return (left.length > 1 ? left.pop() : left[0]) ?? written
   }
   const edits = linksByTarget(text).flatMap((link) => {
-    const { from, to } = link
+    const { from, to } = wholeSpanOf(link)
     const source = text.slice(from, to)
-    const target = targetOf(link).text
-    const whole = source === target ? source : originalOf(source)
+    const isUnquotedValue = isFileValue(link) && !source.startsWith('"')
+    const whole = isUnquotedValue ? source : originalOf(source)
     if (whole !== source) return { from, to, insert: whole }
+    const target = recordedTarget(link)
     const original = originalOf(target)
-    return original === target ? [] : targetEdit(link, original)
+    if (original === target) return []
+    return targetEdit(link, isFileValue(link) ? original.slice(valueMark.length) : original)
   })
   return applyEdits(text, edits)
 }

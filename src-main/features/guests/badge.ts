@@ -2,10 +2,9 @@ import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { GuestBadge } from '../../../src-shared/ipc/guest.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import { filesOf, type LinkPorts } from '../../core/attachments/linked-files.ts'
 import { carriersOf } from '../../core/notes/carrying/carrier-rules.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
-import { homeOfNote } from '../../core/notes/note-home.ts'
-import { markdownOfDocument } from '../../core/notes/writes/replacements.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import { shownNoteOf } from '../../logic/edits/document.ts'
 import { authoredCommands } from '../../logic/edits/parcels/handover.ts'
@@ -15,20 +14,22 @@ export interface BadgeParts {
   readonly selfId: DeviceId
   readonly hostId: DeviceId
   readonly documents: Pick<Documents, 'pending' | 'isUnsaved'>
-  readonly attachments: Pick<Attachments, 'names' | 'links' | 'isUnconfirmedBy' | 'isPendingFrom'>
+  readonly attachments: LinkPorts['attachments'] &
+    Pick<Attachments, 'isUnconfirmedBy' | 'isPendingFrom'>
 }
 
 /** In doubt it claims less [V13]. `shared`: the host is known to have the log only up to this index [V22]; null: all of it. */
 export function badgeOf(parts: BadgeParts, id: NoteId, shared: number | null): GuestBadge {
   const { selfId, hostId, machine, documents, attachments } = parts
   if (documents.isUnsaved(id)) return 'unsaved'
-  const files = filesOf(parts, id)
+  const document = documents.pending(id)
+  const files = filesOf(parts, id, () => (document && shownNoteOf(document)?.origin) ?? null)
   // Confirmations of pending files do not outlast a restart, and the host's own need none.
   const isFromHost = (file: FileRecord): boolean =>
     shared === null && attachments.isPendingFrom(hostId, file)
   if (files.some((file) => attachments.isUnconfirmedBy(hostId, file) && !isFromHost(file)))
     return 'only-here'
-  const pending = documents.pending(id)?.pending
+  const pending = document?.pending
   if (shared !== null) {
     const isLater = (machine.state.notes.get(id)?.index ?? 0) > shared
     if (isLater || pending !== undefined) return 'only-here'
@@ -39,11 +40,4 @@ export function badgeOf(parts: BadgeParts, id: NoteId, shared: number | null): G
   // The parcels of other authors have come from the host.
   const hasOwn = authoredCommands(pending).some(({ client }) => client === selfId)
   return hasOwn && carriersOf(pending, [hostId]).length === 0 ? 'only-here' : 'on-host'
-}
-
-function filesOf({ documents, attachments }: BadgeParts, id: NoteId): readonly FileRecord[] {
-  const document = documents.pending(id)
-  if (document === null) return attachments.links.filesOf(id)
-  const home = homeOfNote(shownNoteOf(document)?.origin ?? null)
-  return [...attachments.names.filesUsedBy(markdownOfDocument(document), home)]
 }

@@ -82,3 +82,28 @@ test('a wiki link to the only imported file of its name stays, and the file is n
   const notes = [{ path: 'Journal/Monday.md', note: { body, origin: null } as ExportedNote }]
   expect(exportFiles(notes, [file]).map(({ path }) => path)).toEqual(['Bases/Map.base'])
 })
+
+test.each([
+  ['cover: ../x/a.png # old', 'img/a.png', 'cover: ../img/a.png # old'],
+  ["cover: '../x/a.png'", "Al's/a.png", "cover: '../Al''s/a.png'"],
+  ['covers: [../x/a.png, b]', 'Art, old/a.png', 'covers: ["../Art, old/a.png", b]'],
+  ['cover: ../x/a.png#top', 'no #1/a.png', 'cover: "../no #1/a.png#top"'],
+  ['cover: [[../x/a.png|200]]', 'Art, old/a.png', 'cover: "[[../Art, old/a.png|200]]"'],
+])(
+  'an export writes the way to the file of %j, and an import changes it back',
+  (yaml, path, written) => {
+    const file = { source: 'Vault', path, hash: 'a', state: 'active' } as FileRecord
+    const body = `---\n${yaml}\n---\n![](../x/a.png)`
+    const monday = { path: 'Journal/Monday.md', note: { body, origin: null } as ExportedNote }
+    const { text, links } = new ExportLinks([monday], [{ path, file }]).textOf(monday)
+    expect(text.split('\n')[1]).toBe(written)
+    expect(withOriginalLinks(text, links)).toBe(body)
+  },
+)
+
+test('a value is not changed back like a link with the same words', () => {
+  const noteWith = (link: string) => `---\nstack: Node.js\n---\n[[${link}]]`
+  expect(withOriginalLinks(noteWith('Node.js'), [['Node.js', 'Node.js (2)']])).toBe(
+    noteWith('Node.js (2)'),
+  )
+})

@@ -1,5 +1,6 @@
 /** The form of a row in the table of functions, and the checks of arguments. */
 
+import { pathInValue } from '../../../../src-shared/markdown/file-values.ts'
 import { wrongType } from '../../../../src-shared/views/faults.ts'
 import { totalMs } from '../dates.ts'
 import type { Evaluate, Scope } from '../scope.ts'
@@ -71,7 +72,11 @@ export function linkIn(value: NonNullable<Value>, scope: Scope): Link | VaultFil
   const from = scope.file ?? scope.self
   const link = readLink(text, from)
   if (link !== null) return link
-  return (text.includes('#') ? readLink(`[[${text}]]`, from) : null) ?? linkNamed(text, from)
+  if (!text.includes('#')) return linkNamed(text, from)
+  // The name of an attachment may have a `#`.
+  const file = linkNamed(pathInValue(text) ?? text, from)
+  if (file.name.includes('#') && scope.vault.resolve(file)?.target.kind === 'file') return file
+  return readLink(`[[${text}]]`, from) ?? linkNamed(text, from)
 }
 
 export function fileIn(value: Value | undefined, scope: Scope): VaultFile | null {
