@@ -28,8 +28,10 @@ export async function clashes(options: ReadonlyMap<string, string>): Promise<num
   }
   for (const [kind, seeds] of Object.entries(seedsByFault))
     console.log(`${kind}: ${seeds.length} of ${runs} seeds (${seeds.join(' ')})`)
-  const share = ((100 * totals['only reported']) / Math.max(1, totals.links)).toFixed(1)
-  console.log(`only reported: ${totals['only reported']} of ${totals.links} links (${share} %)`)
+  for (const what of ['only reported', 'reported for Trash']) {
+    const share = ((100 * totals[what]) / Math.max(1, totals.links)).toFixed(1)
+    console.log(`${what}: ${totals[what]} of ${totals.links} links (${share} %)`)
+  }
   console.log(JSON.stringify({ runs, failed, ...totals }))
   return failed === 0 ? 0 : 1
 }

@@ -1,9 +1,12 @@
 /** The devices of a story: how they begin, join and come to rest. */
 import { Computer, Killed } from './computer.ts'
+import { PhoneDesk } from './phone-desk.ts'
 import type { ClashWorld } from './world.ts'
 
 /** Longer than the mirror takes to notice and to write. */
 const quietMs = 4_000
+/** A device that has just returned may still name a leader that has stepped down. */
+const leaderMs = 500
 const restMsMax = 120_000
 const pollMs = 500
 const pairingMsMax = 30_000
@@ -14,6 +17,7 @@ export class Cast {
   readonly computers: Computer[] = []
   /** Those in the first one's group. Each other one is a group of its own. */
   readonly group: Computer[] = []
+  readonly phones: PhoneDesk[] = []
 
   private constructor(world: ClashWorld) {
     this.world = world
@@ -31,6 +35,14 @@ export class Cast {
     return cast
   }
 
+  get all(): Computer[] {
+    return [...this.computers, ...this.phones]
+  }
+
+  async addPhone(): Promise<void> {
+    this.phones.push(await PhoneDesk.add(this.world))
+  }
+
   get strangers(): Computer[] {
     return this.computers.filter((computer) => !this.group.includes(computer))
   }
@@ -45,10 +57,9 @@ export class Cast {
       const isSame = ours?.identity.clusterId === theirs?.identity.clusterId
       return isSame && (await world.mayPropose(joiner.machine))
     }
-    world.meet()
     for (let pairings = 0; !(await hasJoined()); pairings++) {
       if (pairings === pairingsMax) throw new Error(`${joiner.name} does not join`)
-      await inviter.waitFor('a leader', () => world.mayPropose(inviter.machine))
+      await this.rest(leaderMs)
       try {
         await joiner.done('pairing', world.pair(inviter.machine, joiner.machine))
         await joiner.waitFor('the join', hasJoined)
@@ -89,6 +100,11 @@ export class Cast {
       const voters = members.filter(({ removed, role }) => !removed && role === 'voter')
       const isBusy = cluster.leaderId === null || outbox.pending > 0 || !computer.isMirrored
       if (isBusy || voters.length !== this.group.length) return null
+      indices.add(cluster.appliedIndex)
+    }
+    for (const phone of this.phones) {
+      const { cluster, outbox } = await phone.done('the status', phone.device.status())
+      if (outbox.pending > 0) return null
       indices.add(cluster.appliedIndex)
     }
     return indices.size === 1 ? [...indices].join() : null

@@ -10,6 +10,7 @@ export class Killed extends Error {}
 
 export class Computer extends Desk {
   declare readonly world: ClashWorld
+  readonly isPhone: boolean = false
   hasMirror = false
   #openNote: string | null = null
 
@@ -60,6 +61,14 @@ export class Computer extends Desk {
 
   override async start(): Promise<void> {
     this.#openNote = null
+    await this.boot()
+  }
+
+  kill(): void {
+    this.world.crash(this.machine)
+  }
+
+  protected async boot(): Promise<void> {
     await super.start()
     if (this.hasMirror) await this.done('the mirror', this.device.mirror.start(undefined))
   }

@@ -11,8 +11,6 @@ import { rootOf } from './world.ts'
 
 /** More than two scans, which a difference needs to count. */
 const scansMs = 2_500
-/** The mirror writes a change after a moment, and until then calls itself up to date. */
-const writingMs = 700
 
 /** Files that are written together. */
 class Batch {
@@ -109,10 +107,16 @@ async function importFolder(step: Step): Promise<void> {
   batch.markSaved()
 }
 
+/** A mirror is not up to date while a picture's bytes are only on a device that is away. */
+async function hasDoneItsPart({ computer }: Step): Promise<boolean> {
+  if (computer.isMirrored) return true
+  return (await computer.call('files/list', null)).some(({ isHere }) => !isHere)
+}
+
 async function openMirror(step: Step): Promise<Batch> {
   const { computer } = step
-  await computer.world.run(writingMs)
-  await computer.waitFor('the mirror', () => computer.isMirrored)
+  await computer.waitFor('the mirror', () => hasDoneItsPart(step))
+  if (!computer.isMirrored) await computer.world.run(scansMs)
   return new Batch(step, mirrorOf(computer))
 }
 
@@ -132,7 +136,8 @@ async function takeIn(step: Step, links: readonly WrittenLink[]): Promise<void> 
     await computer.world.run(scansMs)
     await computer.waitFor('the mirror takes the files in', async () => {
       const texts = (await readScreen(computer)).notes.map(({ text }) => text).join('\n')
-      return computer.isMirrored && links.every(({ word }) => texts.includes(linkLine(word, '')))
+      const isTaken = links.every(({ word }) => texts.includes(linkLine(word, '')))
+      return isTaken && hasDoneItsPart(step)
     })
   } catch (error) {
     if (!(error instanceof Killed)) throw error
@@ -185,7 +190,7 @@ async function renameInMirror(step: Step): Promise<void> {
 }
 
 export const folderSteps = {
-  import: { weight: 4, needs: ['imports'], play: importFolder },
+  import: { weight: 4, needs: ['imports'], needsComputer: true, play: importFolder },
   'mirror-files': { weight: 4, needs: ['mirror'], play: addFiles },
   'mirror-picture': { weight: 5, needs: ['mirror', 'pictures'], play: pasteInMirror },
   'mirror-link': { weight: 3, needs: ['mirror'], play: linkInMirror },

@@ -38,7 +38,7 @@ export interface Fault {
 export type Screens = ReadonlyMap<Computer, Screen>
 
 /** From the best to the worst. A link counts by the worst that any device shows. */
-const verdicts = ['kept', 'came alive', 'only reported', 'broken'] as const
+const verdicts = ['kept', 'came alive', 'reported for Trash', 'only reported', 'broken'] as const
 type Verdict = (typeof verdicts)[number]
 
 export class Judge {
@@ -109,7 +109,8 @@ export class Judge {
   /** With all devices together and at rest. */
   async checkEnd(when: string, screens: Screens): Promise<void> {
     const reports: Report[] = []
-    for (const computer of screens.keys()) reports.push(...(await readReports(computer)))
+    for (const computer of screens.keys())
+      if (!computer.isPhone) reports.push(...(await readReports(computer)))
     this.#checkEqual(when, screens)
     for (const [computer, screen] of screens) {
       const where = `on ${computer.name} ${when}`
@@ -143,7 +144,8 @@ export class Judge {
   #verdictOn(link: WrittenLink, { opens }: ShownLink, screen: Screen): Verdict {
     const isGone = (target) => isInTrash(screen, target) || !exists(screen, target)
     if (opens === null ? [...link.meant].some(isGone) : link.meant.has(opens)) return 'kept'
-    if (this.#reported.has(link)) return 'only reported'
+    if (this.#reported.has(link))
+      return [...link.meant].some(isGone) ? 'reported for Trash' : 'only reported'
     return opens !== null && link.deadOn.size > 0 && !this.#isStrict ? 'came alive' : 'broken'
   }
 

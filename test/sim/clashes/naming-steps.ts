@@ -1,6 +1,6 @@
 /** Steps that change which names there are, in the window or through the API. */
 import { joined, notebooks, pictureNames } from './draw.ts'
-import { nameOf, pickNote, type Step, type StepKind } from './step.ts'
+import { nameOf, pickNote, pickWay, type Step, type StepKind } from './step.ts'
 
 const headingPattern = /^# .*$/m
 const aliasesPattern = /^---\naliases: .*\n---\n/
@@ -9,7 +9,7 @@ async function rename(step: Step): Promise<void> {
   const note = pickNote(step)
   if (note === undefined) return
   const name = step.draw.title()
-  const call = step.draw.pick(['links/rename', 'POST /v1/notes/{id}/rename'])
+  const call = pickWay(step, 'links/rename', 'POST /v1/notes/{id}/rename')
   step.say(`renames ${nameOf(step, note)} to ${name} by ${call}`)
   await step.computer.call(call, { id: note.id, name })
 }
@@ -28,7 +28,7 @@ async function changeFirstLine(step: Step): Promise<void> {
   if (note === undefined) return
   const { id } = note
   const title = draw.title()
-  const isTyped = draw.chance(65)
+  const isTyped = pickWay(step, 'typing', 'typing', 'PUT') === 'typing'
   const heading = (words: string) => (text: string) => text.replace(headingPattern, `# ${words}`)
   const how = isTyped ? 'typing' : 'PUT'
   step.say(`changes the first line of ${nameOf(step, note)} to ${title} by ${how}`)
@@ -48,7 +48,7 @@ async function changeAlias(step: Step): Promise<void> {
   if (note === undefined) return
   const { id } = note
   const alias = draw.title()
-  const isTyped = draw.chance(50)
+  const isTyped = pickWay(step, 'typing', 'PUT') === 'typing'
   const change = (text: string) =>
     `---\naliases: [${alias}]\n---\n${text.replace(aliasesPattern, '')}`
   step.say(`sets the alias of ${nameOf(step, note)} to ${alias} by ${isTyped ? 'typing' : 'PUT'}`)
@@ -60,7 +60,7 @@ async function move(step: Step): Promise<void> {
   const note = pickNote(step)
   if (note === undefined) return
   const notebook = step.draw.pick([null, ...notebooks].filter((each) => each !== note.notebook))
-  const call = step.draw.pick(['notes/edit', 'PATCH /v1/notes/{id}'])
+  const call = pickWay(step, 'notes/edit', 'PATCH /v1/notes/{id}')
   step.say(`moves ${nameOf(step, note)} to ${notebook ?? 'no notebook'} by ${call}`)
   await step.computer.call(call, { id: note.id, notebook })
 }
@@ -77,7 +77,7 @@ async function renameNotebook({ draw, computer, screen, say }: Step): Promise<vo
 async function trash(step: Step): Promise<void> {
   const note = pickNote(step)
   if (note === undefined) return
-  const call = step.draw.pick(['notes/trash', 'DELETE /v1/notes/{id}'])
+  const call = pickWay(step, 'notes/trash', 'DELETE /v1/notes/{id}')
   step.say(`moves ${nameOf(step, note)} to Trash by ${call}`)
   await step.computer.call(call, call === 'notes/trash' ? { ids: [note.id] } : { id: note.id })
 }
@@ -85,7 +85,7 @@ async function trash(step: Step): Promise<void> {
 async function restore(step: Step): Promise<void> {
   const note = pickNote(step, ({ trashed }) => trashed)
   if (note === undefined) return
-  const call = step.draw.pick(['notes/restore', 'POST /v1/notes/{id}/restore'])
+  const call = pickWay(step, 'notes/restore', 'POST /v1/notes/{id}/restore')
   step.say(`restores ${nameOf(step, note)} by ${call}`)
   await step.computer.call(call, call === 'notes/restore' ? { ids: [note.id] } : { id: note.id })
 }
@@ -108,13 +108,23 @@ async function trashOrRestorePicture({ draw, computer, screen, ledger, say }: St
 
 export const namingSteps = {
   rename: { weight: 6, needs: ['renames'], play: rename },
-  'patch-title': { weight: 1, needs: ['patches'], play: patchTitle },
+  'patch-title': { weight: 1, needs: ['patches'], needsComputer: true, play: patchTitle },
   'first-line': { weight: 4, needs: ['first-lines'], play: changeFirstLine },
   alias: { weight: 3, needs: ['aliases'], play: changeAlias },
   move: { weight: 5, needs: ['moves'], play: move },
-  'rename-notebook': { weight: 2, needs: ['moves'], play: renameNotebook },
+  'rename-notebook': { weight: 2, needs: ['moves'], needsComputer: true, play: renameNotebook },
   trash: { weight: 6, needs: ['trash'], play: trash },
   restore: { weight: 5, needs: ['trash'], play: restore },
-  'rename-picture': { weight: 2, needs: ['pictures', 'renames'], play: renamePicture },
-  'trash-picture': { weight: 1, needs: ['pictures', 'trash'], play: trashOrRestorePicture },
+  'rename-picture': {
+    weight: 2,
+    needs: ['pictures', 'renames'],
+    needsComputer: true,
+    play: renamePicture,
+  },
+  'trash-picture': {
+    weight: 1,
+    needs: ['pictures', 'trash'],
+    needsComputer: true,
+    play: trashOrRestorePicture,
+  },
 } satisfies Record<string, StepKind>

@@ -12,6 +12,7 @@ export const features = [
   'moves',
   'partitions',
   'patches',
+  'phone',
   'pictures',
   'renames',
   'trash',

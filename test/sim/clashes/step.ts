@@ -21,7 +21,14 @@ export interface Step {
 export interface StepKind {
   readonly weight: number
   readonly needs: readonly Feature[]
+  readonly needsComputer?: true
   play(step: Step): Promise<unknown>
+}
+
+/** The first way is the window's, and the only one on a phone. */
+export function pickWay({ draw, computer }: Step, ...ways: readonly string[]): string {
+  const way = draw.pick(ways)
+  return computer.isPhone ? ways[0] : way
 }
 
 /** Outside Trash, unless `isWanted` says otherwise. Never a bystander. */

@@ -15,6 +15,15 @@ import { writingSteps } from './writing-steps.ts'
 const kinds: Record<string, StepKind> = { ...writingSteps, ...namingSteps, ...folderSteps }
 /** So that the later steps have something to change. */
 const opening = ['create', 'create', 'create', 'link']
+/** Each story draws some kinds of step more often, because rare clashes need several of one kind. */
+const themes = [
+  [],
+  ['mirror-picture', 'paste-picture', 'rename-picture', 'trash-picture'],
+  ['mirror-picture', 'mirror-files', 'mirror-rename', 'import'],
+  ['trash', 'restore'],
+  ['rename', 'first-line', 'alias', 'move', 'rename-notebook', 'create-canvas'],
+]
+const themeFactor = 4
 const drawsMax = 10
 const killPercent = 12
 /** A person is slower than most repairs, and a script is not. */
@@ -28,12 +37,14 @@ export class Story {
   readonly #ledger = new Ledger()
   readonly #seed: number
   readonly #plan: Plan
+  readonly #theme: readonly string[]
   #cast: Cast
   #screens: Screens
 
   constructor(seed: number, plan: Plan) {
     this.#seed = seed
     this.#plan = plan
+    this.#theme = new Draw(seed, 'theme').pick(themes)
     this.judge = new Judge(this.#ledger, plan.isStrict)
   }
 
@@ -75,9 +86,10 @@ export class Story {
       await cast.join(computer)
     for (const computer of [cast.group[0], ...cast.strangers]) await this.#addBystanders(computer)
     if (hasMirrors) for (const computer of cast.computers) await computer.chooseMirror()
-    const group = cast.group.map(({ name }) => name).join(', ')
+    if (draw.chance(25) && this.#has('phone')) await cast.addPhone()
+    const group = [...cast.group, ...cast.phones].map(({ name }) => name).join(', ')
     const others = cast.strangers.map(({ name }) => `; ${name} is not paired yet`).join('')
-    this.#tell(`The group has ${group}${others}${hasMirrors ? '; each has a mirror' : ''}`)
+    this.#tell(`The group has ${group}${others}${hasMirrors ? '; each computer has a mirror' : ''}`)
     await this.#look('at first')
   }
 
@@ -98,19 +110,20 @@ export class Story {
 
   /** Before a step, a device may leave, return or join. */
   async #travel(number: number): Promise<void> {
-    const { world, group, strangers } = this.#cast
+    const { world, strangers } = this.#cast
+    const group = [...this.#cast.group, ...this.#cast.phones]
     const draw = new Draw(this.#seed, `before ${number}`)
     const roll = draw.below(100)
     const leaving = draw.pick(group)
     if (strangers.length > 0 && number > this.#plan.steps / 2 && roll >= 80)
       await this.#join(`${number}.`, strangers[0], draw)
-    else if (world.apart.size > 0 && roll < 14) {
+    else if (world.apart.size > 0 && roll < 12) {
       this.#tell(`${number}. all meet`)
       world.meet()
       // Without the rest, the next step runs while the devices catch up.
       if (draw.chance(70)) await this.#cast.rest(0)
       await this.#look(`before step ${number}`)
-    } else if (roll < 25 && this.#has('partitions') && world.apart.size < group.length - 1) {
+    } else if (roll < 30 && this.#has('partitions') && world.apart.size < group.length - 1) {
       if (world.apart.has(leaving.machine)) return
       this.#tell(`${number}. ${leaving.name} leaves`)
       this.#count('partings')
@@ -132,9 +145,9 @@ export class Story {
   }
 
   async #act(number: number): Promise<void> {
-    const { world, computers } = this.#cast
+    const { world, all } = this.#cast
     const draw = new Draw(this.#seed, number)
-    const computer = draw.pick(computers)
+    const computer = draw.pick(all)
     const pauseMs = draw.pick(pausesMs)
     const changesLeft = draw.below(draw.pick([4, 12, 40]))
     const isDoomed = draw.chance(killPercent) && this.#has('kills')
@@ -149,7 +162,7 @@ export class Story {
     let screen: Screen = await readScreen(computer)
     try {
       for (let draws = 0; draws < drawsMax && this.told.length === length; draws++) {
-        const kind = (draws === 0 && opening[number - 1]) || drawKind(step)
+        const kind = (draws === 0 && opening[number - 1]) || drawKind(step, this.#theme)
         const isWatched = kind === 'patch-title' && world.apart.size === 0 && !isDoomed
         if (isWatched) screen = await this.#restingScreen(computer)
         if (isDoomed) computer.machine.changesLeft = changesLeft
@@ -163,8 +176,7 @@ export class Story {
       else if (!(error instanceof Killed)) throw error
     }
     await world.run(pauseMs)
-    if (isDoomed && computer.machine.changesLeft !== Number.POSITIVE_INFINITY)
-      world.crash(computer.machine)
+    if (isDoomed && computer.machine.changesLeft !== Number.POSITIVE_INFINITY) computer.kill()
     if (!computer.isOn) {
       say('is killed')
       await computer.start()
@@ -179,7 +191,7 @@ export class Story {
 
   async #look(when: string): Promise<void> {
     const screens = new Map<Computer, Screen>()
-    for (const computer of this.#cast.computers) {
+    for (const computer of this.#cast.all) {
       screens.set(computer, await readScreen(computer))
       this.#ledger.observe(when, computer.name, screens.get(computer))
     }
@@ -201,6 +213,7 @@ export class Story {
       await this.#judge('after the last restore')
     }
     this.counts.kills = cast.world.crashes
+    this.counts.phones = cast.phones.length
   }
 
   async #judge(when: string): Promise<void> {
@@ -211,10 +224,13 @@ export class Story {
   }
 }
 
-function drawKind({ draw, has }: Pick<Step, 'draw' | 'has'>): string {
-  const lots = Object.entries(kinds).flatMap(([name, { weight }]) => Array(weight).fill(name))
+function drawKind({ draw, has, computer }: Omit<Step, 'screen'>, theme: readonly string[]): string {
+  const lots = Object.entries(kinds).flatMap(([name, { weight }]) =>
+    Array(weight * (theme.includes(name) ? themeFactor : 1)).fill(name),
+  )
   for (;;) {
     const name = draw.pick(lots)
-    if (kinds[name].needs.every(has)) return name
+    const { needs, needsComputer } = kinds[name]
+    if (needs.every(has) && !(needsComputer && computer.isPhone)) return name
   }
 }

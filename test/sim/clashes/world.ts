@@ -2,6 +2,7 @@
 import { sep } from 'node:path'
 import { nodeFileSystem } from '../../../src-main/features/mirror/file-system.ts'
 import { MemoryFiles } from '../../features/mirror/support/memory-files.ts'
+import type { Phone } from '../guests/phone.ts'
 import { GuestsWorld } from '../guests/world.ts'
 import type { Machine } from '../joining/machine.ts'
 import { virtualClock } from '../virtual-clock.ts'
@@ -13,6 +14,7 @@ import '../../../src-main/features/mirror/other-collections.ts'
 import '../../../src-main/features/mirror/records.ts'
 import '../../../src-main/features/mirror/stopped-mirror.ts'
 
+const redialUs = 250_000
 const rootPattern = /\/mirror-(\d+)/
 
 export const rootOf = ({ number }: Machine): string => `/mirror-${number}`
@@ -24,13 +26,14 @@ const openPorts = () => process.getActiveResourcesInfo().filter((it) => it === '
 export class ClashWorld extends GuestsWorld {
   readonly files: MemoryFiles
   /** Each of these reaches no other device. */
-  readonly apart = new Set<Machine>()
+  readonly apart = new Set<Machine | Phone>()
   readonly #idlePorts = openPorts()
+  #redialAt = 0
 
   constructor(seed: number, log?: (line: string) => void) {
     super(seed, log)
     // The app's own limits.
-    this.optionsOf = () => ({})
+    this.optionsOf = (machine) => (machine === this.host ? { guestTable: this.guestTable } : {})
     const clock = virtualClock(this.schedule, this.host.incarnation, {
       driftPercent: 0,
       wallOffMs: 0,
@@ -47,7 +50,21 @@ export class ClashWorld extends GuestsWorld {
   /** Even a module that is loaded takes a message to tsx's thread. No simulated time may pass meanwhile, or a seed would not repeat. */
   override async step(): Promise<boolean> {
     while (openPorts() > this.#idlePorts) await turn()
+    for (const phone of this.phones) this.#tendCable(phone)
     return super.step()
+  }
+
+  /** The phone stays behind when its host leaves. */
+  #tendCable(phone: Phone): void {
+    const { cable } = phone
+    const isApart = this.apart.has(phone) || this.apart.has(this.host)
+    if (isApart && cable?.isUp) {
+      cable.isSilent = true
+      cable.close()
+    } else if (!isApart && !cable?.isUp && this.schedule.now >= this.#redialAt) {
+      this.#redialAt = this.schedule.now + redialUs
+      phone.connect()
+    }
   }
 
   meet(): void {

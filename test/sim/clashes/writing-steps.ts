@@ -7,7 +7,7 @@ import { Refusal } from '../alone/desk.ts'
 import { joined, pictureNames } from './draw.ts'
 import type { WrittenLink } from './ledger.ts'
 import { follow, labelLine, linkLine, pathOf, readScreen, type ShownNote } from './screen.ts'
-import { nameOf, pickNote, type Step, type StepKind } from './step.ts'
+import { nameOf, pickNote, pickWay, type Step, type StepKind } from './step.ts'
 
 const namesMax = 100
 
@@ -16,7 +16,7 @@ async function createNote(step: Step): Promise<void> {
   const label = `n${number}`
   const title = draw.title()
   const notebook = draw.notebook()
-  const call = draw.pick(['notes/create', 'POST /v1/notes'])
+  const call = pickWay(step, 'notes/create', 'POST /v1/notes')
   const isFirstLine = draw.chance(50) && step.has('first-lines')
   const alias = draw.chance(15) && step.has('aliases') ? draw.title() : null
   const properties = alias === null ? '' : `---\naliases: [${alias}]\n---\n`
@@ -78,7 +78,7 @@ async function pastePicture(step: Step): Promise<void> {
   if (note === undefined) return
   const name = draw.pick(pictureNames)
   const path = joined(draw.notebook(), name)
-  const isPasted = draw.chance(40)
+  const isPasted = pickWay(step, 'window', 'API') === 'window'
   const { bytes, hash } = ledger.newPicture(`p${number}`)
   const { files } = computer.device
   step.say(isPasted ? `pastes p${number} as ${name}` : `puts p${number} at ${path} by the API`)
@@ -104,11 +104,11 @@ async function linkToPicture(step: Step): Promise<void> {
 }
 
 async function addLink(step: Step, note: ShownNote, source: string): Promise<void> {
-  const { computer, draw, number } = step
+  const { computer, number } = step
   const { id } = note
   const line = linkLine(`w${number}`, source)
   if (note.isCanvas) return addCard(step, note, card(`text-${number}`, { text: line }), source)
-  const how = draw.pick(['typing', 'typing', 'append', 'PUT'])
+  const how = pickWay(step, 'typing', 'typing', 'append', 'PUT')
   await writeLink(step, note, source, `by ${how}`, async () => {
     if (how === 'append') return computer.call('POST /v1/notes/{id}/append', { id, text: line })
     if (how === 'typing') return computer.typeIn(id, (text) => `${text.trimEnd()}\n\n${line}`)
