@@ -124,7 +124,8 @@ export class Judge {
 
   #checkLink(where: string, screen: Screen, note: ShownNote, shown: ShownLink, reports): void {
     const link = this.#ledger.links.get(shown.word)
-    if (link === undefined || link.meant.size === 0) return
+    // An import that was killed may lack the target. One that was saved and is missing counts as lost.
+    if (link === undefined || ![...link.meant].some((target) => exists(screen, target))) return
     if (isReported(reports, note.id, link)) this.#reported.add(link)
     const verdict = this.#verdictOn(link, shown, screen)
     const worst = this.#verdicts.get(link) ?? 'kept'
@@ -142,7 +143,7 @@ export class Judge {
   }
 
   #verdictOn(link: WrittenLink, { opens }: ShownLink, screen: Screen): Verdict {
-    const isGone = (target) => isInTrash(screen, target) || !exists(screen, target)
+    const isGone = (target) => isInTrash(screen, target)
     if (opens === null ? [...link.meant].some(isGone) : link.meant.has(opens)) return 'kept'
     if (this.#reported.has(link))
       return [...link.meant].some(isGone) ? 'reported for Trash' : 'only reported'
